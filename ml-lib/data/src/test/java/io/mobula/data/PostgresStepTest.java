@@ -128,6 +128,15 @@ class PostgresStepTest extends SqlStepTest {
     }
 
     @Test
+    void aChainedTransactionNeedsItsCommit() throws IOException {
+        String script =
+                "transaction: false\nrun: CREATE TABLE t (n INT); BEGIN; COMMIT AND CHAIN; INSERT INTO t VALUES (1)";
+        assertFails(script, "its changes would be lost");
+        var _ = result(script + "; COMMIT");
+        assertEquals("[{\"n\":1}]", rows("run: SELECT n FROM t"));
+    }
+
+    @Test
     void aLimitForReadingDoesNotCutTheWorkOfAQuery() throws IOException {
         var _ = result("run: CREATE SEQUENCE calls");
         assertFails(

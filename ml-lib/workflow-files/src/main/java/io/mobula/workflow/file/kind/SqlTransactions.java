@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.kind;
 
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks that a step's own statements for transactions, such as {@code COMMIT}, fit its setting {@code transaction}. */
@@ -12,6 +13,12 @@ final class SqlTransactions {
     /** A rollback to a savepoint keeps the transaction. */
     private static final Pattern ENDS =
             Pattern.compile("(?is)(?:commit|abort|rollback(?!.*\\bto\\b))\\b.*|end\\s++(?:work|transaction)\\b.*");
+
+    private static final Pattern CHAINS = Pattern.compile("(?i)\\band\\s++chain\\b");
+    private static final Pattern SETS_AUTOCOMMIT = Pattern.compile(
+            "(?i)set\\s++(?:session\\s++|@@(?:session\\.)?)?autocommit\\b[\\s=]*+(?<off>(?:0|off|false)\\b)?");
+    private static final Pattern CHANGES = Pattern.compile("(?i)(?:insert|update|delete|merge|replace)\\b");
+    private static final Pattern NEVER_COMMITS = Pattern.compile("(?i)(?:select|with)\\b|\\z");
 
     private SqlTransactions() {}
 
@@ -42,8 +49,24 @@ final class SqlTransactions {
                         "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
             isOpen = !ends && (isOpen || opens(statement));
         }
-        if (isOpen && !isTransaction)
+        if (!isTransaction && (isOpen || endsInImplicitTransaction(statements)))
             throw new IllegalArgumentException(
                     "a statement begins a transaction that none ends, so its changes would be lost. Add COMMIT, or remove \"transaction: false\"");
+    }
+
+    /** After {@code SET autocommit = 0} or {@code COMMIT AND CHAIN}, a change needs a commit without any {@code BEGIN}. */
+    private static boolean endsInImplicitTransaction(List<String> statements) {
+        boolean isManual = false;
+        boolean isChained = false;
+        boolean isPending = false;
+        for (String statement : statements) {
+            Matcher setting = SETS_AUTOCOMMIT.matcher(statement);
+            if (setting.lookingAt()) isManual = setting.group("off") != null;
+            if (ends(statement) || statement.equalsIgnoreCase("end"))
+                isChained = CHAINS.matcher(statement).find();
+            if (CHANGES.matcher(statement).lookingAt()) isPending = isManual || isChained;
+            else isPending &= NEVER_COMMITS.matcher(statement).lookingAt();
+        }
+        return isPending;
     }
 }

@@ -116,6 +116,16 @@ class SqlScriptTest {
     }
 
     @Test
+    void aChangeWithoutAutocommitNeedsACommit() {
+        String script = "SET autocommit = 0; DELETE FROM a; SELECT 1;";
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> SqlTransactions.check(SqlText.parse(script).statements(), false));
+        for (String end : List.of("COMMIT", "SET autocommit = 1; DELETE FROM b"))
+            SqlTransactions.check(SqlText.parse(script + end).statements(), false);
+    }
+
+    @Test
     void eachParameterNeedsExactlyOneValue() {
         SqlText text = SqlText.parse("a IN (:n)");
         assertRefused("both", assertThrows(SqlFailure.class, () -> text.bind(Map.of("n", 1), Map.of("n", 2))));
