@@ -61,8 +61,7 @@ public record TraceSpan(
 
         /** Masks first, because half a secret would not be recognised. */
         private static String shown(String text, int mostChars) {
-            String masked = SecretMask.ofProcess().apply(text);
-            return masked.length() <= mostChars ? masked : masked.substring(0, mostChars - 1) + "…";
+            return ShortText.of(SecretMask.ofProcess().apply(text), mostChars);
         }
     }
 

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ShortText;
 import io.mobula.workflow.io.Spool;
 import java.io.IOException;
 import java.io.InputStream;
@@ -154,7 +155,7 @@ public record Content(MemorySegment memory) {
         byte[] first =
                 memory.asSlice(0, Math.min(sizeBytes(), Spool.MAX_HEAP_BYTES)).toArray(ValueLayout.JAVA_BYTE);
         String text = SecretMask.ofProcess().apply(new String(first, charset));
-        return text.length() <= maxChars ? text : text.substring(0, maxChars) + "…";
+        return ShortText.of(text, maxChars);
     }
 
     private void checkFits(int heapDivisor, String form) {

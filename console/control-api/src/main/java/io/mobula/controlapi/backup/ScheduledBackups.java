@@ -2,11 +2,11 @@ package io.mobula.controlapi.backup;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ShortText;
 import io.mobula.backup.LiveBackup;
 import io.mobula.controlapi.backup.BackupRecords.Plan;
 import io.mobula.controlapi.backup.BackupRecords.Schedule;
 import io.mobula.controlapi.backup.BackupRecords.Stored;
-import io.mobula.run.view.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public record ScheduledBackups(Function<String, Mobula> sessions, InstantSource 
                         retry(stored.schedule().plan(), stored.schedule().failure())));
         if (claimed.isEmpty()) return;
         Plan plan = claimed.get().schedule().plan();
-        Optional<String> failure = attempt(session, plan).map(reason -> Words.shorten(reason, MAX_FAILURE_CHARS));
+        Optional<String> failure = attempt(session, plan).map(reason -> ShortText.of(reason, MAX_FAILURE_CHARS));
         failure.ifPresent(reason ->
                 LOG.warn("The backup to {} has failed: {}", plan.location().folder(), reason));
         var _ = records.replace(

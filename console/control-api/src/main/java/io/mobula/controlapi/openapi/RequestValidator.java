@@ -1,6 +1,7 @@
 package io.mobula.controlapi.openapi;
 
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.openapi.Operation.Parameter;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiJson;
@@ -177,7 +178,7 @@ public final class RequestValidator {
 
     /** The error for a request that does not match the document. */
     public static ApiException invalid(String cause) {
-        String shown = cause.length() > LONGEST_DETAIL ? cause.substring(0, LONGEST_DETAIL) + "…" : cause;
+        String shown = ShortText.of(cause, LONGEST_DETAIL);
         return new ApiException(400, "REQUEST_INVALID", shown + ". /api/v1/openapi.json describes valid requests.");
     }
 }

@@ -1,6 +1,6 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.run.view.Words;
+import io.mobula.api.spi.ShortText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +41,7 @@ final class ErrorLines {
         String first = message.lines().findFirst().orElseThrow();
         String last = lastUnindented(message);
         boolean hasLostItsEnd = message.endsWith("…");
-        if (hasLostItsEnd || first.strip().equals(last)) return Words.shorten(first, MAX_CHARS);
-        return Words.shorten(first, MAX_CHARS) + "\n…\n" + Words.shorten(last, MAX_CHARS);
+        if (hasLostItsEnd || first.strip().equals(last)) return ShortText.of(first, MAX_CHARS);
+        return ShortText.of(first, MAX_CHARS) + "\n…\n" + ShortText.of(last, MAX_CHARS);
     }
 }

@@ -1,10 +1,10 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
 import io.mobula.run.view.StepView.State;
-import io.mobula.run.view.Words;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,6 +95,6 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
     }
 
     private static String title(String path, Set<String> paths) {
-        return Words.shorten(StepPaths.title(path, paths), MOST_TITLE_CHARS);
+        return ShortText.of(StepPaths.title(path, paths), MOST_TITLE_CHARS);
     }
 }

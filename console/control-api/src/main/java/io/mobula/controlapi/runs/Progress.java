@@ -1,6 +1,7 @@
 package io.mobula.controlapi.runs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
 import io.mobula.run.exec.FormField;
@@ -11,7 +12,6 @@ import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.StepView;
 import io.mobula.run.view.StepView.State;
-import io.mobula.run.view.Words;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -141,7 +141,7 @@ record Progress(
                     default ->
                         "waits for " + wait.awaited() + " " + wait.detail().orElse("")
                                 + wait.question()
-                                        .map(text -> ": " + Words.shorten(text, MAX_QUESTION_CHARS))
+                                        .map(text -> ": " + ShortText.of(text, MAX_QUESTION_CHARS))
                                         .orElse("");
                 })
                 .distinct()

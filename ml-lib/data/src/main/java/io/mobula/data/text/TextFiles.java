@@ -1,6 +1,7 @@
 package io.mobula.data.text;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import io.mobula.data.file.InputFile;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -38,7 +39,6 @@ public final class TextFiles {
 
     /** A value for a message. */
     public static String quote(String value) {
-        String start = value.length() > MAX_QUOTED_CHARS ? value.substring(0, MAX_QUOTED_CHARS) + "…" : value;
-        return "'" + PrintableText.of(start) + "'";
+        return "'" + PrintableText.of(ShortText.of(value, MAX_QUOTED_CHARS)) + "'";
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.run.exec;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ShortText;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -132,8 +133,7 @@ public record JsonShape(String title, String typeName, String example, String ro
 
     /** Masks before it cuts, so that no part of a secret is left. */
     private static String shown(String plain) {
-        String text = SecretMask.ofProcess().apply(plain);
-        return text.length() <= MAX_SHOWN_CHARS ? text : text.substring(0, MAX_SHOWN_CHARS) + "…";
+        return ShortText.of(SecretMask.ofProcess().apply(plain), MAX_SHOWN_CHARS);
     }
 
     private static String shown(List<String> names) {

@@ -1,10 +1,9 @@
 package io.mobula.run.view;
 
-import io.mobula.run.log.ShortText;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Times, states and long texts as messages and tables show them. */
+/** Times and states as messages and tables show them. */
 public final class Words {
     private Words() {}
 
@@ -18,10 +17,5 @@ public final class Words {
 
     public static String of(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT);
-    }
-
-    /** See {@link ShortText#of}. */
-    public static String shorten(String text, int mostChars) {
-        return ShortText.of(text, mostChars);
     }
 }

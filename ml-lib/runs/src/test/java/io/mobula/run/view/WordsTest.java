@@ -21,10 +21,4 @@ class WordsTest {
     void aTimeIsRoundedDownToOneUnit(Duration time, String expected) {
         assertEquals(expected, Words.time(time));
     }
-
-    @ParameterizedTest
-    @CsvSource({"abcd,abcd", "abcde,abc…", "ab😀e,ab…", "a😀de,a😀…"})
-    void aCutIsMarkedAndSplitsNoCharacter(String text, String expected) {
-        assertEquals(expected, Words.shorten(text, 4));
-    }
 }

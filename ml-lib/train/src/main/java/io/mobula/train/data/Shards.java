@@ -9,6 +9,7 @@ import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import io.mobula.train.data.DataException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +106,6 @@ record Shards<S, T>(List<S> keys, Fn<? super S, ? extends List<T>> loader) {
     String name(int shard) {
         if (keys.get(shard) instanceof List) return "Shard " + shard;
         String key = PrintableText.of(String.valueOf(keys.get(shard)));
-        return "Shard " + shard + " (" + (key.length() > LONGEST_KEY ? key.substring(0, LONGEST_KEY) + "…" : key) + ")";
+        return "Shard " + shard + " (" + ShortText.of(key, LONGEST_KEY) + ")";
     }
 }

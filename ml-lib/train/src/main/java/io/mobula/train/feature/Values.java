@@ -1,6 +1,7 @@
 package io.mobula.train.feature;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import io.mobula.train.feature.EncoderException.Code;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -84,8 +85,7 @@ final class Values {
     }
 
     static String quote(Object value) {
-        String text = value.toString();
-        if (text.length() > MAX_QUOTED_CHARS) text = text.substring(0, MAX_QUOTED_CHARS) + "…";
+        String text = ShortText.of(value.toString(), MAX_QUOTED_CHARS);
         return value instanceof CharSequence ? '"' + PrintableText.of(text) + '"' : PrintableText.of(text);
     }
 }

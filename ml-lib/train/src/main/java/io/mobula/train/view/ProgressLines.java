@@ -1,6 +1,7 @@
 package io.mobula.train.view;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import io.mobula.train.Progress;
 import io.mobula.train.Report;
 import io.mobula.train.group.GroupSize;
@@ -101,7 +102,7 @@ public final class ProgressLines {
     /** The metrics of rank 0, with a note if they do not stand for all ranks. */
     private static String metrics(Report report) {
         String text = PrintableText.of(String.valueOf(report.metrics().getFirst()));
-        String shown = text.length() <= LONGEST_METRICS ? text : text.substring(0, LONGEST_METRICS) + "…";
+        String shown = ShortText.of(text, LONGEST_METRICS);
         return report.metrics().stream().distinct().count() == 1 ? shown : shown + " on rank 0";
     }
 }

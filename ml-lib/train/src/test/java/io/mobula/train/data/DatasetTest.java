@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class DatasetTest {
     @Test
     void aShardWithANegativeSizeIsNamedBrieflyAndWithoutItsRows() {
-        Map.<Object, String>of(List.of("secret row"), "Shard 0", "k".repeat(300), "Shard 0 (" + "k".repeat(200) + "…)")
+        Map.<Object, String>of(List.of("secret row"), "Shard 0", "k".repeat(300), "Shard 0 (" + "k".repeat(199) + "…)")
                 .forEach((key, name) -> {
                     var refused = assertThrows(
                             IllegalArgumentException.class, () -> Dataset.of(List.of(key), _ -> -1, _ -> List.of()));

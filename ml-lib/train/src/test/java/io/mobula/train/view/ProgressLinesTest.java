@@ -87,7 +87,7 @@ class ProgressLinesTest {
         assertEquals(
                 List.of(
                         "di\\ngits: 7 workers on a, b, c, d and 2 more nodes, 1.0 s",
-                        "di\\ngits: step 1: Epoch[loss=1.0, note=" + "x".repeat(179) + "…, 2.0 s"),
+                        "di\\ngits: step 1: Epoch[loss=1.0, note=" + "x".repeat(178) + "…, 2.0 s"),
                 printed);
     }
 

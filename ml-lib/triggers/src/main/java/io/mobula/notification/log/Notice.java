@@ -2,12 +2,12 @@ package io.mobula.notification.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.ShortText;
 import io.mobula.notification.Notification.Event;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
-import io.mobula.run.view.Words;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -31,8 +31,8 @@ public record Notice(
     private static final int ID_DIGITS = 32;
 
     public Notice {
-        step = Words.shorten(step, MOST_TEXT_CHARS);
-        detail = Words.shorten(detail, MOST_TEXT_CHARS);
+        step = ShortText.of(step, MOST_TEXT_CHARS);
+        detail = ShortText.of(detail, MOST_TEXT_CHARS);
     }
 
     /** An id that depends only on these parts. */

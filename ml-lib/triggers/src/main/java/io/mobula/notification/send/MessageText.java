@@ -3,6 +3,7 @@ package io.mobula.notification.send;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.ShellWords;
+import io.mobula.api.spi.ShortText;
 import io.mobula.notification.Notification.Event;
 import io.mobula.notification.log.Notice;
 import io.mobula.run.view.Words;
@@ -83,7 +84,7 @@ record MessageText(Message message) {
                 .forEach(notice -> {
                     String detail = notice.event() == Event.WAITING
                             ? command(notice)
-                            : Words.shorten(notice.detail().lines().findFirst().orElse(""), MOST_LISTED_CHARS);
+                            : ShortText.of(notice.detail().lines().findFirst().orElse(""), MOST_LISTED_CHARS);
                     lines.add("- " + headline(notice) + (detail.isEmpty() ? "" : ": " + detail));
                 });
         int more = message.notices().size() - lines.size();

@@ -1,5 +1,6 @@
 package io.mobula.notification.send;
 
+import io.mobula.api.spi.ShortText;
 import io.mobula.notification.log.Notice;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
@@ -11,7 +12,6 @@ import io.mobula.run.mlflow.Experiment.Status;
 import io.mobula.run.mlflow.MlflowClient;
 import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepView;
-import io.mobula.run.view.Words;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -124,7 +124,7 @@ final class MlflowSender {
     }
 
     private static String note(String text) {
-        return Words.shorten(text, MAX_NOTE_CHARS);
+        return ShortText.of(text, MAX_NOTE_CHARS);
     }
 
     private static Status status(StepView step) {

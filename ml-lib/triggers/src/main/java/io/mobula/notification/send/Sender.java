@@ -4,9 +4,9 @@ import io.mobula.api.Secrets;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Account;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
-import io.mobula.run.view.Words;
 import io.mobula.trigger.exec.WebhookSignature;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -140,7 +140,7 @@ public final class Sender {
     private static Receipt masked(Receipt receipt, ChannelSecrets secrets) {
         String detail = secrets.mask().apply(receipt.detail()).strip().replaceAll("\\s+", " ");
         return new Receipt(
-                receipt.kind(), Words.shorten(PrintableText.of(detail), MOST_DETAIL_CHARS), receipt.retryAfter());
+                receipt.kind(), ShortText.of(PrintableText.of(detail), MOST_DETAIL_CHARS), receipt.retryAfter());
     }
 
     private static URI url(Target.Webhook hook, ChannelSecrets secrets) {

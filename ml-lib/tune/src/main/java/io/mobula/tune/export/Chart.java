@@ -1,5 +1,6 @@
 package io.mobula.tune.export;
 
+import io.mobula.api.spi.ShortText;
 import java.util.List;
 import java.util.Locale;
 
@@ -64,9 +65,6 @@ final class Chart {
     }
 
     private static String label(Object tick) {
-        return Html.text(
-                tick instanceof String text && text.length() > MOST_LABEL_CHARS
-                        ? text.substring(0, MOST_LABEL_CHARS - 1) + "…"
-                        : tick);
+        return Html.text(tick instanceof String text ? ShortText.of(text, MOST_LABEL_CHARS) : tick);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.tune.view;
 
+import io.mobula.api.spi.ShortText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,7 @@ public final class TableView implements SweepView {
     }
 
     private String styled(String style, String line) {
-        int width = terminal.size().columns();
-        String cut = line.length() <= width ? line : line.substring(0, Math.max(0, width - 1)) + "…";
+        String cut = ShortText.of(line, terminal.size().columns());
         return style.isEmpty() || !terminal.colors() ? cut : style + cut + PLAIN;
     }
 }

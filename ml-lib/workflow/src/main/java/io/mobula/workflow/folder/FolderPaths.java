@@ -2,6 +2,7 @@ package io.mobula.workflow.folder;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public final class FolderPaths {
     @CanIgnoreReturnValue
     public static String check(String path) {
         if (path.length() > MAX_CHARS)
-            throw refusal(path.substring(0, 100) + "…", "it has more than " + MAX_CHARS + " characters");
+            throw refusal(ShortText.of(path, 100), "it has more than " + MAX_CHARS + " characters");
         if (path.startsWith("/")) throw refusal(path, "it is absolute. Leave out the first slash");
         if (path.indexOf('\\') >= 0 || !PrintableText.of(path).equals(path))
             throw refusal(path, "it has a backslash or a control character. Rename the file");
