@@ -33,7 +33,7 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
     Optional<Value> execute(NodeOptions options, Function<NodeCall, Optional<Value>> action) {
         if (options.when().isPresent()) {
             String path = StepPaths.child(scope.path(), options.name());
-            if (!test(path + "!when", options.when().get())) {
+            if (!test(StepPaths.condition(path), options.when().get())) {
                 LocalSteps.skip(scope, path, "its condition is false");
                 return Optional.empty();
             }

@@ -4,6 +4,7 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Paging;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepView;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -24,9 +24,6 @@ import java.util.stream.Stream;
 final class RunGrid {
     /** A page has the runs of this many days, and at least as many runs. */
     private static final int MONTH_DAYS = 31;
-
-    /** The condition of a step and the pause before a retry get a cell only if they fail. */
-    private static final Pattern HELPER = Pattern.compile("!(when|pause)$");
 
     private static final int MAX_NAMES = 200;
     private static final int MAX_KNOWN_COLUMNS = 1_000;
@@ -96,9 +93,10 @@ final class RunGrid {
         Map<String, List<StepSnapshot.Row>> rows = run.rows().stream()
                 .collect(Collectors.groupingBy(row -> row.step().name()));
         Map<String, Map<StepView.State, Integer>> states = run.statesByName();
+        // The condition of a step and the pause before a retry get a cell only if they fail.
         states.entrySet()
-                .removeIf(name ->
-                        HELPER.matcher(name.getKey()).find() && !name.getValue().containsKey(StepView.State.FAILED));
+                .removeIf(name -> StepPaths.isConditionOrPause(name.getKey())
+                        && !name.getValue().containsKey(StepView.State.FAILED));
         return new Cells(
                 states.entrySet().stream()
                         .limit(MAX_NAMES)

@@ -58,6 +58,20 @@ public final class StepPaths {
         return path + "!undo";
     }
 
+    /** The task that tests the condition of a step. */
+    public static String condition(String path) {
+        return path + "!when";
+    }
+
+    public static boolean isCondition(String path) {
+        return path.endsWith(condition(""));
+    }
+
+    /** Whether the step only tests a condition or waits between two attempts or rounds. */
+    public static boolean isConditionOrPause(String path) {
+        return isCondition(path) || path.endsWith(pause(""));
+    }
+
     /** The pause before this round of a loop. */
     public static String pause(String round) {
         return entry(round, "pause");

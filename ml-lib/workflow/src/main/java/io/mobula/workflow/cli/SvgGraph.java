@@ -93,7 +93,7 @@ final class SvgGraph {
         Set<String> paths = labels.keySet();
         for (StepStatus step : steps) {
             // A condition has also succeeded if it is false, so only its step tells the outcome.
-            if (step.path().endsWith("!when") && (step.state() == State.SUCCEEDED || step.state() == State.CACHED))
+            if (StepPaths.isCondition(step.path()) && (step.state() == State.SUCCEEDED || step.state() == State.CACHED))
                 continue;
             for (String path = StepPaths.label(step.path()); !path.isEmpty(); path = StepPaths.parent(path, paths))
                 if (paths.contains(path))

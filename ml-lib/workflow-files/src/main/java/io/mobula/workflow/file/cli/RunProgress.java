@@ -2,6 +2,7 @@ package io.mobula.workflow.file.cli;
 
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.RunHints;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class RunProgress {
     }
 
     private void began(RunEvent.Began began) {
-        if (began.path().endsWith("!when") || began.path().endsWith("!pause")) return;
+        if (StepPaths.isConditionOrPause(began.path())) return;
         String detail = began.step().detail();
         switch (began.step().kind()) {
             case TASK, UNDO -> begin(began, began.attempt() == 1 ? "started" : "attempt " + began.attempt());
