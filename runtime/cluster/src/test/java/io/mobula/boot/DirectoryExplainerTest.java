@@ -20,6 +20,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Share;
+import io.mobula.core.message.WaitReason;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,10 +35,10 @@ class DirectoryExplainerTest {
             new ClusterView(1, List.of(node(ONE, 4), node(TWO, 2))),
             List.of(
                     actor(1, "busy", 3, new ActorRecord.Alive(ONE)),
-                    actor(2, "late", 3, new ActorRecord.Waiting("no node has room")),
+                    actor(2, "late", 3, new ActorRecord.Waiting(WaitReason.other("no node has room"))),
                     actor(3, "gone", 1, new ActorRecord.Dead(ActorEnd.KILLED, "it was killed", Opaque.EMPTY)),
                     actor(4, "gone", 1, new ActorRecord.Placed(TWO))),
-            List.of(group(new GroupRecord.Waiting("there is no room"))),
+            List.of(group(new GroupRecord.Waiting(WaitReason.other("there is no room")))),
             List.of(new ListedJob(DRIVER, "sweep", ONE, ListedJob.State.RUNNING, new JobShare(Share.EQUAL, 250_000))));
 
     private static ClusterView.Node node(ProcessId id, int cpus) {

@@ -12,6 +12,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class JobEndTrackerTest {
 
     @Test
     void aJobWithDetachedActorsEndsWithTheLastOfThem() {
-        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(""));
+        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(WaitReason.other("")));
         directed(Spec.of(2).asDetached(), new ActorRecord.Placed(ProcessId.node(1, 1)));
         driverDies();
         directed(Spec.of(1).asDetached(), dead());
@@ -64,7 +65,7 @@ class JobEndTrackerTest {
 
     @Test
     void aJobEndsEvenIfItsDriverIsForgottenJustBeforeItsLastActorEnds() {
-        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(""));
+        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(WaitReason.other("")));
         driverDies();
         jobs.heard(new ControlEvent.EarlierDeaths(1, ProcessSet.EMPTY));
         directed(Spec.of(1).asDetached(), dead());
@@ -73,7 +74,7 @@ class JobEndTrackerTest {
 
     @Test
     void aDetachedActorThatEndsBeforeItsDriverEndsNothing() {
-        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(""));
+        directed(Spec.of(1).asDetached(), new ActorRecord.Waiting(WaitReason.other("")));
         directed(Spec.of(1).asDetached(), dead());
         assertEquals(List.of(), over);
         driverDies();
@@ -84,7 +85,7 @@ class JobEndTrackerTest {
     void aNewNodeHearsOfTheDeathFirstAndThenThatTheJobGoesOn() {
         driverDies();
         directed(Spec.of(1).asDetached(), new ActorRecord.Placed(ProcessId.node(1, 1)));
-        directed(Spec.of(2).asDetached(), new ActorRecord.Waiting(""));
+        directed(Spec.of(2).asDetached(), new ActorRecord.Waiting(WaitReason.other("")));
         assertEquals(List.of(Sample.DRIVER), over);
         assertEquals(List.of(Sample.DRIVER), goingOn);
         directed(Spec.of(1).asDetached(), dead());

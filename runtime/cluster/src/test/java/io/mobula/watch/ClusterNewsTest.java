@@ -17,6 +17,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Opaque;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +140,7 @@ class ClusterNewsTest {
         assertEquals(List.of(), actor(1, new ActorRecord.Alive(FIRST)));
         assertEquals(
                 List.of("WARNING Counter hits is to be restarted, and waits: no node has room"),
-                actor(2, new ActorRecord.Waiting("no node has room")));
+                actor(2, new ActorRecord.Waiting(WaitReason.other("no node has room"))));
         assertEquals(
                 List.of("INFO Counter hits restarted (life 2) on name-2"), actor(2, new ActorRecord.Alive(SECOND)));
         assertEquals(

@@ -135,7 +135,7 @@ class DirectoryCodecTest {
 
     private static List<ActorRecord> actors() {
         return List.of(
-                new ActorRecord(SPEC, 3, 1, new ActorRecord.Waiting("why")),
+                new ActorRecord(SPEC, 3, 1, new ActorRecord.Waiting(WaitReason.other("why"))),
                 new ActorRecord(SPEC, 4, 1, new ActorRecord.Placed(NODE)),
                 new ActorRecord(SPEC, 5, 1, new ActorRecord.Alive(NODE)),
                 new ActorRecord(SPEC, 6, 1, new ActorRecord.Dead(ActorEnd.KILLED, "x", BYTES)));
@@ -143,7 +143,7 @@ class DirectoryCodecTest {
 
     private static List<GroupRecord> groups() {
         return List.of(
-                new GroupRecord(PAIR, 3, 1, new GroupRecord.Waiting("why")),
+                new GroupRecord(PAIR, 3, 1, new GroupRecord.Waiting(WaitReason.other("why"))),
                 new GroupRecord(PAIR, 4, 1, new GroupRecord.Placed(List.of(NODE, NODE))),
                 new GroupRecord(PAIR, 5, 1, new GroupRecord.Ready(List.of(NODE, NODE))),
                 new GroupRecord(PAIR, 6, 1, new GroupRecord.Removed("why")));

@@ -33,10 +33,6 @@ public record ActorRecord(ActorSpec spec, long version, int epoch, State state) 
 
     /** No node has been chosen for this life, because none has room or none is there. */
     public record Waiting(WaitReason reason) implements State {
-        public Waiting(String why) {
-            this(WaitReason.other(why));
-        }
-
         public String why() {
             return reason.text();
         }

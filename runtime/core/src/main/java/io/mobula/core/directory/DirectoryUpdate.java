@@ -127,7 +127,7 @@ final class DirectoryUpdate {
     }
 
     ActorRecord add(ActorSpec spec, Opaque factory, String why) {
-        var record = new ActorRecord(spec, nextVersion(), 1, new ActorRecord.Waiting(why));
+        var record = new ActorRecord(spec, nextVersion(), 1, new ActorRecord.Waiting(WaitReason.other(why)));
         view = view.with(record);
         changed.add(new Subject.OfActor(spec.id()));
         creations = creations.plus(spec.id(), new Creation(factory, 0, Opaque.EMPTY, record.version()));
@@ -166,7 +166,7 @@ final class DirectoryUpdate {
         long place = nextVersion();
         creations = creations.plus(actor.id(), creation(actor.id()).queuedAt(place));
         waiting = waiting.plus(place, new Subject.OfActor(actor.id()));
-        put(actor, actor.epoch() + 1, new ActorRecord.Waiting("it is restarted: " + detail));
+        put(actor, actor.epoch() + 1, new ActorRecord.Waiting(WaitReason.other("it is restarted: " + detail)));
     }
 
     /** Ends the actor for good. If it was the last detached actor of a dead driver's job, the job ends too. */
@@ -260,7 +260,7 @@ final class DirectoryUpdate {
         long place = nextVersion();
         reservations = reservations.plus(group.id(), before.without(dead, place));
         waiting = waiting.plus(place, new Subject.OfGroup(group.id()));
-        put(group, group.epoch() + 1, new GroupRecord.Waiting(why));
+        put(group, group.epoch() + 1, new GroupRecord.Waiting(WaitReason.other(why)));
     }
 
     void remove(GroupRecord group, GroupRecord.Removed end) {

@@ -29,10 +29,6 @@ public record GroupRecord(GroupSpec spec, long version, int epoch, State state) 
 
     /** At least one bundle has no node, so no bundle is reserved. */
     public record Waiting(WaitReason reason) implements State {
-        public Waiting(String why) {
-            this(WaitReason.other(why));
-        }
-
         public String why() {
             return reason.text();
         }

@@ -16,6 +16,7 @@ import io.mobula.core.message.Message;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.message.Precedence;
+import io.mobula.core.message.WaitReason;
 import io.mobula.core.message.Work;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.RepeatState;
@@ -210,7 +211,7 @@ class ActorCallsTest {
         back(1, new RepeatState.NotRepeatable(ONE));
         back(2, RepeatState.REPEATABLE);
         expect();
-        learned(2, new ActorRecord.Waiting("no room"));
+        learned(2, new ActorRecord.Waiting(WaitReason.other("no room")));
         expect("unavailable 1 last node-1.1");
         learned(2, new ActorRecord.Placed(TWO));
         expect("bind reads 4 life 2 at node-2.1", "assign 2 to node-2.1");
@@ -286,7 +287,7 @@ class ActorCallsTest {
     @Test
     void olderNewsIsNone() {
         learned(1, new ActorRecord.Alive(ONE));
-        ActorRecord old = record(version, 1, new ActorRecord.Waiting("old"));
+        ActorRecord old = record(version, 1, new ActorRecord.Waiting(WaitReason.other("old")));
         learned(2, new ActorRecord.Alive(TWO));
         calls.handle(new CallEvent.Learned(old));
         queued(1);

@@ -164,7 +164,8 @@ class DirectoryDecisionsTest {
         sample.creates(Spec.of(2).taking(cpus(1)));
         assertEquals(List.of(), sample.decides());
         assertEquals(
-                new ActorRecord.Waiting("no node has 1 cpu left beside its other actors and bundles"), sample.state(2));
+                new ActorRecord.Waiting(WaitReason.other("no node has 1 cpu left beside its other actors and bundles")),
+                sample.state(2));
         sample.asks(new EndActor(Sample.actor(1), ActorEnd.KILLED, ""));
         sample.decides();
         assertEquals(new ActorRecord.Placed(node), sample.state(2));
@@ -243,8 +244,9 @@ class DirectoryDecisionsTest {
         assertEquals(List.of(), sample.decides());
         assertInstanceOf(ActorRecord.Placed.class, sample.state(1));
         assertEquals(
-                new ActorRecord.Waiting("no node has 1 cpu left beside its other actors and bundles within the job's"
-                        + " quota of 50 % of each node (ConnectOptions.withQuota, mobula.jobs.quota)"),
+                new ActorRecord.Waiting(
+                        WaitReason.other("no node has 1 cpu left beside its other actors and bundles within the job's"
+                                + " quota of 50 % of each node (ConnectOptions.withQuota, mobula.jobs.quota)")),
                 sample.state(2));
         for (int id = 3; id <= 4; id++) sample.creates(Spec.of(id).of(other).taking(cpus(2)));
         sample.decides();
@@ -268,8 +270,9 @@ class DirectoryDecisionsTest {
         sample.dies(large);
         assertEquals(List.of(), sample.decides(), "nothing is given up");
         assertEquals(
-                new ActorRecord.Waiting("no node can provide 7 cpu; the nearest is n1 with 2 cpu, which lacks 5 cpu;"
-                        + " it had a node before, and waits until one like it is back"),
+                new ActorRecord.Waiting(
+                        WaitReason.other("no node can provide 7 cpu; the nearest is n1 with 2 cpu, which lacks 5 cpu;"
+                                + " it had a node before, and waits until one like it is back")),
                 sample.state(1));
         assertInstanceOf(GroupRecord.Waiting.class, sample.groupState(1));
 

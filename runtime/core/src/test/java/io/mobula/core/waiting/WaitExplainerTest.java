@@ -14,6 +14,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class WaitExplainerTest {
     private static final ProcessId SWEEP = ProcessId.driver(4);
     private static final ProcessId LEFT = ProcessId.node(1, 1);
     private static final ProcessId RIGHT = ProcessId.node(2, 1);
-    private static final ActorRecord.State WAITING = new ActorRecord.Waiting("as the directory says");
+    private static final ActorRecord.State WAITING = new ActorRecord.Waiting(WaitReason.other("as the directory says"));
 
     private final List<ClusterView.Node> nodes = new ArrayList<>();
     private final List<ActorRecord> actors = new ArrayList<>();
@@ -202,7 +203,7 @@ class WaitExplainerTest {
                         List.of(Sample.cpus(1), Sample.cpus(1), Sample.cpus(1))),
                 1,
                 1,
-                new GroupRecord.Waiting("there is no room"));
+                new GroupRecord.Waiting(WaitReason.other("there is no room")));
         assertEquals(
                 List.of("Placement group train r1 waits for 3 cpu in 3 bundles: actor replica digits#1 of the same"
                         + " program holds 1 of 3 cpu. Stop actors that are no longer needed, or start them with"
@@ -214,7 +215,8 @@ class WaitExplainerTest {
     void aChangedReasonIsReportedAgain() {
         node(LEFT, Sample.cpus(1));
         var use = new CapacityUse(growth, new ClusterView(1, nodes), List.of(), List.of(), List.of(), Map.of());
-        var starting = actor(Spec.of(1).taking(Sample.cpus(1)), new ActorRecord.Waiting("processes start"));
+        var starting =
+                actor(Spec.of(1).taking(Sample.cpus(1)), new ActorRecord.Waiting(WaitReason.other("processes start")));
         Wait first = new WaitExplainer(use).explain(Waiters.of(starting)).getFirst();
         assertEquals("1 Counter actor waits for 1 cpu: processes start", first.text());
         actor(Spec.of(2).taking(Sample.cpus(1)), new ActorRecord.Alive(LEFT));
