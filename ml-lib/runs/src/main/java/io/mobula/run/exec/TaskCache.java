@@ -28,7 +28,9 @@ final class TaskCache {
     static final class OfRun {
         final ArgumentDigests digests = new ArgumentDigests();
         /** The names of the steps that have been warned. A map warns once for all its items. */
-        private final Set<String> warned = ConcurrentHashMap.newKeySet();
+        private final Set<String> warnedOfKey = ConcurrentHashMap.newKeySet();
+
+        private final Set<String> warnedOfSharing = ConcurrentHashMap.newKeySet();
     }
 
     /** A result to reuse, and the events to write after the step's end. */
@@ -69,13 +71,15 @@ final class TaskCache {
     List<RunEvent> takeWarnings() {
         if (warnings.isEmpty()) return List.of();
         var lines = new ArrayList<RunEvent>();
-        if (scope.run.cache.warned.add(StepPaths.label(scope.path())))
-            for (String warning : warnings) {
-                LOG.warn("Step {} of {} {}", scope.path(), scope.run.id, warning);
-                lines.add(new RunEvent.Printed(scope.path(), "Warning: this step " + warning + "\n"));
-            }
+        if (scope.run.cache.warnedOfKey.add(StepPaths.label(scope.path())))
+            for (String warning : warnings) lines.add(warn(warning));
         warnings.clear();
         return lines;
+    }
+
+    private RunEvent warn(String warning) {
+        LOG.warn("Step {} of {} {}", scope.path(), scope.run.id, warning);
+        return new RunEvent.Printed(scope.path(), "Warning: this step " + warning + "\n");
     }
 
     Optional<Hit> find() {
@@ -140,8 +144,8 @@ final class TaskCache {
         Duration age = scope.options.cache().orElseThrow().age();
         store.put(key, entry, age, scope.run.now());
         new SharedResults(scope, places).put(key, entry, age).ifPresent(why -> {
-            warnings.add("does not share its result, because " + why);
-            takeWarnings().forEach(scope.run.writer::append);
+            if (scope.run.cache.warnedOfSharing.add(StepPaths.label(scope.path())))
+                scope.run.writer.append(warn("does not share its result, because " + why));
         });
     }
 
