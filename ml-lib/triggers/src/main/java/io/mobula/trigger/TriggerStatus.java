@@ -31,7 +31,10 @@ public record TriggerStatus(
         PROBLEM
     }
 
-    /** The problem of a trigger that is behind begins so. */
+    /**
+     * Begins the problem of a trigger that is behind. A component cannot hold this fact, because a further one would
+     * break the record patterns of released programs.
+     */
     static final String BEHIND = "It is behind: ";
 
     public String name() {

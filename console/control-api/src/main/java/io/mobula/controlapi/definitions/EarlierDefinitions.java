@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 /**
  * Reads the jobs of release {@code f9ca2fbd}, which report no outcome. Nodes keep such jobs, and start them until their
  * upgrade. The forms of that release's messages no longer change.
+ *
+ * <p>It is not in {@code run.earlier}, which translates only the records of the journal (ADR 103).
  */
 final class EarlierDefinitions {
     private static final Pattern MISTAKE = Pattern.compile("(\\S.{0,999}?):(\\d{1,9}):(\\d{1,9}): (?!warning: )(.*)");

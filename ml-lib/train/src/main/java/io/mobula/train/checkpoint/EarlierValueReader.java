@@ -22,7 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes one value that an earlier release has written. Lengths are checked against the bytes that are left before anything is allocated for them. */
+/**
+ * Decodes one value that an earlier release has written. Lengths are checked against the bytes that are left before
+ * anything is allocated for them.
+ *
+ * <p>It is not in {@code run.earlier}, which translates only the records of the journal (ADR 103).
+ */
 final class EarlierValueReader {
     private static final int MAX_DEPTH = 500;
 
