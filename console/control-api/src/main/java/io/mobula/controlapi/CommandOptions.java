@@ -1,6 +1,5 @@
 package io.mobula.controlapi;
 
-import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider.Terminal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.record.RecordJournal;
@@ -21,9 +20,12 @@ final class CommandOptions {
         }
     }
 
-    /** The journal of the selected cluster, or of the folder's embedded programs if there is none. */
+    /** The storage of the selected cluster, or of the folder's embedded programs if there is none. */
+    static RunStorage storage(Terminal terminal) {
+        return RunStorage.of(terminal.hasCluster() ? terminal.mobula() : terminal.embedded());
+    }
+
     static RecordJournal journal(Terminal terminal) {
-        Mobula session = terminal.hasCluster() ? terminal.mobula() : terminal.embedded();
-        return RecordJournal.ofAllProjects(RunStorage.of(session));
+        return RecordJournal.ofAllProjects(storage(terminal));
     }
 }

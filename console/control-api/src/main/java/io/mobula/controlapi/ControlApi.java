@@ -3,6 +3,7 @@ package io.mobula.controlapi;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.access.AccessOperations;
 import io.mobula.controlapi.access.AuditHistory;
 import io.mobula.controlapi.access.AuditLog;
@@ -61,7 +62,8 @@ final class ControlApi implements AutoCloseable {
         var cluster = new ClusterReads(backend);
         projects = new ProjectApis(cluster);
         ProjectApi ofDefault = projects.of(ProjectName.DEFAULT);
-        var tokens = new TokenStore(ofDefault.backend()::journal, clock);
+        var tokens = new TokenStore(
+                () -> RunStorage.of(ofDefault.backend().session()).journal(), clock);
         var audit = new AuditLog(ofDefault.backend()::journal);
         var authenticator = new Authenticator(adminToken, tokens, clock, settings.login());
         var facts = new AccessOperations.Server(

@@ -120,7 +120,9 @@ public final class TokenCommand extends ActionCommand {
                 grants = new Grants(Optional.empty(), grants.projects())
                         .plus(Grants.in(
                                 terminal.chosenProject().get(), grants.cluster().get()));
-            grants.projects().keySet().forEach(new Projects(CommandOptions.journal(terminal))::get);
+            grants.projects()
+                    .keySet()
+                    .forEach(new Projects(CommandOptions.storage(terminal).wholeJournal())::get);
             return grants;
         }
 
@@ -155,7 +157,7 @@ public final class TokenCommand extends ActionCommand {
         }
 
         private TokenStore tokens() {
-            return new TokenStore(() -> CommandOptions.journal(terminal), InstantSource.system());
+            return new TokenStore(() -> CommandOptions.storage(terminal).wholeJournal(), InstantSource.system());
         }
 
         private static void store(Change change) {

@@ -18,6 +18,7 @@ import io.mobula.api.spi.RestartBackoff;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Step;
+import io.mobula.api.spi.Transaction;
 import io.mobula.api.spi.Transitions;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
@@ -279,6 +280,22 @@ class LibraryArchitectureTest {
                 .orShould()
                 .callMethod(RunStorage.class, "wholeJournal")
                 .because("it keeps new formats from the nodes of an earlier release")
+                .check(all);
+    }
+
+    @Test
+    void onlyTheEngineOfRunsGivesATransactionAVersionOfItsOwn() {
+        String withFencingToken = "Decider|Deciders|LiveRuns|HostDirectory|PoolStore";
+        String withKeptVersion = "ProgressWriter|RunWriter|RunLease|RunStore|RunClient";
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(RecordJournal.class.getPackageName())
+                .and()
+                .haveNameNotMatching(
+                        "io\\.mobula\\.run\\.(\\w+\\.)?(%s|%s)(\\$.*)?".formatted(withFencingToken, withKeptVersion))
+                .should()
+                .callMethod(Transaction.class, "expect", String.class, long.class)
+                .because("a Header or RecordJournal states the condition for what it has read")
                 .check(all);
     }
 

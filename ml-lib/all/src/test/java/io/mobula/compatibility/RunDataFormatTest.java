@@ -158,7 +158,7 @@ class RunDataFormatTest {
         data.append(change, entry);
         RecordJournal journal = RecordJournal.of(data.storage());
         journal.commit(change);
-        return journal.read(data.log(), 0).getLast();
+        return journal.pageOfBytes(data.log(), 0).getLast();
     }
 
     private static List<SweepEntry> entries(RunData data) {

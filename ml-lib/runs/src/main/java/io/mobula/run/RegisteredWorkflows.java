@@ -91,7 +91,7 @@ public record RegisteredWorkflows(RunClient client) {
 
     /** A registration of an early release has none: it has only its first and its last record. */
     public Optional<StoredFingerprint> fingerprint(String workflow) {
-        List<byte[]> records = client.journal().read(Streams.WORKFLOW.of(workflow), 0);
+        List<byte[]> records = client.journal().pageOfBytes(Streams.WORKFLOW.of(workflow), 0);
         if (records.size() < 3) return Optional.empty();
         return Optional.of(StoredFingerprint.load(RecordCodec.read(records.get(1), Value.class), values()));
     }
@@ -222,7 +222,7 @@ public record RegisteredWorkflows(RunClient client) {
     }
 
     private static Optional<Entry> entry(RecordJournal journal, String workflow) {
-        List<byte[]> records = journal.read(Streams.WORKFLOW.of(workflow), 0);
+        List<byte[]> records = journal.pageOfBytes(Streams.WORKFLOW.of(workflow), 0);
         if (records.isEmpty()) return Optional.empty();
         return Optional.of(new Entry(
                 RecordCodec.read(records.getFirst(), Registration.class),

@@ -28,7 +28,7 @@ class AuthenticatorTest {
     private volatile boolean journalIsDown;
     private FolderJournal journal;
 
-    private final TokenStore store = new TokenStore(this::journal, () -> now);
+    private final TokenStore store = new TokenStore(this::reachableJournal, () -> now);
     private final Authenticator server = new Authenticator("secret", store, () -> now);
 
     @BeforeEach
@@ -41,9 +41,13 @@ class AuthenticatorTest {
         journal.close();
     }
 
-    private RecordJournal journal() {
+    private FolderJournal reachableJournal() {
         if (journalIsDown) throw ApiException.unavailable("no leader");
-        return RecordJournal.ofPrivate(journal);
+        return journal;
+    }
+
+    private RecordJournal journal() {
+        return RecordJournal.ofPrivate(reachableJournal());
     }
 
     private void pass(Duration time) {

@@ -130,8 +130,8 @@ public record AssetStore(RecordJournal journal) {
         for (var stream = overfull(asset); stream.isPresent(); stream = overfull(asset)) {
             String name = stream.get().name();
             List<byte[]> kept = newestRecords(name);
-            Transaction change =
-                    new Transaction().expect(name, stream.get().version()).delete(name);
+            Transaction change = RecordJournal.expectUnchanged(new Transaction(), stream.get())
+                    .delete(name);
             change.setHeader(name, stream.get().header());
             var prefixes = new HashSet<String>();
             for (byte[] record : kept) {

@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
@@ -65,9 +66,9 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
             Optional<Journal.Stream> events = store.journal().find(log);
             long next = events.isPresent() ? events.get().records() : 0;
             Optional<Value> left = store.journal().record(pending(run), next, Value.class);
-            Transaction change = new Transaction()
-                    .expect(pending(run), pending.get().version())
-                    .expect(log, events.map(Journal.Stream::version).orElse(Journal.ABSENT));
+            Transaction change = RecordJournal.expectUnchanged(new Transaction(), pending.get());
+            if (events.isPresent()) RecordJournal.expectUnchanged(change, events.get());
+            else Header.absent(log).expect(change);
             store.journal().commit(left.isEmpty() ? change.delete(pending(run)) : change.append(log, load(left.get())));
         }
     }

@@ -34,7 +34,7 @@ public record RunCopy(RunSummary summary, Optional<Ending> ending, Commands comm
             store.journal().readBytes(stream, 0, events::add);
             var copy = new RunCopy(run.get().summary(), store.ending(id), store.commands(id), events);
             boolean compacted = !events.isEmpty()
-                    && store.journal().read(stream, 0).stream()
+                    && store.journal().pageOfBytes(stream, 0).stream()
                             .limit(1)
                             .noneMatch(first -> Arrays.equals(first, events.getFirst()));
             if (!compacted && store.find(id).equals(run)) return Optional.of(copy);

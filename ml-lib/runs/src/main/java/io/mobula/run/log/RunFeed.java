@@ -186,8 +186,7 @@ public record RunFeed(RecordJournal journal) {
 
     /** Returns false if another process has been faster. */
     private boolean drop(List<Journal.Stream> entries) {
-        var change = new Transaction()
-                .expect(entries.getFirst().name(), entries.getFirst().version());
+        var change = RecordJournal.expectUnchanged(new Transaction(), entries.getFirst());
         var marks = new LinkedHashSet<String>();
         for (Journal.Stream entry : entries.reversed()) {
             change.delete(entry.name());

@@ -173,8 +173,7 @@ public record RunStore(RecordJournal journal) {
 
     /** Throws {@code ObjectStoreFullException} if the journal refuses to grow. Changes nothing. */
     public void checkRoom() {
-        String never = Streams.SETTING.of("never");
-        journal.commit(new Transaction().expect(never, Long.MAX_VALUE).setHeader(never, new byte[0]));
+        journal.checkWritable(Streams.SETTING.of("never"));
     }
 
     public static Stored stored(Journal.Stream stream) {

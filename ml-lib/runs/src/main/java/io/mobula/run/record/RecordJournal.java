@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A journal of {@link StoredRecord}s: the one way in which the libraries read and update them.
  *
+ * <p>It is no {@link Journal} itself, so nothing can use it in place of one. A change that depends on what was read goes
+ * through {@link #update} or a {@link Header}. A version is needed only to wait for a change, or as a fencing token.
+ *
  * <p>Callers always write today's format. While the cluster still has nodes of an earlier release, {@link #write}
  * translates the records for those.
  *
  * <p>Thread safety: any thread. Methods block.
  */
-public final class RecordJournal implements Journal {
+public final class RecordJournal {
     private final Journal bytes;
 
     /** Tells the cluster's protocol version; null if every reader has today's release. */
@@ -60,8 +63,25 @@ public final class RecordJournal implements Journal {
         return change.append(stream, RecordCodec.bytes(record));
     }
 
+    /** Lets the transaction commit only if the stream has not changed since it was read. */
+    @CanIgnoreReturnValue
+    public static Transaction expectUnchanged(Transaction change, Journal.Stream read) {
+        return change.expect(read.name(), read.version());
+    }
+
+    /** Lets the transaction commit only if the stream does not change from now on. */
+    @CanIgnoreReturnValue
+    public Transaction expectUnchanged(Transaction change, String stream) {
+        return change.expect(stream, version(stream));
+    }
+
+    /** Throws if the token may not write this stream, or if the journal is full. Changes nothing. */
+    public void checkWritable(String stream) {
+        commit(new Transaction().expect(stream, Long.MAX_VALUE).setHeader(stream, new byte[0]));
+    }
+
     public <T> Header<T> header(String stream, Class<T> type) {
-        Optional<Stream> found = bytes.find(stream);
+        Optional<Journal.Stream> found = bytes.find(stream);
         return found.isPresent() ? Header.of(found.get(), type) : Header.absent(stream);
     }
 
@@ -72,10 +92,10 @@ public final class RecordJournal implements Journal {
         return headers;
     }
 
-    /** The version of a stream; {@link #ABSENT} if it does not exist. */
+    /** The version of a stream; {@link Journal#ABSENT} if it does not exist. */
     public long version(String stream) {
-        Optional<Stream> found = bytes.find(stream);
-        return found.isPresent() ? found.get().version() : ABSENT;
+        Optional<Journal.Stream> found = bytes.find(stream);
+        return found.isPresent() ? found.get().version() : Journal.ABSENT;
     }
 
     /** The record at this index; empty if the stream is shorter. */
@@ -124,12 +144,12 @@ public final class RecordJournal implements Journal {
                 each.accept(record);
             }
             next += page.size();
-            if (page.size() < PAGE_ITEMS && pageBytes < PAGE_BYTES) return next;
+            if (page.size() < Journal.PAGE_ITEMS && pageBytes < Journal.PAGE_BYTES) return next;
         }
     }
 
     /**
-     * Changes the header of one stream. The function is called again if another process has been faster. If it returns
+     * Journal.Changes the header of one stream. The function is called again if another process has been faster. If it returns
      * nothing, the stream is deleted; if it returns an equal value, nothing is written.
      *
      * @return the header's value afterwards
@@ -171,7 +191,7 @@ public final class RecordJournal implements Journal {
         }
     }
 
-    @Override
+    /** Like {@link Journal#write}, in the format that all nodes can read. */
     public CompletableFuture<OptionalLong> write(Transaction change) {
         boolean allReadSchemas = cluster == null || ClusterProtocol.allReadSchemas(cluster);
         return bytes.write(allReadSchemas ? change : inEarlierFormat(change));
@@ -190,37 +210,40 @@ public final class RecordJournal implements Journal {
         return translated;
     }
 
-    @Override
+    /** The same journal with the cheaper reads of {@link Journal#monotonic}. */
     public RecordJournal monotonic() {
         return new RecordJournal(bytes.monotonic(), cluster);
     }
 
-    @Override
-    public Optional<Stream> find(String name) {
+    public Optional<Journal.Stream> find(String name) {
         return bytes.find(name);
     }
 
-    @Override
-    public List<Stream> list(String prefix, String after) {
+    public List<Journal.Stream> list(String prefix, String after) {
         return bytes.list(prefix, after);
     }
 
-    @Override
-    public Changes changes(String prefix, String after, long transaction) {
+    public List<Journal.Stream> listAll(String prefix) {
+        return bytes.listAll(prefix);
+    }
+
+    public void forEach(String prefix, Consumer<Journal.Stream> action) {
+        bytes.forEach(prefix, action);
+    }
+
+    public Journal.Changes changes(String prefix, String after, long transaction) {
         return bytes.changes(prefix, after, transaction);
     }
 
-    @Override
-    public List<byte[]> read(String name, long from) {
+    /** Like {@link #page}, for callers that only copy, measure or search records. */
+    public List<byte[]> pageOfBytes(String name, long from) {
         return bytes.read(name, from);
     }
 
-    @Override
     public CompletableFuture<Void> changed(String name, long version) {
         return bytes.changed(name, version);
     }
 
-    @Override
     public CompletableFuture<Void> changedIn(String folder, long transaction) {
         return bytes.changedIn(folder, transaction);
     }

@@ -141,10 +141,7 @@ public final class RefreshSource implements ItemSource {
                 return new Need.EndOf(other.get());
             }
             var unchanged = new Transaction(); // read before the assets, so that it covers all that isDue sees
-            for (String address : job.addresses()) {
-                String stream = AssetAddress.stream(address);
-                unchanged.expect(stream, journal.version(stream));
-            }
+            for (String address : job.addresses()) journal.expectUnchanged(unchanged, AssetAddress.stream(address));
             if (!job.isDue(new AssetReader(client.journal(), client.now())))
                 return end(job.id(), Outcome.UNCHANGED, "");
             return new Need.NewRun(run(job, planned.plan), run -> {

@@ -36,10 +36,15 @@ public record RefreshStore(RecordJournal journal) {
     record JobEnd(@Field(1) String job, @Field(2) RefreshProgress.Outcome outcome) {}
 
     /** A refresh as it was read. */
-    public record Stored(String id, RefreshProgress progress, long version) {
+    public record Stored(String id, RefreshProgress progress, Header<RefreshProgress> header) {
         private static Optional<Stored> of(Header<RefreshProgress> header) {
             String id = header.stream().substring(Streams.REFRESH.of().length());
-            return header.value().map(progress -> new Stored(id, progress, header.version()));
+            return header.value().map(progress -> new Stored(id, progress, header));
+        }
+
+        /** Differs after each change. */
+        public long version() {
+            return header.version();
         }
 
         public boolean hasEnded() {
@@ -48,7 +53,7 @@ public record RefreshStore(RecordJournal journal) {
 
         /** Adds the replacement of the progress to a transaction, which then commits only if nobody else has changed it. */
         Transaction write(Transaction change, RefreshProgress next) {
-            RecordJournal.setHeader(change.expect(stream(id), version), stream(id), next);
+            header.replace(change, next);
             return next.hasEnded() ? change.delete(Duty.stream(KIND, id)) : change;
         }
     }

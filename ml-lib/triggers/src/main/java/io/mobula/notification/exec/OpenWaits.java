@@ -45,16 +45,16 @@ final class OpenWaits {
     void follow(long logVersion, long nowMillis) {
         if (logVersion <= version) return;
         long index = Math.max(0, anchor);
-        List<byte[]> page = journal.read(stream, index);
+        List<byte[]> page = journal.pageOfBytes(stream, index);
         Map<String, Wait> earlier = Map.of();
         if (anchor >= 0 && (page.isEmpty() || Arrays.hashCode(page.getFirst()) != anchorHash)) {
             earlier = Map.copyOf(byPath);
             byPath.clear();
             anchor = -1;
             index = 0;
-            page = journal.read(stream, 0);
+            page = journal.pageOfBytes(stream, 0);
         }
-        for (; !page.isEmpty(); page = journal.read(stream, index))
+        for (; !page.isEmpty(); page = journal.pageOfBytes(stream, index))
             for (byte[] record : page) {
                 if (index > anchor) read(record, index, nowMillis);
                 index++;

@@ -139,10 +139,9 @@ public record NotificationStore(RecordJournal journal) {
     /** Writes the state, and deletes the events that have left its outbox. */
     private static Transaction write(Transaction change, StoredRule stored, RuleState next) {
         String name = stored.name();
-        change.expect(stream(name), stored.version());
         long end = next.outbox().first();
         for (long number = stored.state().outbox().first(); number < end; number++) change.delete(unsent(name, number));
-        return RecordJournal.setHeader(change, stream(name), new RuleHeader(stored.rule(), next));
+        return stored.header().replace(change, new RuleHeader(stored.rule(), next));
     }
 
     private boolean commit(Transaction change) {

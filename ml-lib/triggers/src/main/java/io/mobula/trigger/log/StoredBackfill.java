@@ -6,14 +6,13 @@ import io.mobula.run.duty.Duty;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.Header;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.BackfillStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** A backfill as it was read from the journal. */
-public record StoredBackfill(String id, Facts facts, BackfillProgress progress, long version) {
+public record StoredBackfill(String id, Facts facts, BackfillProgress progress, Header<BackfillHeader> header) {
     public static final String FIXED_COUNTS = "Later retries of failed runs change neither the state nor the counts";
 
     /** The few facts of the {@link BackfillPlan} that a list shows. */
@@ -25,7 +24,12 @@ public record StoredBackfill(String id, Facts facts, BackfillProgress progress, 
 
     static Optional<StoredBackfill> of(Header<BackfillHeader> header) {
         String id = header.stream().substring(Streams.BACKFILL.of().length());
-        return header.value().map(found -> new StoredBackfill(id, found.facts(), found.progress(), header.version()));
+        return header.value().map(found -> new StoredBackfill(id, found.facts(), found.progress(), header));
+    }
+
+    /** Differs after each change. */
+    public long version() {
+        return header.version();
     }
 
     public boolean hasEnded() {
@@ -35,8 +39,7 @@ public record StoredBackfill(String id, Facts facts, BackfillProgress progress, 
     /** Adds the replacement of the progress to a transaction, which then commits only if nobody else has changed it. */
     @CanIgnoreReturnValue
     public Transaction write(Transaction change, BackfillProgress next) {
-        String stream = Streams.BACKFILL.of(id);
-        RecordJournal.setHeader(change.expect(stream, version), stream, new BackfillHeader(facts, next));
+        header.replace(change, new BackfillHeader(facts, next));
         return next.state() == BackfillStatus.State.RUNNING
                 ? change
                 : change.delete(Duty.stream(BackfillStore.KIND, id));

@@ -3,17 +3,17 @@ package io.mobula.trigger.log;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.record.Header;
-import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 
-/**
- * A trigger as it was read from the journal.
- *
- * @param version that of its stream. It fences other processes, and makes the keys of runs unique
- */
-public record StoredTrigger(TriggerDefinition definition, TriggerState state, long version) {
+/** A trigger as it was read from the journal. */
+public record StoredTrigger(TriggerDefinition definition, TriggerState state, Header<TriggerHeader> header) {
     static Optional<StoredTrigger> of(Header<TriggerHeader> header) {
-        return header.value().map(found -> new StoredTrigger(found.definition(), found.state(), header.version()));
+        return header.value().map(found -> new StoredTrigger(found.definition(), found.state(), header));
+    }
+
+    /** Differs after each change. */
+    public long version() {
+        return header.version();
     }
 
     public String name() {
@@ -23,12 +23,11 @@ public record StoredTrigger(TriggerDefinition definition, TriggerState state, lo
     /** Adds the replacement of the state to a transaction, which then commits only if nobody else has changed it. */
     @CanIgnoreReturnValue
     public Transaction write(Transaction change, TriggerState next) {
-        String stream = TriggerStore.stream(name());
-        return RecordJournal.setHeader(change.expect(stream, version), stream, new TriggerHeader(definition, next));
+        return header.replace(change, new TriggerHeader(definition, next));
     }
 
     /** A key that no other cause has or will have, for a cause that this version of the trigger accepts. */
     public String uniqueKey() {
-        return name() + "#" + version;
+        return name() + "#" + version();
     }
 }

@@ -61,7 +61,9 @@ final class RunFollower {
     /** Adds the next events, at least until the list has this size. Returns whether it has reached the end of the log. */
     boolean read(List<LineageEvent> into, int enough) {
         restartIfReplaced();
-        for (List<byte[]> page = journal.read(stream, next); !page.isEmpty(); page = journal.read(stream, next)) {
+        for (List<byte[]> page = journal.pageOfBytes(stream, next);
+                !page.isEmpty();
+                page = journal.pageOfBytes(stream, next)) {
             for (byte[] bytes : page) {
                 var record = new ArrayList<RunEvent>();
                 RecordCodec.read(bytes, EventBatch.class).events().forEach(record::add);
@@ -81,7 +83,7 @@ final class RunFollower {
     private void restartIfReplaced() {
         long known = Math.max(next, sent);
         if (known == 0) return;
-        List<byte[]> page = journal.read(stream, known - 1);
+        List<byte[]> page = journal.pageOfBytes(stream, known - 1);
         if (!page.isEmpty() && Arrays.hashCode(page.getFirst()) == lastHash) return;
         events.restart();
         next = 0;

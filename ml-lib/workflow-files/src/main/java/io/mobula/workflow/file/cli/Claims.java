@@ -56,8 +56,7 @@ final class Claims {
 
     /** Throws if the token may not write in the project, or the journal is full. Changes nothing. */
     void checkWritable() {
-        journal.commit(
-                new Transaction().expect(kind.stream(""), Long.MAX_VALUE).setHeader(kind.stream(""), new byte[0]));
+        journal.checkWritable(kind.stream(""));
     }
 
     /** Throws if another command has changed the claim. */
