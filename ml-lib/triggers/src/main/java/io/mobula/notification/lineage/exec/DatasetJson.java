@@ -33,7 +33,7 @@ final class DatasetJson {
         var _ = add(inputs, asset, version);
     }
 
-    void addOutput(ArrayNode outputs, String asset, String version, Optional<String> partition) {
+    void addOutput(ArrayNode outputs, String asset, String version) {
         ObjectNode dataset = add(outputs, asset, version);
         String rows = report(asset, version).metadata().getOrDefault("rows", "");
         if (rows.matches("\\d{1,18}"))

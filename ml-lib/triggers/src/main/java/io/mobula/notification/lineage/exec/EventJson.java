@@ -47,9 +47,7 @@ final class EventJson {
         event.step().ifPresent(step -> {
             identify(Facets.PARENT.addTo(run), event, Optional.empty());
             step.inputs().forEach((asset, version) -> datasets.addInput(inputs, asset, version));
-            step.outputs()
-                    .forEach((asset, version) -> datasets.addOutput(
-                            outputs, asset, version, event.run().partition()));
+            step.outputs().forEach((asset, version) -> datasets.addOutput(outputs, asset, version));
         });
         return JsonMapper.shared().writeValueAsBytes(json);
     }

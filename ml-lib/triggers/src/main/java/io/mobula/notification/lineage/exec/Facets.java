@@ -13,7 +13,6 @@ enum Facets {
     SCHEMA("schema", "1-2-0", "SchemaDatasetFacet"),
     SYMLINKS("symlinks", "1-0-1", "SymlinksDatasetFacet"),
     STORAGE("storage", "1-0-1", "StorageDatasetFacet"),
-    SUBSET("subset", "1-0-0", "BaseSubsetDatasetFacet"),
     STATISTICS("outputStatistics", "1-0-2", "OutputStatisticsOutputDatasetFacet");
 
     static final String PRODUCER = "pkg:maven/io.mobula/mobula-ml";
