@@ -5,26 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.run.DeciderControl;
-import io.mobula.run.RunClient;
 import io.mobula.run.cli.TextTerminal;
-import io.mobula.run.exec.RunHooks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which results the cache keeps when the decider changes, and in runs with a catalog. */
+/** Which results the cache keeps after a restart, and in runs with a catalog. */
 class CachedResultsTest {
     private static final Cache DAY = Cache.forTime(Duration.ofDays(1));
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -58,45 +52,30 @@ class CachedResultsTest {
         return Catalog.at(folder.toString()).store("store").shareCache();
     }
 
-    /** Starts the workflow, and replaces the decider while a task holds at the word "work". */
-    private <O> Run<O> startAndChangeDecider(Workflow<Void, O> workflow, Callable<?> meanwhile) throws Exception {
-        Workflows workflows = Workflows.on(mobula);
-        DeciderControl decider = RunClient.takeControl(mobula, InstantSource.system(), RunHooks.NONE);
-        Run<O> run = workflows.start(workflow, null);
-        trace.await("work");
-        meanwhile.call();
-        decider.restart();
-        trace.note("go");
-        return run;
-    }
-
     @Test
-    void aNewDeciderKeepsTheResultOfATaskThatItHasTakenOver() throws Exception {
-        Trace effects = trace;
-        Workflow<Void, Long> workflow =
-                Workflow.durable("held", (w, _) -> w.task("work").cache(DAY).run(() -> effects.hold("work")));
-
-        assertEquals(1, startAndChangeDecider(workflow, () -> "nothing").result(LIMIT));
-
-        assertEquals(1, run(mobula, workflow));
-    }
-
-    @Test
-    void aNewDeciderDoesNotKeepTheResultOfATaskThatMayHaveReadOtherFiles() throws Exception {
+    void theKeyOfARepeatedAttemptHasTheFilesOfThatAttempt() throws Exception {
         Trace effects = trace;
         Path file = Files.writeString(folder.resolve("input.txt"), "earlier");
         Workflow<Void, String> workflow = Workflow.durable(
-                "held",
-                (w, _) -> w.task("work").cache(DAY).readsFile(file).run(() -> {
+                "read",
+                (w, _) -> w.task("read").cache(DAY).readsFile(file).run(() -> {
                     String text = Files.readString(file);
-                    effects.hold("work");
+                    effects.hold("read");
                     return text;
                 }));
+        var _ = Workflows.on(mobula).startOnce("key", workflow, null);
+        trace.await("read");
+        close();
+        connect();
+        Files.writeString(file, "later");
+        trace.note("go");
 
-        Run<String> first = startAndChangeDecider(workflow, () -> Files.writeString(file, "later"));
-
-        assertEquals("earlier", first.result(LIMIT));
+        assertEquals(
+                "later", Workflows.on(mobula).startOnce("key", workflow, null).result(LIMIT));
         assertEquals("later", run(mobula, workflow));
+        assertEquals(2, trace.count("read"));
+        Files.writeString(file, "earlier");
+        assertEquals("earlier", run(mobula, workflow));
     }
 
     @Test
@@ -137,19 +116,15 @@ class CachedResultsTest {
     }
 
     @Test
-    void anotherLocationOfAnInputIsAnotherResult() throws IOException {
-        Files.writeString(folder.resolve("orders.csv"), "a;b,c\n");
-        Workflow<Void, String> workflow = Workflow.durable(
-                "read",
-                (w, _) -> w.task("name")
-                        .cache(DAY)
-                        .reads("orders")
-                        .run(() -> Catalog.input("orders").file().getFileName().toString()));
-        Files.copy(folder.resolve("orders.csv"), folder.resolve("copy.csv"), StandardCopyOption.COPY_ATTRIBUTES);
+    void eachEnvironmentHasItsOwnResults() {
+        Trace effects = trace;
+        Workflow<Void, Long> workflow =
+                Workflow.durable("counted", (w, _) -> w.task("count").cache(DAY).run(() -> effects.note("count")));
+        Catalog test = Catalog.at(folder.resolve("test").toString());
+        Catalog live = Catalog.at(folder.resolve("live").toString());
 
-        for (String name : List.of("orders.csv", "copy.csv")) {
-            Catalog catalog = Catalog.at(folder.toString()).with("orders", AssetLocation.of(name));
-            assertEquals(name, run(mobula, workflow.catalog(catalog)));
-        }
+        assertEquals(1, run(mobula, workflow.catalog(test)));
+        assertEquals(2, run(mobula, workflow.catalog(live)));
+        assertEquals(1, run(mobula, workflow.catalog(test)));
     }
 }
