@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The node {@code one} in this JVM, with the projects {@code sales} and {@code ads}. */
 final class TwoTeams implements AutoCloseable {
@@ -47,9 +48,12 @@ final class TwoTeams implements AutoCloseable {
     final NodeDaemon node;
     final Mobula admin;
     private final Path folder;
+    private final Optional<ReadableClassPath> forAccounts;
 
     TwoTeams(Path folder, String... more) throws IOException {
         this.folder = folder;
+        boolean hasAccounts = Stream.of(more).anyMatch(setting -> setting.startsWith("executor.accounts."));
+        forAccounts = hasAccounts ? Optional.of(new ReadableClassPath()) : Optional.empty();
         Path token = Files.writeString(Files.createTempFile(folder, "token", ""), TOKEN); // has mode 0600
         var settings = new ArrayList<>(List.of(
                 "cluster.id=" + UUID.randomUUID(),
@@ -105,5 +109,6 @@ final class TwoTeams implements AutoCloseable {
     public void close() {
         admin.close();
         node.close();
+        forAccounts.ifPresent(ReadableClassPath::close);
     }
 }
