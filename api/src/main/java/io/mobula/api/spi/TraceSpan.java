@@ -61,7 +61,10 @@ public record TraceSpan(
 
         /** Masks first, because half a secret would not be recognised. */
         private static String shown(String text, int mostChars) {
-            return ShortText.of(SecretMask.ofProcess().apply(text), mostChars);
+            String masked = SecretMask.ofProcess().apply(text);
+            if (masked.length() <= mostChars) return masked;
+            boolean splitsCharacter = Character.isHighSurrogate(masked.charAt(mostChars - 2));
+            return masked.substring(0, mostChars - (splitsCharacter ? 2 : 1)) + "…";
         }
     }
 

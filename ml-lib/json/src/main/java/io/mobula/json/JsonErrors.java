@@ -1,7 +1,6 @@
 package io.mobula.json;
 
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ShortText;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,7 +158,7 @@ public final class JsonErrors {
     private static String shown(@Nullable Object value) {
         // Masks before it cuts, so that no part of a secret is left.
         String text = SecretMask.ofProcess().apply(String.valueOf(value));
-        String part = ShortText.of(text, SHOWN_CHARACTERS);
+        String part = text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "…";
         return value instanceof CharSequence ? "\"" + part + "\"" : part;
     }
 

@@ -3,7 +3,7 @@ package io.mobula.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import io.mobula.workflow.io.Spool;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,6 @@ package io.mobula.yaml;
 
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
 import org.jspecify.annotations.Nullable;
 
 /** An error in a file. The message begins with the file, the line and the column. */
@@ -48,6 +47,6 @@ public final class Mistake extends RuntimeException {
 
     /** A text of the file in quotation marks, cut if it is long. */
     public static String quote(String text) {
-        return '"' + ShortText.of(text, MOST_QUOTED_CHARS) + '"';
+        return '"' + (text.length() > MOST_QUOTED_CHARS ? text.substring(0, MOST_QUOTED_CHARS) + "…" : text) + '"';
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.node;
 
-import io.mobula.api.spi.ShortText;
 import io.mobula.output.ExitCode;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -73,7 +72,7 @@ record ExecutorExit(int exitCode, List<String> lastLines) {
     private String lastOutput() {
         List<String> last = lastLines.stream()
                 .map(line -> line.strip().replace('\t', ' '))
-                .map(line -> ShortText.of(line, LINE_LENGTH))
+                .map(line -> line.length() > LINE_LENGTH ? line.substring(0, LINE_LENGTH) + "…" : line)
                 .toList();
         if (last.isEmpty()) return "";
         return "; its last output: " + String.join(" / ", last.subList(Math.max(0, last.size() - LINES), last.size()));

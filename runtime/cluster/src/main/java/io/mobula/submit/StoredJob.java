@@ -1,7 +1,6 @@
 package io.mobula.submit;
 
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.ShortText;
 import io.mobula.report.Job;
 import java.time.Instant;
 import java.util.List;
@@ -81,7 +80,7 @@ record StoredJob(
         String command =
                 shell.map(Job.Launch::command).orElseGet(() -> (mainClass + " " + String.join(" ", arguments)).strip());
         return new Job.Launch(
-                ShortText.of(command, MOST_COMMAND_CHARS),
+                command.length() > MOST_COMMAND_CHARS ? command.substring(0, MOST_COMMAND_CHARS) + "…" : command,
                 submissionId(),
                 shell.map(Job.Launch::metadata).orElse(Map.of()));
     }

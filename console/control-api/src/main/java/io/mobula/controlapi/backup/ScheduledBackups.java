@@ -2,11 +2,11 @@ package io.mobula.controlapi.backup;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.ShortText;
 import io.mobula.backup.LiveBackup;
 import io.mobula.controlapi.backup.BackupRecords.Plan;
 import io.mobula.controlapi.backup.BackupRecords.Schedule;
 import io.mobula.controlapi.backup.BackupRecords.Stored;
+import io.mobula.run.log.ShortText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

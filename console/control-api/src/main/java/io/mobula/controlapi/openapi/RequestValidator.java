@@ -1,11 +1,11 @@
 package io.mobula.controlapi.openapi;
 
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.openapi.Operation.Parameter;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiJson;
 import io.mobula.json.JsonBinder;
+import io.mobula.run.log.ShortText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.mobula.controlapi.runs;
 
-import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.operation.Texts;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
 import io.mobula.run.view.StepView.State;

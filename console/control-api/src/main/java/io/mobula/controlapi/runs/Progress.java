@@ -1,13 +1,13 @@
 package io.mobula.controlapi.runs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.mobula.api.spi.ShortText;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
 import io.mobula.run.exec.FormField;
 import io.mobula.run.exec.JsonCheck;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.StepView;

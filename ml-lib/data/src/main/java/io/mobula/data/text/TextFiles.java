@@ -1,7 +1,6 @@
 package io.mobula.data.text;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
 import io.mobula.data.file.InputFile;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ public final class TextFiles {
 
     /** A value for a message. */
     public static String quote(String value) {
-        return "'" + PrintableText.of(ShortText.of(value, MAX_QUOTED_CHARS)) + "'";
+        String start = value.length() > MAX_QUOTED_CHARS ? value.substring(0, MAX_QUOTED_CHARS) + "…" : value;
+        return "'" + PrintableText.of(start) + "'";
     }
 }

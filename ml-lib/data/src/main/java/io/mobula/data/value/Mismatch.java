@@ -1,6 +1,5 @@
 package io.mobula.data.value;
 
-import io.mobula.api.spi.ShortText;
 import io.mobula.data.TableException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,8 @@ public final class Mismatch extends RuntimeException {
     }
 
     static Mismatch of(@Nullable Object value, String problem) {
-        String text = ShortText.of(String.valueOf(value), MAX_SHOWN_CHARS);
+        String text = String.valueOf(value);
+        if (text.length() > MAX_SHOWN_CHARS) text = text.substring(0, MAX_SHOWN_CHARS) + "…";
         if (value instanceof String) text = "'" + text + "'";
         else if (value != null && value.getClass().isArray())
             text = "of type " + value.getClass().getSimpleName();

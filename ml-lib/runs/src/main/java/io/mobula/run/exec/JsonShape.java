@@ -2,7 +2,7 @@ package io.mobula.run.exec;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;

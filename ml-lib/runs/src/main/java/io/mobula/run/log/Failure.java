@@ -2,7 +2,6 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
-import io.mobula.api.spi.ShortText;
 import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.List;

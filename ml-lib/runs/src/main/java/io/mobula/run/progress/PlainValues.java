@@ -3,7 +3,7 @@ package io.mobula.run.progress;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InaccessibleObjectException;

@@ -9,7 +9,7 @@ import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import io.mobula.train.data.DataException.Reason;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.mobula.train.feature;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import io.mobula.train.feature.EncoderException.Code;
 import java.math.BigDecimal;
 import java.time.LocalDate;

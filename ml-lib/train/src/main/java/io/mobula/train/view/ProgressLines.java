@@ -1,7 +1,7 @@
 package io.mobula.train.view;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import io.mobula.train.Progress;
 import io.mobula.train.Report;
 import io.mobula.train.group.GroupSize;

@@ -2,10 +2,10 @@ package io.mobula.notification.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.ShortText;
 import io.mobula.notification.Notification.Event;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package io.mobula.notification.send;
 
-import io.mobula.api.spi.ShortText;
 import io.mobula.notification.log.Notice;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.mlflow.Experiment;
 import io.mobula.run.mlflow.Experiment.Status;

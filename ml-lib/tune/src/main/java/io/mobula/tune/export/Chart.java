@@ -1,6 +1,6 @@
 package io.mobula.tune.export;
 
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.util.List;
 import java.util.Locale;
 

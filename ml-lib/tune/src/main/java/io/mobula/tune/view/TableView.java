@@ -1,6 +1,6 @@
 package io.mobula.tune.view;
 
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

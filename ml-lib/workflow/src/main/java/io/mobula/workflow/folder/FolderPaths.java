@@ -2,7 +2,7 @@ package io.mobula.workflow.folder;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShortText;
+import io.mobula.run.log.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 

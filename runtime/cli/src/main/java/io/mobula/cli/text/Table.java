@@ -2,7 +2,6 @@ package io.mobula.cli.text;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.ShortText;
 import io.mobula.cli.text.Console.Style;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,9 +106,13 @@ public final class Table {
         }
     }
 
+    private static String cut(String cell, int width) {
+        return cell.length() <= width ? cell : cell.substring(0, Math.max(0, width - 1)) + "…";
+    }
+
     private String line(List<String> full, int[] widths) {
         List<String> cells = IntStream.range(0, widths.length)
-                .mapToObj(i -> ShortText.of(full.get(i), widths[i]))
+                .mapToObj(i -> cut(full.get(i), widths[i]))
                 .toList();
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < cells.size(); i++) {

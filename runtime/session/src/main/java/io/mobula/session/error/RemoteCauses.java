@@ -1,7 +1,6 @@
 package io.mobula.session.error;
 
 import io.mobula.api.error.RemoteCause;
-import io.mobula.api.spi.ShortText;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +43,7 @@ public final class RemoteCauses {
     }
 
     private static @Nullable String bounded(@Nullable String message) {
-        return message == null ? null : ShortText.of(message, MOST_MESSAGE_CHARS);
+        boolean endless = message != null && message.length() > MOST_MESSAGE_CHARS;
+        return endless ? message.substring(0, MOST_MESSAGE_CHARS) + "…" : message;
     }
 }

@@ -1,6 +1,9 @@
-package io.mobula.api.spi;
+package io.mobula.run.log;
 
-/** The one way to cut a text that is too long to store or to show. */
+/**
+ * The libraries' way to cut a text that is too long to store or to show. It is not in the API, because during an upgrade
+ * the libraries also run in executors that have the API of the last release (ADR 60).
+ */
 public final class ShortText {
     private ShortText() {}
 

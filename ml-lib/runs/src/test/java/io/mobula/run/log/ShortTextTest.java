@@ -1,7 +1,8 @@
-package io.mobula.api.spi;
+package io.mobula.run.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.spi.TraceSpan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
