@@ -150,6 +150,18 @@ public final class TestCluster implements AutoCloseable {
         executors.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Like {@link #kill}, but the supervisor starts no other node until the result is closed. */
+    public AutoCloseable keepDead(String node) throws IOException, InterruptedException {
+        signalSupervisor("STOP");
+        kill(node);
+        return () -> signalSupervisor("CONT");
+    }
+
+    private void signalSupervisor(String signal) throws IOException, InterruptedException {
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + supervisor.pid()).start();
+        if (kill.waitFor() != 0) throw new AssertionError("The supervisor did not get SIG" + signal);
+    }
+
     /** Ends the processes of the node's jobs. The node lives on. */
     public void killExecutors(String node) throws IOException {
         process(node).descendants().toList().forEach(ProcessHandle::destroyForcibly);

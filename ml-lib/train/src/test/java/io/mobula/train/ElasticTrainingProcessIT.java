@@ -136,8 +136,9 @@ class ElasticTrainingProcessIT {
         try (Mobula mobula = cluster.connect()) {
             var fit = fit(ELASTIC, mobula, "killed");
             awaitTraining(2);
-            cluster.kill("node-2");
-            awaitTraining(1);
+            try (var _ = cluster.keepDead("node-2")) {
+                awaitTraining(1);
+            }
             awaitTraining(2);
             assertEquals(1, finish(fit).restarts());
         }
