@@ -41,7 +41,9 @@ class ServedModelTest {
         rows.setLabel(new float[] {0, 0, 8, 9});
         Booster booster = XGBoost.train(rows, Map.of("nthread", 1), rounds, Map.of(), null, null);
         Path files = Files.createTempDirectory(folder, "model");
-        booster.saveModel(files.resolve("model.ubj").toString());
+        // Not saveModel, which can crash after other tests have unloaded copies of the native library
+        // (docs/xgboost.md).
+        Files.write(files.resolve("model.ubj"), booster.toByteArray("ubj"));
         models.add("delays", FolderSnapshot.save(ArtifactStore.folder(folder.resolve("store")), files), Map.of());
         return booster.predict(rows)[3][0];
     }
