@@ -418,7 +418,7 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-this-escape</arg>
+              <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-this-escape,-path</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -700,7 +700,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs>
-                <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-this-escape</arg>
+                <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic,-processing,-classfile,-serial,-this-escape,-path</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
