@@ -19,6 +19,7 @@
     <module>runtime</module>
     <module>ml-lib</module>
     <module>build/signatures</module>
+    <module>build/tools</module>
     <module>console/control-api</module>
     <module>examples</module>
     <module>benchmarks</module>
@@ -84,6 +85,8 @@
     <tests.integration>**/*IT.java</tests.integration>
     <!-- Comes before the name of a tool of the JDK that the Exec plugin runs. It would otherwise take the tool from the PATH. -->
     <jdk.tools>${java.home}/bin/</jdk.tools>
+    <!-- The arguments with which `java` runs a command of build/tools from its source. -->
+    <build.tool>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 "${maven.multiModuleProjectDirectory}/build/tools/src/main/java/io/mobula/build/Main.java"</build.tool>
     <!-- A link to the virtual environment of the tests, and the lists of its packages in ml-lib/python/src/test. -->
     <python.environment>${maven.multiModuleProjectDirectory}/target/python</python.environment>
     <python.packages>tools</python.packages>
@@ -468,8 +471,7 @@
               <removeUnusedImports />
               <includes>
                 <include>src/*/java/**/*.java</include>
-                <include>build/*.java</include>
-              </includes>
+                </includes>
               <excludes>
                 <exclude>target/**</exclude>
               </excludes>

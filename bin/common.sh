@@ -8,23 +8,14 @@ module_jars=()
 jvm_flags=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
 # Flags for the short lives of commands and programs. The JVM maps its cache without correcting addresses, and does not wait 0.3 s at its end for threads that read sockets.
 short_flags=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:UserThreadWaitAttemptsAtExit=0)
-# bin/dashboard begins a line with these words if it cannot bundle the dashboard.
-no_dashboard='Mobula is built without its dashboard:'
 
 say() { printf '%s\n' "$*" >&2; }
 fail() {
   say "mobula: $*"
   exit 1
 }
-# Time in milliseconds. Where `date` does not support nanoseconds, it prints an N, and the result has whole seconds.
-now_ms() {
-  local now
-  now=$(date +%s%N)
-  echo $((${now/%N/000000000} / 1000000))
-}
 # joined_by SEPARATOR WORD...: joins the words with the separator.
 joined_by() { local IFS=$1 && shift && echo "$*"; }
-seconds() { printf '%d.%d s' $(($1 / 1000)) $(($1 % 1000 / 100)); }
 
 # If no installed locale is set, Java reads arguments as ASCII and loses other letters. Then this selects UTF-8.
 use_utf8() {
@@ -41,34 +32,19 @@ use_jdk() {
   java=$JAVA_HOME/bin/java
 }
 
-# Runs Maven on the JDK that use_jdk has found. Tests find that JDK on their PATH, too.
-maven() {
-  # In a parallel build, Maven would warn for each module that the plugin which selects the JDK is not marked as thread-safe.
-  local quiet=-Dorg.slf4j.simpleLogger.log.org.apache.maven.lifecycle.internal.builder.BuilderCommon=error
-  PATH=$JAVA_HOME/bin:$PATH MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseParallelGC} "$root/mvnw" -B "$quiet" -f "$root/pom.xml" "$@"
-}
-
-# Runs Maven so that it prints only warnings, errors, and the lines of the compiler and of the tests.
-maven_briefly() {
-  local logger=-Dorg.slf4j.simpleLogger
-  maven "$logger.defaultLogLevel=warn" "$logger".log.org.apache.maven.plugin.{compiler,surefire}=info "$@"
-}
-
-# Builds Mobula in a clone. An archive made by bin/package has all jars and no build script.
+# Builds Mobula in a clone. An archive made by `mobula package` has all jars and no build script.
 build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
 
-# build_with_libraries TITLE MODULE: builds a module, and writes the class path of its libraries to its target/libraries.txt.
-build_with_libraries() {
-  local log=$root/$2/target/build.log begun
-  begun=$(now_ms)
-  say "Building $1 (once, until a source changes) ..."
-  mkdir -p "${log%/*}"
-  if ! maven -Pmodels -pl "$2" -am -Dmaven.test.skip=true \
-    package dependency:build-classpath -DincludeScope=runtime -Dmdep.outputFile=target/libraries.txt >"$log" 2>&1; then
-    grep -E '^\[(ERROR\]|WARNING\] .*\.java:)' "$log" | head -n 20 >&2 || tail -n 20 "$log" >&2
-    fail "The build failed. The complete log is in $log"
-  fi
-  say "Built in $(seconds $(($(now_ms) - begun)))."
+# is_built_after STAMP PATH...: whether the stamp exists, and no file in the paths is newer. Maven takes seconds to find
+# that nothing has changed, which is too long before each command.
+is_built_after() { [[ -f $1 && -z $(find "${@:2}" -newer "$1" -print -quit 2>/dev/null) ]]; }
+
+# Waits until no other build runs. The lock ends with this process and its children. Fails where flock is missing.
+lock_dist() {
+  command -v flock >/dev/null || return 1
+  mkdir -p "$dist"
+  exec 9>"$dist/.lock"
+  flock -n 9 || { say "Waiting for another build of Mobula, or for its AOT caches ..." && flock 9; }
 }
 
 # check_modules NAME...: ends with a message unless each is an optional module.

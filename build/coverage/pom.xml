@@ -59,8 +59,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/../../bin/python-environment</executable>
-              <commandlineArgs>--link "${python.environment}" ${python.packages}</commandlineArgs>
+              <executable>${jdk.tools}java</executable>
+              <commandlineArgs>${build.tool} python-environment --link "${python.environment}" ${python.packages}</commandlineArgs>
             </configuration>
           </execution>
           <execution>

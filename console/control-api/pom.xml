@@ -99,11 +99,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/../../bin/dashboard</executable>
-              <arguments>
-                <argument>bundle</argument>
-                <argument>${project.build.outputDirectory}/io/mobula/controlapi/static</argument>
-              </arguments>
+              <executable>${jdk.tools}java</executable>
+              <commandlineArgs>${build.tool} dashboard bundle "${project.build.outputDirectory}/io/mobula/controlapi/static"</commandlineArgs>
             </configuration>
           </execution>
         </executions>

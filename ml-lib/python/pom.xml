@@ -87,8 +87,8 @@
                 </goals>
                 <configuration>
                   <skip>${skipTests}</skip>
-                  <executable>${project.basedir}/../../bin/python-environment</executable>
-                  <commandlineArgs>--link "${python.environment}" ${python.packages}</commandlineArgs>
+                  <executable>${jdk.tools}java</executable>
+                  <commandlineArgs>${build.tool} python-environment --link "${python.environment}" ${python.packages}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

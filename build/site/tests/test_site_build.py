@@ -33,7 +33,7 @@ stateDiagram-v2
 
 @pytest.fixture(scope="module")
 def python() -> str:
-    return subprocess.check_output([ROOT / "bin/python-environment", "site"], text=True).strip() + "/python"
+    return subprocess.check_output([ROOT / "bin/tool", "python-environment", "site"], text=True).strip() + "/python"
 
 
 def build(python: str, root: Path, anchor: str) -> str:

@@ -16,7 +16,7 @@ class JarsHook(BuildHookInterface):
         if subprocess.run([root / "bin" / "build-dist", "--no-caches"]).returncode:
             raise SystemExit("Could not build Mobula's jars. The lines above say why.")
         licences = root / "dist" / "LICENCES.txt"
-        if subprocess.run([root / "bin" / "write-licences", licences]).returncode:
+        if subprocess.run([root / "bin" / "tool", "licences", licences]).returncode:
             raise SystemExit("Could not list the licences of the jars. The lines above say why.")
         build_data["force_include"][str(licences)] = "mobula/_dist/LICENCES.txt"
         files = [root / "mobula", *(root / "bin" / name for name in ("common.sh", "find-jdk", "make-aot"))]

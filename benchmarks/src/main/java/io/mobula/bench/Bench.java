@@ -53,7 +53,7 @@ public final class Bench {
         }
     }
 
-    /** The script {@code bin/bench} has the help for these options. */
+    /** The class {@code Benchmarks} in {@code build/tools} has the help for these options. */
     private static final class Arguments {
         @Option(names = "--only", paramLabel = "PATTERN")
         private List<String> patterns = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * @param work a temporary folder for compiled programs
  */
 record Folders(Path root, Path programs, Path cache, Path work) {
-    /** Reads the system properties that {@code bin/bench} sets. */
+    /** Reads the system properties that {@code mobula bench} sets. */
     static Folders with(Path work) {
         return new Folders(
                 property("root", ""),

@@ -32,11 +32,22 @@ class BuildScriptTest {
     private Path project;
 
     @BeforeEach
-    void copy() throws IOException {
-        Files.createDirectories(project.resolve("bin"));
+    void copyScripts() throws IOException {
         Files.createDirectories(project.resolve("dist/lib"));
-        for (String file : List.of("mobula", "bin/common.sh", "bin/build-dist", "bin/find-jdk"))
-            Files.copy(Path.of("../..").resolve(file), project.resolve(file));
+        copy("mobula", "bin/common.sh", "bin/build-dist", "bin/find-jdk", "bin/tool", "build/tools/src/main");
+    }
+
+    private void copy(String... paths) throws IOException {
+        Path clone = Path.of("../..");
+        for (String path : paths) {
+            try (Stream<Path> files = Files.walk(clone.resolve(path))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path copy = project.resolve(clone.relativize(file));
+                    Files.createDirectories(copy.getParent());
+                    Files.copy(file, copy);
+                }
+            }
+        }
     }
 
     private void build(String script) throws IOException {
@@ -77,7 +88,7 @@ class BuildScriptTest {
         String said = end(command);
         assertEquals("Building Mobula (once, until a source changes) ...\n", said);
         assertEquals(130, command.exitValue());
-        assertEquals(List.of(".lock", "build.log", "lib"), dist());
+        assertEquals(List.of(".lock", "lib"), dist());
     }
 
     @Test
@@ -144,7 +155,7 @@ class BuildScriptTest {
     void filesOfKilledBuildsAreDeletedAndThoseOfRunningBuildsStay() throws Exception {
         build("exit 1");
         String alive = "new." + ProcessHandle.current().pid();
-        for (String left : List.of("new.999999999", "old.999999999", ".mark.999999999", alive))
+        for (String left : List.of("new.999999999", "old.999999999", alive))
             Files.createDirectories(project.resolve("dist").resolve(left));
         Process failed = start("bin/build-dist");
         assertTrue(end(failed).contains("The build failed"));
@@ -153,21 +164,19 @@ class BuildScriptTest {
 
     @Test
     void withoutARecentNodeJsTheDashboardIsAPageThatSaysWhatToInstallAndItsCheckFails() throws Exception {
-        Files.createDirectories(project.resolve("console/dashboard/src"));
-        for (String file : List.of("bin/dashboard", "console/dashboard/src/missing.html"))
-            Files.copy(Path.of("../..").resolve(file), project.resolve(file));
+        copy("console/dashboard/src/missing.html");
         Path node = Files.writeString(project.resolve("bin/node"), "#!/bin/sh\necho v18.20.0\n");
         Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwx------"));
         String path = "PATH=" + node.getParent() + ":" + System.getenv("PATH");
         Path page = project.resolve("static/index.html");
 
         Process bundle =
-                start("env", path, "bin/dashboard", "bundle", page.getParent().toString());
+                start("env", path, "bin/tool", "dashboard", "bundle", page.getParent().toString());
         assertTrue(end(bundle).contains("Mobula is built without its dashboard: it needs Node.js 20.19"));
         assertEquals(0, bundle.exitValue());
         assertTrue(Files.readString(page).contains("Install Node.js"));
 
-        Process check = start("env", path, "bin/dashboard", "check");
+        Process check = start("env", path, "bin/tool", "dashboard", "check");
         assertTrue(end(check).contains("The dashboard cannot be checked"));
         assertEquals(1, check.exitValue());
     }

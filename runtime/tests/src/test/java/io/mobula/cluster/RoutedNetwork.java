@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Hosts that are connected by a router, which can drop, delay and lose their packets. No sender is told of a dropped
  * packet.
  *
- * <p>This JVM is the {@link #LAPTOP}. It must run in a network namespace of its own, as {@code bin/verify-network}
+ * <p>This JVM is the {@link #LAPTOP}. It must run in a network namespace of its own, as {@code mobula verify --network}
  * starts it, so the machine's own network is never changed. Host number {@code n} has the subnet {@code 10.77.n.0/24}.
  */
 final class RoutedNetwork implements AutoCloseable {

@@ -1,10 +1,15 @@
 package io.mobula.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.Locale;
 
-/** Measures for how long a fault holds the work up. {@code bin/verify-network} collects the printed lines. */
+/** Measures for how long a fault holds the work up. {@code mobula verify --network} shows the printed lines. */
 final class Stall {
+    /** Until work goes on, or a message names the fault. */
+    private static final Duration MAX_STALL = Duration.ofSeconds(15);
+
     private final String fault;
     private final long startNanos = System.nanoTime();
 
@@ -13,12 +18,13 @@ final class Stall {
         this.fault = fault;
     }
 
-    /** Prints the time since the fault. */
+    /** Prints the time since the fault, and fails if it is too long. */
     void ended(String outcome) {
         print(fault, outcome, Duration.ofNanos(System.nanoTime() - startNanos));
     }
 
     static void print(String fault, String outcome, Duration time) {
         System.out.printf(Locale.ROOT, "stall: %5.1f s  %s: %s%n", time.toMillis() / 1e3, fault, outcome);
+        assertTrue(time.compareTo(MAX_STALL) <= 0, fault + " held the work up for " + time + ". Was the machine busy?");
     }
 }

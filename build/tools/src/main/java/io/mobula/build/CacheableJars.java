@@ -1,3 +1,5 @@
+package io.mobula.build;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.lang.classfile.ClassElement;
@@ -29,11 +31,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Changes the jars of some libraries so that Java's AOT cache can contain their classes. {@code java CacheableJars.java LIB ORIGINALS NAME...} changes the jars in the folder LIB whose names start with a
- * NAME, and copies the original jars to the folder ORIGINALS.
+ * Changes the jars of some libraries so that Java's AOT cache can contain their classes.
  *
  * <p>The JVM does not cache class files older than Java 6, nor lambdas that are serialisable or have bridge methods, as all lambdas of Scala do. Without this change, each command would load picocli's
- * classes again, and each node would create 700 lambdas at its start. This program turns old class files into class files of Java 8, and such lambdas into ordinary ones. That is safe, because no code
+ * classes again, and each node would create 700 lambdas at its start. This class turns old class files into class files of Java 8, and such lambdas into ordinary ones. That is safe, because no code
  * serialises these lambdas or looks for their bridge methods by reflection.
  */
 final class CacheableJars {
@@ -63,10 +64,9 @@ final class CacheableJars {
                         .orElse(ClassHierarchyResolver.defaultResolver())));
     }
 
-    static void main(String[] arguments) throws IOException {
-        Path lib = Path.of(arguments[0]);
-        Path originals = Files.createDirectories(Path.of(arguments[1]));
-        List<String> names = List.of(arguments).subList(2, arguments.length);
+    /** Changes the jars in {@code lib} whose names start with one of the names, and keeps each in {@code originals}. */
+    static void change(Path lib, Path originals, List<String> names) throws IOException {
+        Files.createDirectories(originals);
         try (Stream<Path> files = Files.list(lib);
                 var classPath = new URLClassLoader(urls(lib))) {
             var jars = new CacheableJars(classPath);

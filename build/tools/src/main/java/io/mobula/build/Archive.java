@@ -1,0 +1,85 @@
+package io.mobula.build;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code mobula package}: makes an archive of Mobula for machines without its source code and without Maven. */
+final class Archive {
+    private static final String HELP = """
+            Usage: mobula package [--with MODULES] [FOLDER]
+
+            Writes the archive mobula-VERSION.tar.gz to FOLDER (default: dist). To use Mobula on another machine, unpack the archive
+            there and run ./mobula in it. The machine needs bash and a JDK 25 or newer. LICENCES.txt in the archive lists the
+            licences of the libraries.
+
+                  --with MODULES  Also pack these optional modules for `mobula --with`, such as data,s3.
+            """;
+    private static final String README = """
+            # Mobula VERSION
+
+            Needs bash and a JDK 25 or newer.
+
+                ./mobula demo                   # tunes, trains and serves a small model on a cluster of three processes
+                ./mobula cluster up --nodes 3   # starts a cluster
+                ./mobula run Program.java       # runs a program
+                ./mobula --help                 # lists all commands
+
+            To make all starts several times faster, run `bin/make-aot` once, and again after an update of the JDK. The pages in
+            [docs](docs) describe commands, settings and libraries. [LICENCES.txt](LICENCES.txt) lists the licences of the libraries.
+            """;
+    private static final List<String> CONTENTS = List.of(
+            "mobula",
+            "bin/common.sh",
+            "bin/demo",
+            "bin/find-jdk",
+            "bin/make-aot",
+            "dist/lib",
+            "dist/originals",
+            "docs",
+            "cluster-config/deploy");
+
+    private Archive() {}
+
+    static void run(Checkout checkout, List<String> words) throws IOException {
+        if (Help.printIfAsked(words, HELP)) return;
+        List<String> modules = List.of();
+        Path folder = checkout.dist();
+        boolean hasFolder = false;
+        for (var rest = words.iterator(); rest.hasNext(); ) {
+            String word = rest.next();
+            if (word.equals("--with") && modules.isEmpty()) {
+                modules = List.of((rest.hasNext() ? rest.next() : "").split(",", -1));
+                checkout.script("check_modules \"$@\"", modules).run();
+            } else if (hasFolder || word.startsWith("-")) {
+                throw Help.refusal("package", "Cannot use the argument " + word);
+            } else {
+                folder = Path.of(word).toAbsolutePath().normalize();
+                hasFolder = true;
+            }
+        }
+        IO.println(write(checkout, modules.stream().distinct().toList(), Files.createDirectories(folder)));
+    }
+
+    private static Path write(Checkout checkout, List<String> modules, Path folder) throws IOException {
+        // Node.js may have been installed since the last build.
+        if (Jars.lackDashboard(checkout)) Files.deleteIfExists(checkout.dist().resolve(Jars.STAMP));
+        checkout.buildJars();
+        if (Jars.lackDashboard(checkout))
+            throw new Failure("The archive needs the dashboard, which could not be built.");
+
+        String version = Xml.text(checkout.resolve("pom.xml"), "/project/version");
+        Path top = Files.createDirectory(Cleanup.temporaryFolder("package").resolve("mobula-" + version));
+        Licences.write(checkout, top.resolve("LICENCES.txt"), modules); // It builds the modules, too.
+        for (String path : CONTENTS) Folders.copy(checkout.resolve(path), top.resolve(path));
+        for (String module : modules)
+            Folders.copy(checkout.resolve("dist/modules/" + module), top.resolve("dist/modules/" + module));
+        Files.writeString(top.resolve("README.md"), README.replace("VERSION", version));
+
+        Path archive = folder.resolve(top.getFileName() + ".tar.gz");
+        Command.of("tar", "-C", top.getParent(), "-czf", archive, top.getFileName())
+                .run();
+        return archive;
+    }
+}

@@ -1,0 +1,47 @@
+package io.mobula.build;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/**
+ * Checks and tests the modules with large native libraries: the examples in {@code examples/models}, and each module
+ * with tests that run only with the property {@code tests.models}.
+ */
+final class JavaModelTests {
+    private JavaModelTests() {}
+
+    /** @param names the folders' names of the modules; none selects all */
+    static void run(Checkout checkout, List<String> names) throws IOException {
+        List<String> modules = modules(checkout, names);
+        var selection = List.of("-Pmodels", "-pl", String.join(",", modules));
+        checkout.buildJars();
+        var maven = new Maven(checkout);
+        maven.briefly(selection, "spotless:check").run();
+
+        // Error Prone checks only the classes that are compiled in this run.
+        for (String module : modules)
+            for (String output : List.of(Jars.STAMP, "classes", "test-classes", "maven-status", "surefire-reports"))
+                Folders.delete(checkout.resolve(module + "/target/" + output));
+        List<String> tests =
+                TestClass.in(checkout, modules).stream().map(TestClass::path).toList();
+        maven.briefly(selection, "-am", "-Pchecks", "-Dmaven.clean.skip=true", "-Dspotless.check.skip=true")
+                .with(ModuleTests.only(tests), "-Dtests.models=true", "-Dtests.long=true")
+                .with("-Dtests.product=" + checkout.classPath(), "--fail-at-end", "test")
+                .run();
+    }
+
+    private static List<String> modules(Checkout checkout, List<String> names) throws IOException {
+        var modules = new LinkedHashSet<String>();
+        for (TestClass test : TestClass.mentioning(checkout, "\"tests.models\"")) modules.add(test.module());
+        modules.addAll(checkout.modelExamples());
+        if (names.isEmpty()) return List.copyOf(modules);
+        return names.stream()
+                .map(name -> modules.stream()
+                        .filter(module -> Path.of(module).endsWith(name))
+                        .findFirst()
+                        .orElseThrow(() -> new Failure("No module with models is named '" + name + "'.")))
+                .toList();
+    }
+}

@@ -1,0 +1,50 @@
+package io.mobula.build;
+
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A part of the slowest tests. CI runs the upgrades for each commit, and one other part. */
+enum Part {
+    UPGRADE,
+    RUNTIME,
+    NETWORKS,
+    DRILLS,
+    LIBRARIES,
+    CONSOLE,
+    MODELS,
+    DELIVERY;
+
+    /** From Monday to Sunday. */
+    static final List<Part> BY_WEEKDAY = List.of(RUNTIME, NETWORKS, DRILLS, LIBRARIES, CONSOLE, MODELS, DELIVERY);
+
+    static Part named(String name) {
+        return Stream.of(values())
+                .filter(part -> part.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> Help.refusal("verify", "There is no part " + name));
+    }
+
+    /** The day in UTC chooses, not the commit's hash, so that the fix for a failure gets the part that has failed. */
+    static Part ofLastCommit(Checkout checkout) {
+        var lines = new ArrayList<String>();
+        if (!Command.of("git", "-C", checkout.root(), "log", "-1", "--format=%ct")
+                .succeeds(lines::add))
+            throw Help.refusal("verify", "This folder has no commit that could choose a part. Name one");
+        return at(Instant.ofEpochSecond(Long.parseLong(lines.getLast())));
+    }
+
+    static Part at(Instant time) {
+        DayOfWeek day = time.atOffset(ZoneOffset.UTC).getDayOfWeek();
+        return BY_WEEKDAY.get(day.getValue() - 1);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
