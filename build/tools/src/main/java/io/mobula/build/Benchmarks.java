@@ -15,7 +15,7 @@ final class Benchmarks {
 
             Measures Mobula on this machine. It begins with whole programs on a running node, each timed from the start of its
             process to its end. Then it measures rates after a warm-up: Ray's microbenchmarks, large puts, HTTP requests, sweeps,
-            training and triggers, and durable steps embedded and on three control nodes. All this takes about a quarter of an hour.
+            training and triggers, and durable steps embedded and on three control nodes. All this takes about half an hour.
             For reliable results, run nothing else on the machine meanwhile.
 
                   --peer NAME,...  Measure these systems too, and only the tables that include them:
@@ -74,7 +74,9 @@ final class Benchmarks {
                 .with("-Dmobula.bench.programs=" + checkout.resolve("benchmarks/programs"))
                 .with("-Dmobula.bench.cache=" + UserCache.folder())
                 .with("-cp", checkout.classPath() + File.pathSeparator + checkout.resolve("benchmarks/target/classes"))
-                .with("io.mobula.bench." + program, words.subList(program.equals(DEFAULT_PROGRAM) ? 0 : 1, words.size()))
+                .with(
+                        "io.mobula.bench." + program,
+                        words.subList(program.equals(DEFAULT_PROGRAM) ? 0 : 1, words.size()))
                 .withoutVariable("MOBULA_ADDRESS")
                 .run();
     }

@@ -51,6 +51,7 @@ final class CacheableJars {
             ConstantDescs.CD_MethodHandle,
             ConstantDescs.CD_MethodType);
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Entry(JarEntry entry, byte[] bytes) {}
 
     private final ClassFile classFile;
@@ -115,7 +116,7 @@ final class CacheableJars {
         String name = file.entry.getName();
         if (!name.endsWith(".class") || name.startsWith("META-INF/") || name.endsWith("module-info.class"))
             return bytes;
-        boolean old = ((bytes[6] & 0xff) << 8 | bytes[7] & 0xff) < JAVA_6;
+        boolean old = ((bytes[6] & 0xff) << 8 | (bytes[7] & 0xff)) < JAVA_6;
         if (!old && !new String(bytes, StandardCharsets.ISO_8859_1).contains(SERIALISABLE)) return bytes;
         ClassTransform lambdas = ClassTransform.transformingMethodBodies(CacheableJars::plainLambda);
         return classFile.transformClass(
@@ -144,6 +145,6 @@ final class CacheableJars {
         if ((flags & BRIDGES) == 0) return true;
         int bridges = (Integer) arguments.get(4);
         // Scala adds a bridge method with the lambda's exact types, for calls through structural types.
-        return bridges == 0 || bridges == 1 && arguments.get(5).equals(arguments.get(2));
+        return bridges == 0 || (bridges == 1 && arguments.get(5).equals(arguments.get(2)));
     }
 }

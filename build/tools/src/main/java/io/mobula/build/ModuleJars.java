@@ -24,7 +24,8 @@ final class ModuleJars {
             if (!entry.isEmpty() && !Files.exists(checkout.dist().resolve("lib").resolve(jar.getFileName())))
                 Files.copy(jar, fresh.resolve(jar.getFileName()));
         }
-        Path folder = Files.createDirectories(checkout.dist().resolve("modules")).resolve(name);
+        Path folder =
+                Files.createDirectories(checkout.dist().resolve("modules")).resolve(name);
         Folders.delete(folder);
         Files.move(fresh, folder);
     }

@@ -21,7 +21,8 @@ final class ModuleTests {
             """;
 
     /** The search for races rewrites classes of java.util. */
-    private static final String FOR_RACES = " -XX:+EnableDynamicAgentLoading --add-opens java.base/java.util=ALL-UNNAMED";
+    private static final String FOR_RACES =
+            " -XX:+EnableDynamicAgentLoading --add-opens java.base/java.util=ALL-UNNAMED";
 
     private ModuleTests() {}
 

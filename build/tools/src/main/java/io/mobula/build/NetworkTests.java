@@ -43,7 +43,8 @@ final class NetworkTests {
                         "-Dtests.product=" + checkout.classPath()));
         IO.println("For how long each fault held the work up:");
         for (Path output : Folders.list(checkout.resolve("runtime/tests/target/surefire-reports"), "*-output.txt"))
-            for (String line : new String(Files.readAllBytes(output), UTF_8).lines().toList())
+            for (String line :
+                    new String(Files.readAllBytes(output), UTF_8).lines().toList())
                 if (line.startsWith(STALL)) IO.println("  " + line.substring(STALL.length()));
     }
 
@@ -54,7 +55,8 @@ final class NetworkTests {
             if (!Command.isOnPath(program))
                 return Optional.of("the command " + program + " is missing. Install iproute2 and util-linux.");
         var said = new ArrayList<String>();
-        if (!Command.of(ISOLATED, "--pid", "--mount-proc", "--kill-child", "true").succeeds(said::add))
+        if (!Command.of(ISOLATED, "--pid", "--mount-proc", "--kill-child", "true")
+                .succeeds(said::add))
             return Optional.of("this account may not create namespaces " + said
                     + ". Run them as root, or in a container with --privileged.");
         if (!Command.of(ISOLATED, "sh", "-ec", DEVICES).succeeds(said::add))
@@ -66,8 +68,8 @@ final class NetworkTests {
     private static Path isolatedJava() throws IOException {
         Path home = Cleanup.temporaryFolder("network");
         Files.copy(Checkout.JDK.resolve("release"), home.resolve("release")); // Maven reads the version in it.
-        String script =
-                "#!/bin/sh\nexec %s \"$JAVA_HOME/bin/java\" -Duser.home=\"$HOME\" \"$@\"\n".formatted(String.join(" ", ISOLATED));
+        String script = "#!/bin/sh\nexec %s \"$JAVA_HOME/bin/java\" -Duser.home=\"$HOME\" \"$@\"\n"
+                .formatted(String.join(" ", ISOLATED));
         Path java = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("java"), script);
         return Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }

@@ -26,14 +26,16 @@ final class PythonModelTests {
     private PythonModelTests() {}
 
     static void run(Checkout checkout) throws IOException {
-        Path python = PythonEnvironment.programs(checkout, List.of("tools", "models")).resolve("python");
+        Path python =
+                PythonEnvironment.programs(checkout, List.of("tools", "models")).resolve("python");
         Path work = Cleanup.temporaryFolder("mlflow");
         int port = freePort();
         Process server = startMlflow(python, port, work);
         try {
             test(checkout, python, awaitAddress(server, port, work), work);
         } finally { // Its workers would outlive the server.
-            Cleanup.stop(Stream.concat(server.descendants(), Stream.of(server.toHandle())).toList());
+            Cleanup.stop(Stream.concat(server.descendants(), Stream.of(server.toHandle()))
+                    .toList());
         }
     }
 
@@ -65,7 +67,8 @@ final class PythonModelTests {
     private static String awaitAddress(Process server, int port, Path work) throws IOException {
         String address = "http://127.0.0.1:" + port;
         while (!answers(address + "/health")) {
-            if (!server.isAlive()) throw new Failure("The MLflow server has ended:\n" + Files.readString(work.resolve("log")));
+            if (!server.isAlive())
+                throw new Failure("The MLflow server has ended:\n" + Files.readString(work.resolve("log")));
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
         return address;
@@ -79,7 +82,11 @@ final class PythonModelTests {
 
     private static boolean answers(String url) {
         try {
-            URI.create(url).toURL().openConnection(Proxy.NO_PROXY).getInputStream().close();
+            URI.create(url)
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY)
+                    .getInputStream()
+                    .close();
             return true;
         } catch (IOException notYet) {
             return false;

@@ -66,8 +66,7 @@ final class Stages {
     /** Waits for the work, also after another stage has failed. The stage's time is that of the wait. */
     void join(String name, Background work) {
         work.passes.ifPresentOrElse(
-                passes -> await(name, passes::join),
-                () -> rows.add(new Row(Result.SKIPPED, name, "")));
+                passes -> await(name, passes::join), () -> rows.add(new Row(Result.SKIPPED, name, "")));
     }
 
     /** Prints a line of Maven. The summary repeats its list of failed tests, which may be far above by then. */

@@ -14,7 +14,8 @@ final class Xml {
 
     static String text(Path file, String xpath) throws IOException {
         try {
-            var document = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
+            var document =
+                    DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
             return XPathFactory.newInstance().newXPath().evaluate(xpath, document);
         } catch (ParserConfigurationException | SAXException | XPathExpressionException failed) {
             throw new IOException("Cannot read " + xpath + " in " + file, failed);

@@ -61,8 +61,8 @@ class ClientsIT {
     void fuzzingWithSchemathesisFindsNoFault() throws IOException {
         install("schemathesis==4.32.5");
         Cluster cluster = startCluster("--set", "jobs.max-running=0");
-        Outside.run(outside.command(java("io.mobula.examples.workflow.Main"))
-                .variable("MOBULA_ADDRESS", cluster.address));
+        Outside.run(
+                outside.command(java("io.mobula.examples.workflow.Main")).variable("MOBULA_ADDRESS", cluster.address));
         Command fuzzer = installed("schemathesis", "--config-file", CLIENTS.resolve("schemathesis.toml"));
         Outside.run(cluster.knownTo(fuzzer.with("run", cluster.openApi())));
     }

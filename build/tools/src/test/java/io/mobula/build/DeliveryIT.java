@@ -51,7 +51,8 @@ class DeliveryIT {
 
     @AfterEach
     void stopCluster() {
-        if (Files.exists(outside.cluster())) outside.command(unpacked(), "cluster", "down").succeeds(_ -> {});
+        if (Files.exists(outside.cluster()))
+            outside.command(unpacked(), "cluster", "down").succeeds(_ -> {});
     }
 
     @Test
@@ -76,7 +77,8 @@ class DeliveryIT {
         Path programs = folder.resolve("venv/bin");
         outside.run("python3", "-m", "venv", "venv");
         Outside.run(PythonEnvironment.pipInstall(programs.getParent(), wheel));
-        Path letters = write("letters/letters.py", examples("python-client.md", "python").getFirst());
+        Path letters = write(
+                "letters/letters.py", examples("python-client.md", "python").getFirst());
         Command program = outside.command(programs.resolve("python"), "letters.py");
         List<String> said = Outside.run(program.in(letters.getParent()).firstOnPath(programs));
         assertTrue(said.contains("letters-1 counted 8 letters"), said::toString);

@@ -62,8 +62,8 @@ class TestSelectionTest {
             -Da=b       | Name a module or a test class
             """)
     void wordsThatSelectNothingDefiniteAreRefused(String words, String reason) {
-        String message = assertThrows(Failure.class, () -> select(words.split(" ", -1)))
-                .getMessage();
+        String message =
+                assertThrows(Failure.class, () -> select(words.split(" ", -1))).getMessage();
         assertTrue(message.contains(reason), message);
     }
 

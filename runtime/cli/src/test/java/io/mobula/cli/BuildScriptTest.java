@@ -170,8 +170,8 @@ class BuildScriptTest {
         String path = "PATH=" + node.getParent() + ":" + System.getenv("PATH");
         Path page = project.resolve("static/index.html");
 
-        Process bundle =
-                start("env", path, "bin/tool", "dashboard", "bundle", page.getParent().toString());
+        Process bundle = start(
+                "env", path, "bin/tool", "dashboard", "bundle", page.getParent().toString());
         assertTrue(end(bundle).contains("Mobula is built without its dashboard: it needs Node.js 20.19"));
         assertEquals(0, bundle.exitValue());
         assertTrue(Files.readString(page).contains("Install Node.js"));
