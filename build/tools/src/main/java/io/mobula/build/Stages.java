@@ -1,5 +1,6 @@
 package io.mobula.build;
 
+import java.io.Console;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,9 @@ final class Stages {
     }
 
     private static String paint(Result result, String text) {
-        boolean hasColours = System.console() != null
+        boolean hasColours = Optional.ofNullable(System.console())
+                        .filter(Console::isTerminal)
+                        .isPresent()
                 && System.getenv().getOrDefault("NO_COLOR", "").isEmpty()
                 && !System.getenv().getOrDefault("TERM", "dumb").equals("dumb");
         return hasColours ? "\033[" + result.colour + "m" + text + "\033[0m" : text;
