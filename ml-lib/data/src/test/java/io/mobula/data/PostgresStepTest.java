@@ -119,12 +119,39 @@ class PostgresStepTest extends SqlStepTest {
     }
 
     @Test
-    void aSettingForOneTransactionNeedsOne() throws IOException {
-        var _ = result("run: CREATE TABLE t (n INT); INSERT INTO t VALUES (1)");
-        assertFails("run: SET LOCAL search_path = other; DELETE FROM t\ntransaction: false", "ignores the setting");
+    void aSettingForOneTransactionLastsToTheEndOfItsText() throws IOException {
+        String own = "\ntransaction: false";
+        var _ = result("""
+                run:
+                  - CREATE TABLE t (n INT, s TEXT)
+                  - SET LOCAL lock_timeout = '7s'; INSERT INTO t VALUES (:n, current_setting('lock_timeout'))
+                  - INSERT INTO t VALUES (3, current_setting('lock_timeout')); VACUUM t
+                batch: [{n: 1}, {n: 2}]""" + own);
+        assertFails("run: [SET LOCAL search_path = other, DELETE FROM t]" + own, "ignores the setting");
+        assertFails("run: SET TRANSACTION READ ONLY; DELETE FROM t" + own, "read-only transaction");
         assertEquals(
-                "[{\"n\":1}]",
-                rows("run: BEGIN; SET LOCAL lock_timeout = 0; COMMIT; SELECT n FROM t\ntransaction: false"));
+                "[{\"s\":\"7s\"},{\"s\":\"7s\"},{\"s\":\"0\"}]",
+                rows("run: SET LOCAL lock_timeout = 0; SELECT s FROM t ORDER BY n" + own));
+        assertEquals(
+                1L,
+                result("run: SET LOCAL lock_timeout = 0; DELETE FROM t WHERE n = 3" + own)
+                        .get("count"));
+        assertEquals(
+                "[{\"n\":2}]", rows("run: BEGIN; SET LOCAL lock_timeout = 0; COMMIT; SELECT count(*) n FROM t" + own));
+    }
+
+    @Test
+    void aDeleteThatWouldRepeatForABatchChangesNothing() throws IOException {
+        var _ = result("run: CREATE TABLE t (n INT); INSERT INTO t VALUES (9)");
+        String batch = "\nbatch: [{n: 1}, {n: 2}]";
+        assertFails("run: DELETE FROM t; INSERT INTO t VALUES (:n)" + batch, "give it an item of its own");
+        assertEquals("[{\"n\":9}]", rows("run: SELECT n FROM t"));
+
+        var _ = result("run: [DELETE FROM t, 'INSERT INTO t VALUES (:n)']" + batch);
+        assertEquals("[{\"n\":1},{\"n\":2}]", rows("run: SELECT n FROM t ORDER BY n"));
+
+        var _ = result("run: SELECT :n; DELETE FROM t; INSERT INTO t VALUES (:n)" + batch);
+        assertEquals("[{\"n\":2}]", rows("run: SELECT n FROM t"));
     }
 
     @Test

@@ -124,6 +124,26 @@ class SqlStepTest extends SqlStepFixture {
     }
 
     @Test
+    void objectsForInChangeNothing() throws IOException {
+        var _ = result("run: CREATE TABLE t (s TEXT); INSERT INTO t VALUES ('a'), ('b')");
+        String start = "transaction: false\nrun: DELETE FROM t WHERE s = 'b'; DELETE FROM t WHERE s NOT IN (:keep)\n";
+        assertFails(start + "with: {keep: [{s: a}]}", "IN gets an object from :keep");
+        assertFails(start + "with: {keep: {s: a}}", "IN gets an object from :keep");
+        assertFails(start + "with: {keep: [b, [a]]}", "IN gets an inner list from :keep");
+        assertEquals("[{\"s\":\"a\"},{\"s\":\"b\"}]", rows("run: SELECT s FROM t ORDER BY s"));
+    }
+
+    @Test
+    void inComparesObjectsWithAColumnForJson() throws IOException {
+        var _ = result("run: CREATE TABLE t (doc %s); INSERT INTO t VALUES (:a), (:b)\nwith: {a: {n: 1}, b: {n: 2}}"
+                .formatted(url().startsWith("jdbc:postgresql:") ? "JSONB" : "JSON"));
+        assertEquals(
+                1L,
+                result("run: DELETE FROM t WHERE doc NOT IN (:keep)\nwith: {keep: [{n: 1}, {n: 3}]}")
+                        .get("count"));
+    }
+
+    @Test
     void ownTransactionsMustFitTheSetting() throws IOException {
         assertFails("run: [SELECT 1, commit, SELECT 2]", "a statement ends the transaction");
         assertFails("run: BEGIN; SELECT 1; END;", "a statement ends the transaction");

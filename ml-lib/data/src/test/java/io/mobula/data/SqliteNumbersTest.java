@@ -67,13 +67,41 @@ class SqliteNumbersTest extends SqliteFixture {
     void aDecimalThatATextColumnWouldSpellDifferentlyChangesNothing() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s REAL)", "INSERT INTO u VALUES (1.5), (2)");
         prepare("INSERT INTO t VALUES ('1.50'), ('2.5'), ('10')");
-        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)"))
+        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)", "S BETWEEN 0 AND :v"))
             assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}", "turns into '1.5'");
         assertEquals("1.50 2.5 10", content("SELECT s FROM t"));
 
         var _ = result("run: DELETE FROM t WHERE s = :a; DELETE FROM t WHERE s <> :b; DELETE FROM u WHERE s <> :c"
                 + "\nwith: {a: 2.5, b: '1.50', c: 1.50}");
         assertEquals("1.50 1.5", content("SELECT s FROM t UNION ALL SELECT s FROM u"));
+    }
+
+    @Test
+    void onlyATextColumnGetsTheDigitsOfAnInsertedDecimal() throws Exception {
+        prepare("CREATE TABLE \"a t\" (n, twice AS (n * 2), \"the s\" VARCHAR(9))");
+        List<String> inserts = List.of(
+                "INSERT INTO \"a t\" VALUES (:v, :v)",
+                "INSERT OR IGNORE INTO main.[A T] AS x ([The s], n) VALUES (:v, :v) ON CONFLICT DO NOTHING",
+                "REPLACE INTO `a t` VALUES (max(0, :v), /* , */ :v), ((SELECT :v FROM (SELECT 1, 2)), :v)",
+                "INSERT INTO \"a t\" SELECT min(:v, 2), :v WHERE :v < 1 + 1",
+                "WITH c AS (SELECT 1, 2) INSERT INTO \"a t\" (\"the s\", n) SELECT DISTINCT :v, :v FROM c");
+        var _ = result("run: |\n  " + String.join(";\n  ", inserts) + "\nwith: {v: 1.50}");
+        assertEquals(
+                "1.5,'1.50' ".repeat(6).strip(), content("SELECT quote(n) || ',' || quote(\"the s\") FROM \"a t\""));
+    }
+
+    @Test
+    void aTableThatTheStepCreatesKeepsTheDigitsOfABatch() throws Exception {
+        var _ = result("""
+                run: [CREATE TABLE t (s TEXT), 'INSERT INTO t VALUES (:v)']
+                batch: [{v: 1.50}, {v: 12345678901234567890.0123456789}, {v: 7}, {v: 100000000000000000000}]
+                """);
+        assertEquals("1.50 12345678901234567890.0123456789 7 100000000000000000000", content("SELECT s FROM t"));
+
+        assertFails(
+                "run: DELETE FROM t; CREATE TEMP TABLE u (s TEXT); DELETE FROM u WHERE s <> :v\nwith: {v: 1.50}",
+                "turns into '1.5'");
+        assertEquals("4", content("SELECT count(*) FROM t"));
     }
 
     @Test

@@ -46,6 +46,33 @@ class SqliteParametersTest extends SqliteFixture {
     }
 
     @Test
+    void theRowsOfAQueryAreRefusedForInAndTheirColumnIsTaken() throws Exception {
+        prepare("CREATE TABLE t (id)", "INSERT INTO t VALUES (1), (2), (3)");
+        String workflow = """
+                name: keep
+                inputs: {text: text}
+                steps:
+                  query: {sql: {database: &db {url-in-secret: db}, run: SELECT id FROM t WHERE id < 3}}
+                  ids:
+                    for-each: ${{ steps.query.rows }}
+                    steps: {id: {value: "${{ item.id }}"}}
+                  clean:
+                    sql:
+                      database: *db
+                      run: DELETE FROM t WHERE id NOT IN (:keep)
+                      with: {keep: "${{ %s }}"}
+                """;
+        Path rows = Files.writeString(folder.resolve("rows.yaml"), workflow.formatted("steps.query.rows"));
+        var refusal = assertThrows(RuntimeException.class, () -> start(rows).result(LIMIT));
+        assertTrue(String.valueOf(refusal.getMessage()).contains("IN gets an object from :keep"), refusal::getMessage);
+        assertEquals("1 2 3", content("SELECT id FROM t"));
+
+        var _ = start(Files.writeString(folder.resolve("ids.yaml"), workflow.formatted("steps.ids")))
+                .result(LIMIT);
+        assertEquals("1 2", content("SELECT id FROM t"));
+    }
+
+    @Test
     void aListThatInWouldTakeForOneTextChangesNothing() throws Exception {
         prepare("CREATE TABLE t (id)", "INSERT INTO t VALUES (1), (2), (3)");
         String with = ")\nwith: {keep: [1, 2]}";

@@ -43,7 +43,7 @@ final class SqlBinder {
                     && text.contains("\\")
                     && !HEX_BYTES.matcher(text).matches());
 
-    private final PreparedStatement statement;
+    private final Connection connection;
     private final String sql;
     private final SqlDialect dialect;
 
@@ -53,26 +53,40 @@ final class SqlBinder {
     /** The reason if the server cannot describe the statement at all. */
     private Optional<SQLException> undescribable = Optional.empty();
 
-    SqlBinder(SqlDialect dialect, PreparedStatement statement, String sql) {
-        this.statement = statement;
+    SqlBinder(SqlDialect dialect, Connection connection, String sql) {
+        this.connection = connection;
         this.sql = sql;
         this.dialect = dialect;
     }
 
-    void bind(List<@Nullable Object> values) throws SQLException {
+    /** Whether the database tells that the place of this object or list has a type for JSON. */
+    boolean takesJson(List<@Nullable Object> values, int index) throws SQLException {
+        if (!placeTypes.containsKey(index)) findTypes(values, places(values, SqlBinder::isJsonText));
+        return String.valueOf(placeTypes.get(index)).matches("(?i)jsonb?");
+    }
+
+    void bind(PreparedStatement statement, List<@Nullable Object> values) throws SQLException {
         var fitted = new ArrayList<@Nullable Object>(values);
         if (dialect == SqlDialect.POSTGRES)
             for (Predicate<@Nullable Object> kind : DOUBTFUL_KINDS) {
-                List<Integer> places = IntStream.range(0, values.size())
-                        .filter(index -> kind.test(values.get(index)))
-                        .boxed()
-                        .toList();
+                List<Integer> places = places(values, kind);
                 if (!placeTypes.keySet().containsAll(places)) findTypes(values, places);
                 if (undescribable.isPresent() && places.stream().anyMatch(index -> mayBeChanged(values.get(index))))
                     throw undescribable.get();
                 for (int index : places) fitted.set(index, fitted(values.get(index), placeTypes.get(index)));
             }
         setAll(statement, fitted);
+    }
+
+    static boolean isJsonText(@Nullable Object value) {
+        return value instanceof Map || value instanceof List;
+    }
+
+    private static List<Integer> places(List<@Nullable Object> values, Predicate<@Nullable Object> kind) {
+        return IntStream.range(0, values.size())
+                .filter(index -> kind.test(values.get(index)))
+                .boxed()
+                .toList();
     }
 
     /** A time in UTC has the same day with and without a conversion. */
@@ -108,7 +122,6 @@ final class SqlBinder {
     /** Has the server describe the statement, which does not run it. Returns the server's refusal. */
     private Optional<SQLException> askForTypes(List<@Nullable Object> values, List<Integer> places)
             throws SQLException {
-        Connection connection = statement.getConnection();
         Savepoint before = connection.getAutoCommit() ? null : connection.setSavepoint();
         Optional<SQLException> refusal = Optional.empty();
         try (PreparedStatement question = connection.prepareStatement(sql)) {

@@ -13,12 +13,16 @@ final class SqlFailure extends SQLException implements RetryAdvice {
     /** The classes of SQLSTATE for a missing feature, wrong data, a constraint, the transaction's state, a login, and wrong SQL. */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|25|28|42)...");
 
-    private static final String NOTHING_RAN = "Nothing was run, because ";
-
+    private final String reason;
     private final boolean retryMayHelp;
 
     private SqlFailure(String message, @Nullable String state, boolean retryMayHelp) {
+        this(message, message, state, retryMayHelp);
+    }
+
+    private SqlFailure(String message, String reason, @Nullable String state, boolean retryMayHelp) {
         super(message, state);
+        this.reason = reason;
         this.retryMayHelp = retryMayHelp;
     }
 
@@ -28,12 +32,12 @@ final class SqlFailure extends SQLException implements RetryAdvice {
 
     /** @param reason completes "because" */
     static SqlFailure refusal(String reason) {
-        return lasting(NOTHING_RAN + reason);
+        return new SqlFailure("Nothing was run, because " + reason, reason, null, false);
     }
 
-    /** The message of a {@link #refusal}, for the check of a file. */
+    /** The reason of a {@link #refusal}, for the check of a file. For other failures it is the message. */
     String reason() {
-        return String.valueOf(getMessage()).replace(NOTHING_RAN, "");
+        return reason;
     }
 
     /** @param action completes "Could not" */

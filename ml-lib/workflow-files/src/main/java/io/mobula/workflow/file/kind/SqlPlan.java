@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,15 +13,17 @@ import java.util.stream.Stream;
  * @param setup runs first, before the step begins its transaction
  */
 record SqlPlan(List<Part> setup, List<Group> groups) {
-    /** Outside a transaction, PostgreSQL answers these with a warning and goes on. */
-    private static final Pattern FOR_ONE_TRANSACTION = Pattern.compile("(?i)set\\s++(?:local|transaction)\\b");
-
     /**
      * Statements that follow each other.
      *
      * @param repeats whether all of them run for the first item of the batch, then all for the second, and so on
+     * @param commits whether the step ends each round with {@code COMMIT}
      */
-    record Group(List<Part> parts, boolean repeats) {
+    record Group(List<Part> parts, boolean repeats, boolean commits) {
+        Group(List<Part> parts, boolean repeats) {
+            this(parts, repeats, false);
+        }
+
         /** The values from the batch for each round. */
         List<Map<?, ?>> items(SqlSession.Work work) {
             return repeats ? work.batch() : List.of(Map.of());
@@ -45,23 +46,11 @@ record SqlPlan(List<Part> setup, List<Group> groups) {
             if (skipped == 0 || skipped < parts.size())
                 groups.addAll(group(parts.subList(skipped, parts.size()), common, dialect));
         }
-        if (dialect == SqlDialect.SQLITE || dialect == SqlDialect.POSTGRES) checkTransactions(all, isTransaction);
+        if (dialect == SqlDialect.SQLITE || dialect == SqlDialect.POSTGRES)
+            SqlTransactions.checkParts(all, isTransaction);
         if (dialect == SqlDialect.SQLITE) SqliteStatements.check(twoRounds(groups), isTransaction);
-        if (dialect == SqlDialect.POSTGRES && !isTransaction) checkLocalSettings(all);
-        return new SqlPlan(setup, groups);
-    }
-
-    /** Refuses values that do not fit their statements. */
-    void checkValues(SqlSession.Work work) throws SqlFailure {
-        for (Group group : groups)
-            for (Part part : group.parts)
-                try {
-                    for (Map<?, ?> item : group.items(work)) {
-                        var _ = part.text().bind(work.parameters(), item);
-                    }
-                } catch (SqlFailure wrong) {
-                    throw SqlFailure.refusal("in " + part.place() + " " + wrong.getMessage());
-                }
+        boolean losesSettings = dialect == SqlDialect.POSTGRES && !isTransaction;
+        return new SqlPlan(setup, losesSettings ? PostgresLocalSettings.enclose(groups) : groups);
     }
 
     /** A text that needs the batch repeats as a whole, as it must where the server divides it. */
@@ -75,9 +64,9 @@ record SqlPlan(List<Part> setup, List<Group> groups) {
         if (first > 0 && dialect == SqlDialect.DUCKDB && first == parts.size() - 1)
             return List.of(new Group(parts.subList(0, first), false), new Group(List.of(parts.getLast()), true));
         if (first > 0 && (dialect == SqlDialect.DUCKDB || dialect == SqlDialect.SQLITE))
-            throw SqlFailure.refusal(parts.getFirst().place()
-                    + " has no parameter from \"batch\", but begins a text that runs for each object."
-                    + " To run it once, give it an item of its own in \"run\"");
+            throw SqlRepetition.refusal(parts.getFirst().place());
+        // Workflows for servers may rely on a repeated start that sets a variable or inserts a parent row.
+        SqlRepetition.check(parts, common, dialect);
         return List.of(new Group(parts, true));
     }
 
@@ -87,24 +76,5 @@ record SqlPlan(List<Part> setup, List<Group> groups) {
                 .flatMap(group -> group.repeats ? Stream.of(group, group) : Stream.of(group))
                 .flatMap(group -> group.parts.stream())
                 .toList();
-    }
-
-    private static void checkTransactions(List<Part> parts, boolean isTransaction) throws SqlFailure {
-        try {
-            SqlTransactions.check(parts.stream().map(SqlTransactions::code).toList(), isTransaction);
-        } catch (IllegalArgumentException wrong) {
-            throw SqlFailure.refusal(String.valueOf(wrong.getMessage()));
-        }
-    }
-
-    private static void checkLocalSettings(List<Part> parts) throws SqlFailure {
-        boolean isOpen = false;
-        for (Part part : parts) {
-            String code = SqlTransactions.code(part);
-            if (!isOpen && FOR_ONE_TRANSACTION.matcher(code).lookingAt())
-                throw SqlFailure.refusal("PostgreSQL ignores the setting in " + part.place()
-                        + " outside a transaction. Put it between BEGIN and COMMIT, or remove \"transaction: false\"");
-            isOpen = !SqlTransactions.ends(code) && (isOpen || SqlTransactions.opens(code));
-        }
     }
 }

@@ -18,6 +18,7 @@ final class SqlSession {
     private static final int ROWS_PER_TRIP = 500;
     private static final Duration CANCEL_PAUSE = Duration.ofMillis(500);
     private static final int MAX_CANCELS = 10;
+    private static final Part COMMIT = new Part("the commit at the end of a text", SqlText.parse("COMMIT"));
 
     /** @param batch has the parameters that {@code parameters} lacks */
     record Work(
@@ -27,7 +28,7 @@ final class SqlSession {
             boolean isTransaction,
             int maxRows) {}
 
-    private record Link(Connection connection, SqlDialect dialect) {}
+    private record Link(Connection connection, SqlDialect dialect, SqlValues values) {}
 
     private interface Action {
         SqlResult run() throws SQLException;
@@ -83,8 +84,10 @@ final class SqlSession {
             throw SqlFailure.of("connect to the database", failure);
         }
         try {
-            var link = new Link(connection, dialect(connection));
-            SqlPlan plan = plan(link);
+            SqlDialect dialect = dialect(connection);
+            var link = new Link(connection, dialect, new SqlValues(connection, dialect, work));
+            SqlPlan plan = SqlPlan.of(work.statements, work.parameters.keySet(), work.isTransaction, dialect);
+            link.values.check(plan);
             SqlResult result = runGroup(link, new SqlPlan.Group(plan.setup(), false));
             prepare(connection);
             for (SqlPlan.Group group : plan.groups()) result = runGroup(link, group);
@@ -101,17 +104,6 @@ final class SqlSession {
         } catch (SQLException failure) {
             throw SqlFailure.of("prepare the connection", failure);
         }
-    }
-
-    private SqlPlan plan(Link link) throws SqlFailure {
-        SqlPlan plan = SqlPlan.of(work.statements, work.parameters.keySet(), work.isTransaction, link.dialect);
-        plan.checkValues(work);
-        try {
-            if (link.dialect == SqlDialect.SQLITE) SqliteTextColumns.check(link.connection, plan, work);
-        } catch (SQLException failure) {
-            throw failure instanceof SqlFailure refusal ? refusal : SqlFailure.of("check the parameters", failure);
-        }
-        return plan;
     }
 
     private void prepare(Connection connection) throws SqlFailure {
@@ -145,6 +137,9 @@ final class SqlSession {
             }
             results.add(
                     attempt(parts.getLast(), () -> runOnce(link, parts.getLast().text(), item, lastReader)));
+            if (group.commits()) {
+                var _ = attempt(COMMIT, () -> runOnce(link, COMMIT.text(), item, lastReader));
+            }
         }
         return SqlResult.sum(results);
     }
@@ -159,14 +154,15 @@ final class SqlSession {
     }
 
     private SqlResult runOnce(Link link, SqlText text, Map<?, ?> item, SqlRows reader) throws SQLException {
+        link.values.noteStatement(text);
         if (text.parameters().isEmpty()) // so that a question mark can be an operator
         try (Statement statement = link.connection.createStatement()) {
                 begin(statement);
                 return SqlResult.last(statement, statement.execute(text.text()), reader);
             }
-        SqlText.Bound bound = text.bind(work.parameters, item);
+        SqlText.Bound bound = link.values.bind(text, item);
         try (PreparedStatement statement = link.connection.prepareStatement(bound.sql())) {
-            new SqlBinder(link.dialect, statement, bound.sql()).bind(bound.values());
+            new SqlBinder(link.dialect, link.connection, bound.sql()).bind(statement, bound.values());
             begin(statement);
             return SqlResult.last(statement, statement.execute(), reader);
         }
@@ -179,13 +175,13 @@ final class SqlSession {
         var reader = new SqlRows(work.maxRows);
         var results = new ArrayList<SqlResult>();
         try (PreparedStatement statement = link.connection.prepareStatement(sql)) {
-            var binder = new SqlBinder(link.dialect, statement, sql);
+            var binder = new SqlBinder(link.dialect, link.connection, sql);
             boolean runsAlone = true;
             for (int index = 0; index < work.batch.size(); index++) {
-                SqlText.Bound bound = text.bind(work.parameters, work.batch.get(index));
+                SqlText.Bound bound = link.values.bind(text, work.batch.get(index));
                 if (!bound.sql().equals(sql))
                     throw SqlFailure.lasting("the lists for IN must have the same length in all items of \"batch\"");
-                binder.bind(bound.values());
+                binder.bind(statement, bound.values());
                 if (runsAlone) {
                     begin(statement);
                     results.add(SqlResult.last(statement, statement.execute(), reader));

@@ -111,9 +111,7 @@ public final class SqlStep implements StepKind {
     }
 
     private static List<SqlText> statements(StepValues values) {
-        return values.texts("run").stream()
-                .map(text -> SqlText.parse(text.replaceFirst("^\uFEFF", "")))
-                .toList();
+        return values.texts("run").stream().map(SqlText::parse).toList();
     }
 
     private static boolean isTransaction(StepValues values) {

@@ -26,7 +26,7 @@ enum SqlSyntax {
         this.noCode = Pattern.compile(quotation + "|(?<comment>" + comment + ")", Pattern.DOTALL);
     }
 
-    /** A text of the same length, with blanks for comments and byte order marks, and with apostrophes for all that is quoted. */
+    /** A text of the same length, with blanks for comments, and with apostrophes for all that is quoted. */
     String code(String text) {
         var code = new StringBuilder(text.length());
         for (Matcher part = noCode.matcher(text); part.find(code.length()); ) {
@@ -34,7 +34,7 @@ enum SqlSyntax {
             code.append(text, code.length(), part.start())
                     .repeat(part.start("comment") < 0 ? '\'' : ' ', end - part.start());
         }
-        return code.append(text, code.length(), text.length()).toString().replace('\uFEFF', ' ');
+        return code.append(text, code.length(), text.length()).toString();
     }
 
     /** If the marks do not pair, the comment is meant for a database in which it ends at the first one. */

@@ -22,6 +22,9 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     private static final Pattern TOKEN = Pattern.compile("[()]|(?<![:\\p{L}\\p{N}_\\]')]):(?<name>" + NAME + ")");
     private static final Pattern SUBQUERY = Pattern.compile("(?i)\\s*+(?:select|with|values)\\b");
 
+    /** A file may begin with one, and so may each of several files that were joined. */
+    private static final Pattern BYTE_ORDER_MARK = Pattern.compile("(?:\\A|;)\\s*+\\uFEFF");
+
     /** After these words and signs, a parenthesis or a value within {@code IN} still is one of its items. */
     private static final Set<String> ITEM_STARTS =
             Set.of("(", ",", "values", "select", "distinct", "row", "cast", "lower", "upper", "trim");
@@ -65,11 +68,15 @@ record SqlText(String text, String code, List<Parameter> parameters) {
         }
     }
 
-    /** The text for JDBC, and a value for each of its question marks. */
-    record Bound(String sql, List<@Nullable Object> values) {}
+    /** The text for JDBC, and for each of its question marks a value and the parameter that gave it. */
+    record Bound(String sql, List<@Nullable Object> values, List<Parameter> sources) {}
 
-    static SqlText parse(String text) {
-        return parse(text, SqlSyntax.COMMON);
+    /** Parses an item of {@code run}, and replaces its byte order marks with blanks. */
+    static SqlText parse(String written) {
+        var text = new StringBuilder(written);
+        for (Matcher mark = BYTE_ORDER_MARK.matcher(SqlSyntax.COMMON.code(written)); mark.find(); )
+            text.setCharAt(mark.end() - 1, ' ');
+        return parse(text.toString(), SqlSyntax.COMMON);
     }
 
     static SqlText parse(String text, SqlSyntax syntax) {
@@ -167,6 +174,7 @@ record SqlText(String text, String code, List<Parameter> parameters) {
     Bound bind(Map<?, ?> common, Map<?, ?> item) throws SqlFailure {
         var sql = new StringBuilder();
         var values = new ArrayList<@Nullable Object>();
+        var sources = new ArrayList<Parameter>();
         int next = 0;
         for (Parameter parameter : parameters) {
             String name = parameter.name;
@@ -183,9 +191,10 @@ record SqlText(String text, String code, List<Parameter> parameters) {
                 throw SqlFailure.lasting("the list for IN (:" + name
                         + ") is empty, which SQL does not allow. Skip the step with \"when\"");
             values.addAll(each);
+            sources.addAll(Collections.nCopies(each.size(), parameter));
             sql.append(text, next, parameter.start).append("?").repeat(parameter.cast + ", ?", each.size() - 1);
             next = parameter.end();
         }
-        return new Bound(sql.append(text, next, text.length()).toString(), values);
+        return new Bound(sql.append(text, next, text.length()).toString(), values, sources);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file.kind;
 
+import io.mobula.workflow.file.kind.SqlScript.Part;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,51 +23,65 @@ final class SqlTransactions {
 
     private SqlTransactions() {}
 
-    static boolean opens(String code) {
-        return OPENS.matcher(code).matches();
+    static boolean opens(Part part) {
+        return OPENS.matcher(code(part)).matches();
     }
 
-    static boolean ends(String code) {
-        return ENDS.matcher(code).matches();
+    static boolean ends(Part part) {
+        return ends(code(part), false);
     }
 
-    /** Once a script is divided for its database, a lone {@code END} cannot be the end of a body. */
-    static String code(SqlScript.Part part) {
-        String code = part.text().code().strip();
-        return code.equalsIgnoreCase("end") ? "commit" : code;
+    /** Whether a statement that {@link #ends} a transaction begins the next one. */
+    static boolean chains(Part part) {
+        return CHAINS.matcher(code(part)).find();
+    }
+
+    /** Checks a script that is divided for its database, so that no part is a piece of a body. */
+    static void checkParts(List<Part> parts, boolean isTransaction) throws SqlFailure {
+        try {
+            check(parts.stream().map(SqlTransactions::code).toList(), isTransaction, false);
+        } catch (IllegalArgumentException wrong) {
+            throw SqlFailure.refusal(String.valueOf(wrong.getMessage()));
+        }
     }
 
     /**
-     * @param statements the code of each statement, without comments and without its semicolon
+     * @param statements the code between the semicolons, also those within bodies, without comments
      * @throws IllegalArgumentException if the step would commit only a part of its changes, or lose them
      */
     static void check(List<String> statements, boolean isTransaction) {
-        boolean isOpen = false;
-        for (String statement : statements) {
-            boolean ends = ends(statement) || (isOpen && statement.equalsIgnoreCase("end"));
-            if (ends && isTransaction)
-                throw new IllegalArgumentException(
-                        "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
-            isOpen = !ends && (isOpen || opens(statement));
-        }
-        if (!isTransaction && (isOpen || endsInImplicitTransaction(statements)))
-            throw new IllegalArgumentException(
-                    "a statement begins a transaction that none ends, so its changes would be lost. Add COMMIT, or remove \"transaction: false\"");
+        check(statements, isTransaction, true);
     }
 
-    /** After {@code SET autocommit = 0} or {@code COMMIT AND CHAIN}, a change needs a commit without any {@code BEGIN}. */
-    private static boolean endsInImplicitTransaction(List<String> statements) {
+    private static void check(List<String> statements, boolean isTransaction, boolean mayHaveBodies) {
+        boolean isOpen = false;
+        // After SET autocommit = 0 or COMMIT AND CHAIN, a change needs a commit without any BEGIN.
         boolean isManual = false;
         boolean isChained = false;
         boolean isPending = false;
         for (String statement : statements) {
+            boolean ends = ends(statement, mayHaveBodies && !isOpen && !isChained);
+            if (ends && isTransaction)
+                throw new IllegalArgumentException(
+                        "a statement ends the transaction, which the step does itself after the last one. Remove BEGIN, COMMIT and ROLLBACK, or set \"transaction: false\"");
+            isOpen = !ends && (isOpen || OPENS.matcher(statement).matches());
+            if (ends) isChained = CHAINS.matcher(statement).find();
             Matcher setting = SETS_AUTOCOMMIT.matcher(statement);
             if (setting.lookingAt()) isManual = setting.group("off") != null;
-            if (ends(statement) || statement.equalsIgnoreCase("end"))
-                isChained = CHAINS.matcher(statement).find();
             if (CHANGES.matcher(statement).lookingAt()) isPending = isManual || isChained;
             else isPending &= NEVER_COMMITS.matcher(statement).lookingAt();
         }
-        return isPending;
+        if (!isTransaction && (isOpen || isPending))
+            throw new IllegalArgumentException(
+                    "a statement begins a transaction that none ends, so its changes would be lost. Add COMMIT, or remove \"transaction: false\"");
+    }
+
+    /** A lone {@code END} commits, unless it ends the body of a trigger or a procedure. */
+    private static boolean ends(String code, boolean mayEndBody) {
+        return ENDS.matcher(code).matches() || (!mayEndBody && code.equalsIgnoreCase("end"));
+    }
+
+    private static String code(Part part) {
+        return part.text().code().strip();
     }
 }

@@ -27,6 +27,8 @@ final class SqliteStatements {
 
     private static final Pattern COUNTED = Pattern.compile("(?:insert|replace|update|delete|with)\\b");
 
+    private static final Pattern CHANGES_SCHEMA = Pattern.compile("(?i)\\s*+(?:create|alter|drop|attach|detach)\\b");
+
     private static final Pattern SAVEPOINT = Pattern.compile(
             "(?s)(?:(?<sets>savepoint)|(?<releases>release)|rollback\\b.*?\\bto)\\b(?:\\s++savepoint\\b)?\\s*+(?<name>.+)");
 
@@ -48,6 +50,10 @@ final class SqliteStatements {
         return COUNTED.matcher(words(part)).lookingAt();
     }
 
+    static boolean changesSchema(SqlText text) {
+        return CHANGES_SCHEMA.matcher(text.code()).lookingAt();
+    }
+
     /** Refuses a change that relies on an ignored pragma, and one that an open savepoint would lose. */
     static void check(List<Part> parts, boolean isTransaction) throws SqlFailure {
         var savepoints = new ArrayList<String>();
@@ -58,10 +64,10 @@ final class SqliteStatements {
             String words = words(part);
             Matcher savepoint = SAVEPOINT.matcher(words);
             Matcher pragma = IGNORED.matcher(words);
-            if (SqlTransactions.ends(SqlTransactions.code(part))) {
+            if (SqlTransactions.ends(part)) {
                 hasBegun = false;
                 savepoints.clear();
-            } else if (SqlTransactions.opens(SqlTransactions.code(part))) hasBegun = true;
+            } else if (SqlTransactions.opens(part)) hasBegun = true;
             else if (savepoint.matches()) hasUnsavedWork &= !undoesAll(savepoint, savepoints);
             else if (pragma.lookingAt()) {
                 if (hasBegun || !savepoints.isEmpty()) ignored = pragma.group("name") + " in " + part.place();

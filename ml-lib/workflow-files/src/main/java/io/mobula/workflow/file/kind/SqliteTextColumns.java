@@ -1,6 +1,6 @@
 package io.mobula.workflow.file.kind;
 
-import io.mobula.workflow.file.kind.SqlScript.Part;
+import io.mobula.workflow.file.kind.SqlText.Bound;
 import io.mobula.workflow.file.kind.SqlText.Parameter;
 import io.mobula.workflow.spi.SqliteNumbers;
 import java.math.BigDecimal;
@@ -9,86 +9,151 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a decimal beside a column of the type {@code TEXT} if SQLite would spell it differently: {@code 1.50} becomes
- * '1.5' there. SQLite does not tell the type of a parameter's place, so this finds only a column that stands directly
- * beside the operator.
+ * Keeps a column of the type {@code TEXT} from turning the number {@code 1.50} into '1.5'. SQLite does not tell the type
+ * of a parameter's place, so this class reads it from the statement.
+ *
+ * <p>The column of an inserted value is certain, and gets the digits as a text. A name beside an operator is only
+ * likely to be the column, and a text in the wrong place would be greater than every number. So there a decimal is
+ * refused if SQLite spells it differently.
  */
 final class SqliteTextColumns {
     private static final String OPERATOR = "(?:[=<>!]++|\\b(?:is(?:\\s++not)?|(?:not\\s++)?(?:like|glob|between))\\b)";
-    private static final Pattern COLUMN_BEFORE = Pattern.compile("(?iU)\\b(?<column>\\w++)\\s*+(?:" + OPERATOR
-            + "|(?:not\\s++)?(?:in\\s*+\\([^()]*+|between\\s++\\S++\\s++and))\\s*+\\z");
+    private static final Pattern COLUMN_BEFORE = Pattern.compile("(?iU)(?<![:\\w])(?<column>\\w++)(?=(?<operands>\\s*+"
+            + "(?:(?:not\\s++)?(?:in\\s*+\\([^()]*+|between\\s++\\S++\\s++and\\s*+:?)|" + OPERATOR + "\\s*+:)))");
     private static final Pattern COLUMN_AFTER =
             Pattern.compile("(?iU)\\s*+" + OPERATOR + "\\s*+(?:\\w++\\s*+\\.\\s*+)*+(?<column>\\w++)");
 
-    /** The tables whose names are words of the statement, and SQLite's rule for the type of a column. */
-    private static final String FIND_TEXT_COLUMN = """
-            SELECT c.name FROM (
-              SELECT name FROM sqlite_master
+    /** SQLite's rule for the type of a column. */
+    private static final String IS_TEXT =
+            "c.type NOT LIKE '%int%' AND (c.type LIKE '%char%' OR c.type LIKE '%clob%' OR c.type LIKE '%text%')";
+
+    private static final String COLUMNS_OF_TABLE =
+            "SELECT c.name, " + IS_TEXT + " FROM pragma_table_info(?, ?) c ORDER BY c.cid";
+
+    /** The tables are those whose names are words of the statement. */
+    private static final String COLUMNS_OF_STATEMENT = "SELECT c.name, " + IS_TEXT + """
+             FROM (
+              SELECT name FROM (SELECT name, type FROM sqlite_master UNION SELECT name, type FROM sqlite_temp_master)
               WHERE type IN ('table', 'view') AND instr(?, ' ' || lower(name) || ' ') LIMIT -1 OFFSET 0
-            ) t, pragma_table_info(t.name) c
-            WHERE lower(c.name) = lower(?) AND c.type NOT LIKE '%int%'
-              AND (c.type LIKE '%char%' OR c.type LIKE '%clob%' OR c.type LIKE '%text%')""";
+            ) t, pragma_table_info(t.name) c""";
 
-    private SqliteTextColumns() {}
+    /**
+     * The parameters of a statement that meet a text column, each by its start.
+     *
+     * @param neighbours the name of the column beside the parameter
+     */
+    private record Places(Set<Integer> inserted, Map<Integer, String> neighbours) {}
 
-    static void check(Connection connection, SqlPlan plan, SqlSession.Work work) throws SQLException {
-        for (SqlPlan.Group group : plan.groups())
-            for (Part part : group.parts())
-                for (Parameter parameter : part.text().parameters()) {
-                    List<BigDecimal> decimals = decimals(parameter, work.parameters(), group.items(work));
-                    if (decimals.isEmpty()) continue;
-                    String words = part.text().unquoted();
-                    for (String column : neighbours(words, parameter))
-                        if (isText(connection, column, words))
-                            checkSpelling(connection, decimals, ":" + parameter.name() + " in " + part.place(), column);
+    /** Names in lower case. */
+    private record Columns(List<String> all, Set<String> texts) {}
+
+    private final Connection connection;
+
+    /** Kept from the check before the transaction: one that reads before it writes does not wait for other writers. */
+    private final Map<String, Places> placesByText = new HashMap<>();
+
+    SqliteTextColumns(Connection connection) {
+        this.connection = connection;
+    }
+
+    Bound fit(SqlText text, Bound bound) throws SQLException {
+        var values = new ArrayList<@Nullable Object>(bound.values());
+        for (int index = 0; index < values.size(); index++) {
+            if (!(values.get(index) instanceof BigDecimal decimal)) continue;
+            Parameter source = bound.sources().get(index);
+            Places places = places(text);
+            String neighbour = places.neighbours.get(source.start());
+            if (places.inserted.contains(source.start())) values.set(index, decimal.toString());
+            else if (neighbour != null) checkSpelling(decimal, source, neighbour);
+        }
+        return new Bound(bound.sql(), values, bound.sources());
+    }
+
+    /** For a change of the schema. */
+    void forget() {
+        placesByText.clear();
+    }
+
+    private Places places(SqlText text) throws SQLException {
+        Places places = placesByText.get(text.text());
+        if (places == null) {
+            places = new Places(inserted(text), neighbours(text));
+            placesByText.put(text.text(), places);
+        }
+        return places;
+    }
+
+    private Set<Integer> inserted(SqlText text) throws SQLException {
+        Optional<SqliteInsert> found = SqliteInsert.of(text);
+        if (found.isEmpty()) return Set.of();
+        SqliteInsert insert = found.get();
+        Columns table = columns(COLUMNS_OF_TABLE, insert.table(), insert.schema());
+        List<String> row = insert.columns().isEmpty() ? table.all : insert.columns();
+        var starts = new HashSet<Integer>();
+        insert.positions().forEach((start, position) -> {
+            if (position < row.size() && table.texts.contains(row.get(position))) starts.add(start);
+        });
+        return starts;
+    }
+
+    private Map<Integer, String> neighbours(SqlText text) throws SQLException {
+        String words = text.unquoted();
+        String spaced = " " + words.toLowerCase(Locale.ROOT).replaceAll("(?U)\\W++", " ") + " ";
+        Set<String> texts = columns(COLUMNS_OF_STATEMENT, spaced).texts;
+        var neighbours = new HashMap<Integer, String>();
+        var starts = new TreeSet<Integer>();
+        Matcher after = COLUMN_AFTER.matcher(words);
+        for (Parameter parameter : text.parameters()) {
+            starts.add(parameter.start());
+            if (after.region(parameter.end(), words.length()).lookingAt() && texts.contains(column(after)))
+                neighbours.put(parameter.start(), column(after));
+        }
+        for (Matcher before = COLUMN_BEFORE.matcher(words); before.find(); )
+            if (texts.contains(column(before)))
+                for (int start : starts.subSet(before.start("operands"), before.end("operands")))
+                    neighbours.put(start, column(before));
+        return neighbours;
+    }
+
+    private static String column(Matcher match) {
+        return match.group("column").toLowerCase(Locale.ROOT);
+    }
+
+    private Columns columns(String sql, @Nullable String... arguments) throws SQLException {
+        var columns = new Columns(new ArrayList<>(), new HashSet<>());
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            for (int index = 0; index < arguments.length; index++) query.setString(index + 1, arguments[index]);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    columns.all.add(rows.getString(1).toLowerCase(Locale.ROOT));
+                    if (rows.getBoolean(2)) columns.texts.add(columns.all.getLast());
                 }
-    }
-
-    private static List<BigDecimal> decimals(Parameter parameter, Map<?, ?> common, List<Map<?, ?>> items) {
-        var decimals = new ArrayList<BigDecimal>();
-        for (Map<?, ?> item : items)
-            for (Object value : parameter.values(common, item))
-                if (value instanceof BigDecimal decimal) decimals.add(decimal);
-        return decimals;
-    }
-
-    private static List<String> neighbours(String words, Parameter parameter) {
-        var columns = new ArrayList<String>();
-        Matcher before = COLUMN_BEFORE.matcher(words).region(0, parameter.start());
-        if (before.find()) columns.add(before.group("column"));
-        Matcher after = COLUMN_AFTER.matcher(words).region(parameter.end(), words.length());
-        if (after.lookingAt()) columns.add(after.group("column"));
+            }
+        }
         return columns;
     }
 
-    private static boolean isText(Connection connection, String column, String words) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(FIND_TEXT_COLUMN)) {
-            query.setString(1, " " + words.toLowerCase(Locale.ROOT).replaceAll("(?U)\\W++", " ") + " ");
-            query.setString(2, column);
-            try (ResultSet found = query.executeQuery()) {
-                return found.next();
-            }
-        }
-    }
-
-    private static void checkSpelling(Connection connection, List<BigDecimal> decimals, String place, String column)
-            throws SQLException {
+    private void checkSpelling(BigDecimal decimal, Parameter source, String column) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement("SELECT CAST(? AS TEXT)")) {
-            for (BigDecimal decimal : decimals) {
-                query.setObject(1, SqliteNumbers.exact(decimal));
-                try (ResultSet text = query.executeQuery()) {
-                    if (text.next() && !text.getString(1).equals(decimal.toString()))
-                        throw SqlFailure.refusal(place + " is the number " + decimal + ", which SQLite turns into '"
-                                + text.getString(1) + "' for the text column " + column
-                                + ". Pass it as a text, or compare numbers with CAST(" + column + " AS REAL)");
-                }
+            query.setObject(1, SqliteNumbers.exact(decimal));
+            try (ResultSet text = query.executeQuery()) {
+                if (text.next() && !text.getString(1).equals(decimal.toString()))
+                    throw SqlFailure.lasting("the parameter :" + source.name() + " is the number " + decimal
+                            + ", which SQLite turns into '" + text.getString(1) + "' for the text column " + column
+                            + ". Pass it as a text, or compare numbers with CAST(" + column + " AS REAL)");
             }
         }
     }

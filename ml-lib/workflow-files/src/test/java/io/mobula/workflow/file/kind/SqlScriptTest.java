@@ -81,8 +81,11 @@ class SqlScriptTest {
             DUCKDB → CALL b(:n); CALL c; CALL d(:day) → each[CALL b(:n), CALL c, CALL d(:day)]
             SQLITE → CALL b(:n); CALL c; CALL d(:day) → each[CALL b(:n), CALL c, CALL d(:day)]
             DUCKDB → DELETE FROM a; CALL b(:n) → once[DELETE FROM a] each[CALL b(:n)]
-            POSTGRES → DELETE FROM a; CALL b(:n) → each[DELETE FROM a, CALL b(:n)]
-            OTHER → DELETE FROM a; CALL b(:n) → each[DELETE FROM a, CALL b(:n)]
+            POSTGRES → INSERT INTO a DEFAULT VALUES; CALL b(:n) → each[INSERT INTO a DEFAULT VALUES, CALL b(:n)]
+            POSTGRES → SELECT :n; DELETE FROM a; CALL b(:n) → each[SELECT :n, DELETE FROM a, CALL b(:n)]
+            OTHER → DELETE FROM a WHERE n = :n; CALL b(:n) → each[DELETE FROM a WHERE n = :n, CALL b(:n)]
+            MYSQL → SELECT n FROM a FOR UPDATE; CALL b(:n) → each[SELECT n FROM a FOR UPDATE; CALL b(:n)]
+            SQL_SERVER → MERGE a USING b ON c THEN DELETE WHEN d THEN INSERT (:n) → each[MERGE a USING b ON c THEN DELETE WHEN d THEN INSERT (:n)]
             MYSQL → SET @a = 1; CALL b(:n, @a) → each[SET @a = 1; CALL b(:n, @a)]
             SQL_SERVER → DECLARE @a INT; EXEC b :n, @a → each[DECLARE @a INT; EXEC b :n, @a]
             """)
@@ -95,6 +98,52 @@ class SqlScriptTest {
                                         .map(part -> part.text().text().strip())
                                         .toList())
                         .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            POSTGRES → DELETE FROM a WHERE day = :day; CALL b(:n) → DELETE
+            POSTGRES → SET x = 1; truncate a; CALL b(:n) → TRUNCATE
+            POSTGRES → WITH old AS (DELETE FROM a RETURNING n) SELECT 1; CALL b(:n) → DELETE
+            OTHER → UPDATE a SET live = 0; UPDATE a SET live = 1 WHERE n = :n → UPDATE
+            ORACLE → BEGIN DELETE FROM a; b(:n); END; → DELETE
+            MYSQL → SET @a = 1; # clear¶DELETE FROM a; CALL b(:n) → DELETE
+            MYSQL → DROP TABLE a; CREATE TABLE a (n INT); CALL b(:n) → DROP
+            SQL_SERVER → DELETE FROM a; EXEC b :n → DELETE
+            SQL_SERVER → SET NOCOUNT ON¶DELETE FROM a¶INSERT INTO a VALUES (:n) → DELETE
+            """)
+    void aRepeatedTextMustNotBeginByUndoingEarlierRounds(SqlDialect dialect, String script, String verb) {
+        List<SqlText> texts = List.of(SqlText.parse(script.replace('¶', '\n')));
+        SqlFailure refusal = assertThrows(SqlFailure.class, () -> SqlPlan.of(texts, Set.of("day"), true, dialect));
+        assertRefused("give it an item of its own", refusal);
+        assertTrue(refusal.reason().startsWith("the " + verb + " in statement 1"), refusal::reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '→', textBlock = """
+            VACUUM; SET LOCAL a = 1; CALL b → VACUUM; BEGIN; SET LOCAL a = 1; CALL b; (commit)
+            SELECT pg_advisory_xact_lock(1); CALL b → BEGIN; SELECT pg_advisory_xact_lock(1); CALL b; (commit)
+            SELECT set_config(a, b, false); VACUUM → SELECT set_config(a, b, false); VACUUM
+            BEGIN; SET LOCAL a = 1; END; VACUUM → BEGIN; SET LOCAL a = 1; END; VACUUM
+            SET LOCAL a = 1; CALL b; COMMIT; VACUUM → BEGIN; SET LOCAL a = 1; CALL b; COMMIT; VACUUM
+            BEGIN; COMMIT AND CHAIN; SET LOCAL a = 1; ABORT → BEGIN; COMMIT AND CHAIN; SET LOCAL a = 1; ABORT
+            """)
+    void aLocalSettingGetsATransactionIfItHasNone(String script, String calls) throws SqlFailure {
+        SqlPlan.Group group = SqlPlan.of(List.of(SqlText.parse(script)), Set.of(), false, SqlDialect.POSTGRES)
+                .groups()
+                .getFirst();
+        assertEquals(
+                calls,
+                group.parts().stream()
+                        .map(part -> part.text().text().strip())
+                        .collect(Collectors.joining("; ", "", group.commits() ? "; (commit)" : "")));
+    }
+
+    @Test
+    void aByteOrderMarkIsABlankOnlyBeforeAStatement() {
+        assertEquals(
+                " SELECT ';\uFEFF'; -- end\n SELECT 2",
+                SqlText.parse("\uFEFFSELECT ';\uFEFF'; -- end\n\uFEFFSELECT 2").text());
     }
 
     @ParameterizedTest
