@@ -23,12 +23,13 @@ def main() -> None:
     parser.add_argument(
         "--java",
         action="store_true",
-        help="also add the Javadoc of the public API and the help of all commands; this builds Mobula first",
+        help="also add the Javadoc of the public API, the help of all commands and the keys of workflow files; "
+        "this builds Mobula first",
     )
     java = Java(ROOT, Path(os.environ["JAVA_HOME"]), os.environ["CLASSPATH"]) if parser.parse_args().java else None
     generated = [python_api.page(), *http_api.pages(ROOT)]
     if java:
-        generated = [java.commands_page(), JAVADOC_PAGE, *generated]
+        generated = [java.commands_page(), java.workflow_keys_page(), JAVADOC_PAGE, *generated]
     if mistakes := build(ROOT, SITE, generated):
         sys.exit("\n".join([*mistakes, "mobula: The site was not built."]))
     if java:

@@ -1,13 +1,12 @@
 """The reference of the control API, from the parts of its OpenAPI document."""
 
-import json
-import re
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
 import yaml
 
+from manual.markdown import code, prose, table
 from manual.sources import GeneratedPage
 
 Json = dict[str, Any]
@@ -46,20 +45,20 @@ class HttpApi:
             "tokens, errors and paging. The parameter `project` selects a [project](projects.md).\n\n"
         )
         for tag, operations in sorted(by_tag.items()):
-            text += f"## {tag.capitalize()}\n\n{_prose(self._tags.get(tag, ''))}\n\n{''.join(operations)}"
+            text += f"## {tag.capitalize()}\n\n{prose(self._tags.get(tag, ''))}\n\n{''.join(operations)}"
         return text
 
     def schemas(self) -> str:
         text = "# HTTP schemas\n\nThese are the JSON bodies of the [operations](http-operations.md).\n\n"
         for name, schema in sorted(self._components["schemas"].items()):
             kind = "" if _type(schema) == "object" else f"Type: {_type(schema)}."
-            text += f"## {name}\n\n{_description(schema)} {kind}\n\n{_table('field', _fields(schema))}"
+            text += f"## {name}\n\n{_description(schema)} {kind}\n\n{table('field', _fields(schema))}"
         return text
 
     def _operation(self, method: str, path: str, item: Json) -> str:
         operation = item[method]
         scope = {"cluster": " in the whole cluster", "any": " in any project"}.get(operation.get("x-scope"), "")
-        text = f"### `{method.upper()} {path}`\n\n{_prose(operation['summary'])}. {_description(operation)}\n\n"
+        text = f"### `{method.upper()} {path}`\n\n{prose(operation['summary'])}. {_description(operation)}\n\n"
         text += f"Least role: `{operation['x-role']}`{scope}.\n\n"
         rows = []
         for parameter in map(self._resolve, item.get("parameters", []) + operation.get("parameters", [])):
@@ -70,7 +69,7 @@ class HttpApi:
             rows.append(("body" + _required(body.get("required", False)), _content(body), _description(body)))
         for status, answer in operation["responses"].items():
             rows.append((f"answer {status}", _content(self._resolve(answer)), _description(self._resolve(answer))))
-        return text + _table("part", rows)
+        return text + table("part", rows)
 
     def _resolve(self, holder: Json) -> Json:
         if "$ref" not in holder:
@@ -100,14 +99,14 @@ def _type(schema: Json) -> str:
             return word.join(map(_type, schema[key]))
     kind = schema.get("type", "any JSON")
     if "enum" in schema:
-        kind = " or ".join(map(_code, schema["enum"]))
+        kind = " or ".join(map(code, schema["enum"]))
     elif "items" in schema:
         kind = f"list of {_type(schema['items'])}"
     elif isinstance(schema.get("additionalProperties"), dict):
         kind = f"map of {_type(schema['additionalProperties'])}"
     elif isinstance(kind, list):
         kind = " or ".join(kind)
-    return ", ".join([kind, *(f"{rule} {_code(schema[rule])}" for rule in _RULES if rule in schema)])
+    return ", ".join([kind, *(f"{rule} {code(schema[rule])}" for rule in _RULES if rule in schema)])
 
 
 def _content(holder: Json) -> str:
@@ -117,23 +116,9 @@ def _content(holder: Json) -> str:
     )
 
 
-def _table(subject: str, rows: Iterable[tuple[str, str, str]]) -> str:
-    lines = ["| " + " | ".join(cell.replace("|", "\\|") for cell in row) + " |\n" for row in rows]
-    return f"| {subject} | type | meaning |\n|---|---|---|\n{''.join(lines)}\n" if lines else ""
-
-
 def _required(required: bool) -> str:
     return ", required" if required else ""
 
 
-def _code(value: object) -> str:
-    return f"`{value if isinstance(value, str) and value else json.dumps(value)}`"
-
-
 def _description(holder: Json) -> str:
-    return _prose(holder.get("description", ""))
-
-
-def _prose(text: str) -> str:
-    """Makes one line, in which `<name>` outside code is no HTML."""
-    return re.sub(r"`[^`]*`|<", lambda found: "&lt;" if found[0] == "<" else found[0], " ".join(text.split()))
+    return prose(holder.get("description", ""))

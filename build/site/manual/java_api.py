@@ -1,10 +1,12 @@
-"""The parts of the reference that need a JDK and Mobula's jars: Javadoc, and the help of the commands."""
+"""The parts of the reference that need a JDK and Mobula's jars: Javadoc, the commands' help, the files' schema."""
 
+import json
 import re
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
 
+from manual import workflow_keys
 from manual.sources import GeneratedPage
 
 _SIGNATURES = "build/signatures/src/test/api/signatures.txt"
@@ -25,11 +27,13 @@ class Java:
     class_path: str
 
     def commands_page(self) -> GeneratedPage:
-        command = [str(self.home / "bin/java"), "-XX:TieredStopAtLevel=1", "-Dstdout.encoding=UTF-8"]
-        command += ["-cp", self.class_path, str(self.root / "build/site/CommandHelp.java")]
         text = "# Options of all commands\n\nThis is the `--help` of each command. [The `mobula` command](cli.md) "
-        text += "explains them.\n\n" + subprocess.check_output(command, encoding="utf-8")
+        text += "explains them.\n\n" + self._run(str(self.root / "build/site/CommandHelp.java"))
         return GeneratedPage("Options of all commands", "command-help.md", text)
+
+    def workflow_keys_page(self) -> GeneratedPage:
+        """Asks the command for the schema, because the kinds of step define their keys in Java."""
+        return workflow_keys.page(json.loads(self._run("io.mobula.cli.Main", "workflow", "schema")))
 
     def write_javadoc(self, folder: Path) -> None:
         command = [str(self.home / "bin/javadoc"), "-quiet", "-Xdoclint:none", "-notimestamp", "--no-fonts"]
@@ -39,6 +43,10 @@ class Java:
         javadoc = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         if not (folder / "index.html").is_file():
             raise SystemExit(f"{javadoc.stdout}mobula: javadoc has failed.")
+
+    def _run(self, *program: str) -> str:
+        command = [str(self.home / "bin/java"), "-XX:TieredStopAtLevel=1", "-Dstdout.encoding=UTF-8"]
+        return subprocess.check_output([*command, "-cp", self.class_path, *program], encoding="utf-8")
 
 
 def public_sources(root: Path) -> list[Path]:

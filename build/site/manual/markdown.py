@@ -1,7 +1,8 @@
-"""Finds the fenced blocks and the links of a Markdown page."""
+"""Finds the fenced blocks and the links of a Markdown page, and writes the parts of generated pages."""
 
+import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 FENCE = re.compile(
     r"^(?P<indent> *)(?P<marks>`{3,})(?P<language>[^`\s]*)[^`\n]*\n(?P<code>.*?)^ *(?P=marks)`* *$",
@@ -33,3 +34,17 @@ def fenced(opening: str, content: str) -> str:
     marks = "`" * max(3, max(map(len, re.findall("`+", content)), default=0) + 1)
     content = content.removesuffix("\n")
     return f"{marks}{opening}\n{content}\n{marks}\n"
+
+
+def table(subject: str, rows: Iterable[tuple[str, str, str]]) -> str:
+    lines = ["| " + " | ".join(cell.replace("|", "\\|") for cell in row) + " |\n" for row in rows]
+    return f"| {subject} | type | meaning |\n|---|---|---|\n{''.join(lines)}\n" if lines else ""
+
+
+def code(value: object) -> str:
+    return f"`{value if isinstance(value, str) and value else json.dumps(value)}`"
+
+
+def prose(text: str) -> str:
+    """Makes one line, in which `<name>` outside code is no HTML."""
+    return re.sub(r"`[^`]*`|<", lambda found: "&lt;" if found[0] == "<" else found[0], " ".join(text.split()))

@@ -100,6 +100,7 @@ class WorkflowSchemaTest {
             strings = {
                 "{command: date, cpus: 0.5, gpus: 1, memory: 1GiB, resources: {disk: 1, memory: 2MiB}, priority: low}",
                 "{script: a.sh, files: [a.sh], secrets: {A: b}, cache: {for: 1d, keys: v1}, reads: [a], produces: b}",
+                "{command: date, cache: {for: 1d, files: [/data/in.csv]}}",
                 "{shell: date, retry: {times: 1, jitter: 0, at-most: 1h, on: [timeout]}, cache: 1h30m, when: true}",
                 "{http: 'http://localhost/', pool: {name: a, starts: 1, per: 1s}, checks: {asset: a, level: warn}}",
                 "{http: {url: 'http://localhost/', method: PUT, form: {a: 1}}, pool-key: a}",

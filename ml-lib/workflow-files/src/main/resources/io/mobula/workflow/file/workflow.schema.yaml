@@ -19,13 +19,13 @@ properties:
     propertyNames: &name {$ref: "#/definitions/name"}
     additionalProperties:
       oneOf:
-        - &type {$ref: "#/definitions/type"}
+        - {$ref: "#/definitions/type"}
         - type: object
           required: [type]
           additionalProperties: false
           properties:
-            type: *type
-            items: *type
+            type: {$ref: "#/definitions/type", description: The type of the input.}
+            items: {$ref: "#/definitions/type", description: The type of the items of a list.}
             choices: {description: The allowed values.}
             description: {type: string, description: Explains the input in forms.}
             default: {description: "The value if none is given; null makes the input optional."}
@@ -41,13 +41,18 @@ properties:
       store: &store {type: string, description: The store for tables without an entry.}
       share-cache: &shares {type: boolean, description: Keeps the results of cached steps in the store too.}
       assets: &entries
+        description: The path of each asset or pattern of names.
         type: object
         additionalProperties:
           type: [string, object]
           required: [path]
           additionalProperties: false
-          properties: {path: {type: string}, format: {enum: [csv, json-lines, parquet, bytes]}, csv: {type: object}}
+          properties:
+            path: {type: string, description: A file or a folder.}
+            format: {enum: [csv, json-lines, parquet, bytes], description: "Default: the format that the end of the path names, or else bytes."}
+            csv: {type: object, description: "The options of Csv, by their names in Java."}
       environments:
+        description: The keys that differ in each environment. The option --env chooses one.
         type: object
         additionalProperties:
           type: object
@@ -61,17 +66,17 @@ properties:
       retry: &retry
         description: "The number of retries, or a rule. Default: 3 for a task."
         oneOf:
-          - &count {type: integer, minimum: 0}
+          - {type: integer, minimum: 0}
           - type: object
             required: [times]
             additionalProperties: false
             properties:
-              times: *count
-              delay: &time {$ref: "#/definitions/time"}
-              factor: {type: number, minimum: 1}
-              jitter: &share {type: number, minimum: 0, maximum: 1}
-              at-most: *time
-              "on": &texts {$ref: "#/definitions/texts"}
+              times: {type: integer, minimum: 0, description: The number of retries after the first attempt.}
+              delay: {$ref: "#/definitions/time", description: "The first pause. Default: 100ms."}
+              factor: {type: number, minimum: 1, description: "Each further pause grows by this factor. Default: 2."}
+              jitter: {type: number, minimum: 0, maximum: 1, description: "Each pause is shortened at random by up to this share. Default: 0.2."}
+              at-most: {$ref: "#/definitions/time", description: No retry starts later than this after the start of the first attempt.}
+              "on": {$ref: "#/definitions/texts", description: "The classes of the exceptions that cause a retry, or timeout. Default: all."}
       timeout: &timeout {$ref: "#/definitions/time", description: The limit for each attempt.}
       deadline: &deadline {$ref: "#/definitions/time", description: The limit for all attempts and waits.}
       pool: &pool
@@ -83,22 +88,34 @@ properties:
             oneOf: [{required: [slots]}, {required: [starts, per]}]
             additionalProperties: false
             properties:
-              name: *text
-              slots: &positive {type: integer, minimum: 1}
-              starts: *positive
-              per: *time
-              slots-per-key: *positive
+              name: {$ref: "#/definitions/text", description: The name of the pool.}
+              slots: {type: integer, minimum: 1, description: How many steps may run at a time.}
+              starts: {type: integer, minimum: 1, description: How many steps may start in each period.}
+              per: {$ref: "#/definitions/time", description: The length of that period.}
+              slots-per-key: {type: integer, minimum: 1, description: How many slots the steps of one pool-key may hold.}
       pool-key: &key {$ref: "#/definitions/text", description: Steps of different keys take turns in a pool.}
-      cpus: &amount {type: number, minimum: 0}
-      gpus: *amount
-      memory: &size {type: string, pattern: "^\\d{1,9} ?(MiB|GiB)$"}
-      resources: &resources {type: object, properties: {memory: *size, where: {type: [string, number]}}, additionalProperties: *amount}
-      priority: &priority {enum: [low, normal, high]}
+      cpus: &cpus {type: number, minimum: 0, description: "The CPUs that a task reserves. Default: 1."}
+      gpus: &gpus {type: number, minimum: 0, description: The GPUs that a task reserves.}
+      memory: &memory {$ref: "#/definitions/size", description: The memory that a task reserves.}
+      resources: &resources
+        description: The resources that a task reserves, and the nodes on which it may run.
+        type: object
+        properties:
+          memory: *memory
+          where: {type: [string, number], description: "Chooses nodes by their labels, as in zone=a."}
+        additionalProperties: {type: number, minimum: 0, description: The amount of the resource with this name.}
+      priority: &priority {enum: [low, normal, high], description: Waiting steps with a higher priority start first.}
       cache: &cache
         description: Reuses a result of any run with the same code and values for this time.
         oneOf:
-          - *time
-          - {type: object, required: [for], additionalProperties: false, properties: {for: *time, keys: *texts}}
+          - &time {$ref: "#/definitions/time"}
+          - type: object
+            required: [for]
+            additionalProperties: false
+            properties:
+              for: {$ref: "#/definitions/time", description: How long a result is reused.}
+              keys: {$ref: "#/definitions/texts", description: Further texts that must be equal for a hit.}
+              files: {$ref: "#/definitions/texts", description: The absolute paths of files or folders that must be unchanged for a hit.}
       at-most-once: &once {type: boolean, description: Never repeats a task after a crash.}
   triggers:
     description: The events that start runs. Each is stored as WORKFLOW.NAME.
@@ -118,33 +135,45 @@ properties:
         poll-every: {anyOf: [{required: [files]}, {required: [stale]}, {required: [changed]}]}
       properties:
         cron: {type: string, description: "Five fields: minute, hour, day, month, weekday."}
-        zone: {type: string}
-        every: *time
+        zone: {type: string, description: "The time zone of the cron expression. Default: the zone of the file."}
+        every: {$ref: "#/definitions/time", description: Starts a run at each multiple of this period since 1970.}
         once: {type: string, description: "A time or a date. Starts one run then, or at once if it has passed."}
         webhook: {type: string, description: The name of the secret with which requests are signed.}
         files: {type: string, description: "The absolute path of a folder, or s3://bucket/folder."}
-        matching: {type: string}
-        poll-every: *time
-        region: {type: string}
-        endpoint: {type: string}
-        credentials: {type: object, required: [key-id, key], additionalProperties: false, properties: {key-id: *text, key: *text}}
-        after: {type: string, description: The name of another workflow.}
+        matching: {type: string, description: "A pattern that selects files, such as *.csv."}
+        poll-every: {$ref: "#/definitions/time", description: "The pause between two looks at the files or assets. Default: 10s."}
+        region: {type: string, description: The region of the bucket.}
+        endpoint: {type: string, description: The URL of an S3 server other than Amazon's.}
+        credentials:
+          description: The access key for S3.
+          type: object
+          required: [key-id, key]
+          additionalProperties: false
+          properties:
+            key-id: {$ref: "#/definitions/text", description: The name of the secret with the id of the key.}
+            key: {$ref: "#/definitions/text", description: The name of the secret with the key.}
+        after: {type: string, description: Starts a run when a run of the workflow with this name ends.}
         deadline: {type: string, description: "A trigger with a schedule, such as nightly.nights. Starts a run for each of its times without a success in time."}
-        within: *time
+        within: {$ref: "#/definitions/time", description: How long after its scheduled time a run must have succeeded.}
         stale: {type: string, description: An asset of this workflow. It is refreshed when it is missing or stale.}
         changed: {$ref: "#/definitions/texts", description: Starts a run when all these assets have new versions.}
-        ends: {oneOf: [&end {enum: [succeeded, failed, cancelled]}, {type: array, items: *end}]}
+        ends:
+          description: "The ends of the other workflow that start a run. Default: succeeded."
+          oneOf: [&end {enum: [succeeded, failed, cancelled]}, {type: array, items: *end}]
         unless:
           description: Starts a run only if a trigger has not fired, or a workflow has not succeeded, within a time.
           type: object
           required: [within]
           oneOf: [{required: [fired]}, {required: [succeeded]}]
           additionalProperties: false
-          properties: {fired: *text, succeeded: *text, within: *time}
-        missed: {enum: [last, all, none]}
-        overlap: {enum: [queue, skip, replace, allow]}
+          properties:
+            fired: {$ref: "#/definitions/text", description: The name of the trigger.}
+            succeeded: {$ref: "#/definitions/text", description: The name of the workflow.}
+            within: {$ref: "#/definitions/time", description: How far to look back from the scheduled time.}
+        missed: {enum: [last, all, none], description: "Which of the times that passed during an outage get a run. Default: last."}
+        overlap: {enum: [queue, skip, replace, allow], description: What happens while the trigger's latest run has not ended.}
         start-paused: {type: boolean, description: A new trigger is paused until somebody resumes it.}
-        input: {type: object}
+        input: {type: object, description: The input of each run.}
   notify:
     description: Messages about runs that fail, wait for a signal or are slow. Each rule is stored as WORKFLOW.NAME.
     type: object
@@ -157,28 +186,38 @@ properties:
       dependencies: {secrets: {anyOf: [{required: [command]}, {required: [mlflow]}]}, experiment: [mlflow]}
       properties:
         slack: {type: string, description: The name of the secret with the URL of an incoming webhook.}
-        webhook: {type: string, description: A URL.}
+        webhook: {type: string, description: The URL that gets each message.}
         webhook-in-secret: {type: string, description: The name of the secret with the URL.}
         signed-with: {type: string, description: The name of the secret that signs the requests of a webhook.}
         mail:
+          description: Sends a mail.
           type: object
           required: [server, from, to]
           additionalProperties: false
           properties:
             server: {type: string, description: "smtp://host or smtps://host"}
-            from: {type: string}
-            to: *texts
-            login: {type: object, required: [user, password], additionalProperties: false, properties: {user: *text, password: *text}}
-            tls: {type: boolean}
-        command: *texts
+            from: {type: string, description: The address of the sender.}
+            to: {$ref: "#/definitions/texts", description: The addresses of the recipients.}
+            login:
+              description: The account on the server.
+              type: object
+              required: [user, password]
+              additionalProperties: false
+              properties:
+                user: {$ref: "#/definitions/text", description: The name of the secret with the user's name.}
+                password: {$ref: "#/definitions/text", description: The name of the secret with the password.}
+            tls: {type: boolean, description: "With false, mail is sent without TLS and without a login. Default: true."}
+        command: {$ref: "#/definitions/texts", description: A program and its arguments. It runs for each message.}
         mlflow: {type: string, description: "The URL of an MLflow server, which gets each run with its steps."}
-        experiment: {type: string, description: "Default: the name of the workflow."}
-        secrets: {$ref: "#/definitions/textMap"}
+        experiment: {type: string, description: "The experiment in MLflow. Default: the name of the workflow."}
+        secrets: {$ref: "#/definitions/textMap", description: The name of a secret for each environment variable.}
         trust: {type: string, description: The absolute path of a PEM file on the control nodes.}
-        timeout: *time
-        "on": {oneOf: [&event {enum: [failed, waiting, slow, succeeded]}, {type: array, items: *event}]}
-        slow-after: *time
-  steps: &steps {$ref: "#/definitions/steps"}
+        timeout: {$ref: "#/definitions/time", description: "The limit for each attempt to send. Default: 30s."}
+        "on":
+          description: "The events to report. Default: failed, waiting and slow; for mlflow, failed and succeeded."
+          oneOf: [&event {enum: [failed, waiting, slow, succeeded]}, {type: array, items: *event}]
+        slow-after: {$ref: "#/definitions/time", description: A run counts as slow after this time.}
+  steps: &steps {$ref: "#/definitions/steps", description: "The steps, by their names."}
   result: &result {description: "The result. Default: that of the last step, if there is only one."}
   on-failure: &failure {$ref: "#/definitions/steps", description: Steps that run after a failure. The failure stays.}
   finally: &finally {$ref: "#/definitions/steps", description: "Steps that run at the end, also after a failure or a cancel. They can read outcome.state."}
@@ -190,9 +229,9 @@ properties:
   deadline: *deadline
   pool: *pool
   pool-key: *key
-  cpus: *amount
-  gpus: *amount
-  memory: *size
+  cpus: *cpus
+  gpus: *gpus
+  memory: *memory
   resources: *resources
   priority: *priority
   cache: *cache
@@ -201,12 +240,17 @@ definitions:
   name: {type: string, pattern: "^[^\\x00-@\\[-^`{-~][^\\x00-,./:-@\\[-^`{-~]{0,99}$"}
   text: {type: [string, number, boolean]}
   scalar: {type: [string, number, boolean, "null"]}
-  size: *size
+  size: {type: string, pattern: "^\\d{1,9} ?(MiB|GiB)$"}
   texts: {type: [string, number, boolean, array], items: *text}
   textMap: {type: object, additionalProperties: *text}
   code:
     oneOf:
-      - &code {type: [string, object], required: [file], additionalProperties: false, properties: {file: *text}}
+      - &code
+        type: [string, object]
+        required: [file]
+        additionalProperties: false
+        properties:
+          file: {$ref: "#/definitions/text", description: A file beside the workflow that has the code.}
       - {type: array, items: *code}
   time: {type: string, pattern: "^(\\d{1,9} ?(ms|s|m|h|d) ?){1,5}$"}
   type: {enum: [text, integer, number, boolean, date, time, url, list, object, any]}
@@ -249,50 +293,53 @@ definitions:
         type: [string, object]
         additionalProperties: false
         properties:
-          name: *text
-          type: {enum: [text, integer, number, boolean, list, object, any]}
+          name: {$ref: "#/definitions/text", description: "The name of the signal. Default: the step's name."}
+          type: {enum: [text, integer, number, boolean, list, object, any], description: The type of the payload.}
           question: {$ref: "#/definitions/text", description: The text for the person who answers.}
-          at-most: *time
+          at-most: {$ref: "#/definitions/time", description: "After this time the wait ends, and its result is null."}
       sleep:
+        description: Waits for a duration, or until a time.
         oneOf:
           - *time
           - {type: object, required: [until], additionalProperties: false, properties: {until: {type: string, description: A time or a date.}}}
       workflow: {type: string, description: "Another workflow file, or `module:name` of a workflow in Python. It runs as a part of this run."}
-      input: {type: object}
+      input: {type: object, description: The input of the inner workflow.}
       value: {description: A step whose result is this value.}
       assert: {$ref: "#/definitions/condition", description: Fails unless the condition holds.}
-      message: *text
+      message: {$ref: "#/definitions/text", description: The message of the failure.}
       for-each: {type: [array, string], description: Runs the steps for each item of this list.}
-      as: *name
+      as: {$ref: "#/definitions/name", description: "The name under which expressions read the item. Default: item."}
       until: {$ref: "#/definitions/condition", description: Repeats the steps until this holds after a round.}
       first: {description: "The value of loop.previous in the first round. Default: null."}
       every: {$ref: "#/definitions/time", description: The pause between two rounds. It takes no CPU.}
-      max-rounds: *positive
+      max-rounds: {type: integer, minimum: 1, description: "The loop fails after this many rounds. Default: 1000, or no limit with every."}
       switch: {$ref: "#/definitions/text", description: Runs the steps of the case that has this value.}
-      cases: {type: object, minProperties: 1, additionalProperties: *steps}
-      default: *steps
+      cases: {type: object, minProperties: 1, additionalProperties: *steps, description: The steps for each value.}
+      default: {$ref: "#/definitions/steps", description: "The steps for any other value. Without them, such a value fails the step."}
       start:
         description: Starts a run of a registered workflow, and waits for its success.
         type: [string, object]
         required: [workflow]
         additionalProperties: false
         properties:
-          workflow: *text
+          workflow: {$ref: "#/definitions/text", description: The name of the workflow.}
           input: {description: The input of that workflow.}
-          wait: {type: boolean, description: "Default: true."}
-          every: *time
+          wait: {type: boolean, description: "With false, the step ends once the run has started. Default: true."}
+          every: {$ref: "#/definitions/time", description: "The pause between two looks at the run. Default: 10s."}
       wait-for:
         description: Waits for the run of another workflow that has the same date.
         type: [string, object]
         required: [workflow]
         additionalProperties: false
         properties:
-          workflow: *text
+          workflow: {$ref: "#/definitions/text", description: The name of the workflow.}
           scheduled: {type: string, description: "A date, or an exact time. Default: the date of this run."}
-          ends: {oneOf: [*end, {type: array, minItems: 1, items: *end}]}
-          every: *time
-      concurrency: *positive
-      min-success: *share
+          ends:
+            description: "The ends of the run that count. Default: succeeded."
+            oneOf: [*end, {type: array, minItems: 1, items: *end}]
+          every: {$ref: "#/definitions/time", description: "The pause between two looks at the runs. Default: 30s."}
+      concurrency: {type: integer, minimum: 1, description: "How many items are under way at a time. Default: 1024."}
+      min-success: {type: number, minimum: 0, maximum: 1, description: "The share of the items that must succeed. Default: 1."}
       drop-skipped: {type: boolean, description: "Leaves skipped items out of the result. Default: each gives null."}
       after-failure: *afterFailure
       steps: *steps
@@ -307,8 +354,8 @@ definitions:
             required: [asset]
             additionalProperties: false
             properties:
-              asset: *text
-              max-age: *time
+              asset: &assetName {$ref: "#/definitions/text", description: The name of the asset.}
+              max-age: {$ref: "#/definitions/time", description: The asset is stale when it was last made longer ago than this.}
               partitions:
                 description: Divides the asset by time, from this first date or month on, or by name.
                 type: object
@@ -316,13 +363,13 @@ definitions:
                 oneOf: [{required: [hours]}, {required: [days]}, {required: [weeks]}, {required: [months]},
                         {required: [names]}, {required: [added]}, {required: [files]}]
                 properties:
-                  hours: {type: string}
-                  days: {type: string}
-                  weeks: {type: string}
+                  hours: {type: string, description: The date of the first hour.}
+                  days: {type: string, description: The first day.}
+                  weeks: {type: string, description: The first day of the first week.}
                   months: {type: string, description: "The first month, such as 2026-03."}
                   until: {type: string, description: "A day of the last period. Default: no end."}
                   zone: {type: string, description: "Default: the zone of the file."}
-                  names: *texts
+                  names: {$ref: "#/definitions/texts", description: The names of the partitions.}
                   added: {type: string, description: The name of a set to which `mobula assets add-partitions` adds names.}
                   files: {type: string, description: "A versioned folder. The step runs for each new or changed file of it."}
                   glob: {type: string, description: "The files or folders that are partitions. Default: /*"}
@@ -336,20 +383,27 @@ definitions:
             required: [asset]
             additionalProperties: false
             properties:
-              asset: *text
+              asset: *assetName
               partitions:
                 description: "The partitions that it reads. Default: those of its own period or name."
                 oneOf:
                   - {enum: [all]}
-                  - {type: object, minProperties: 1, maxProperties: 1, additionalProperties: false,
-                     properties: {last: *positive, previous: *positive}}
+                  - type: object
+                    minProperties: 1
+                    maxProperties: 1
+                    additionalProperties: false
+                    properties:
+                      last: {type: integer, minimum: 1, description: Reads this many periods up to the last one that overlaps its own.}
+                      previous: {type: integer, minimum: 1, description: Reads this many periods before its own.}
           - {type: array, items: *read}
       checks:
         description: Makes the step a check of this asset. A failure blocks the asset unless the level is warn.
         type: [string, object]
         required: [asset]
         additionalProperties: false
-        properties: {asset: *text, level: {enum: [warn, block]}}
+        properties:
+          asset: *assetName
+          level: {enum: [warn, block], description: "What a failure of the check does. Default: block."}
       after: {$ref: "#/definitions/texts", description: "Steps that this one waits for, besides those that it reads."}
       join:
         description: Which ends of its dependencies let the step run.
@@ -361,9 +415,9 @@ definitions:
       deadline: *deadline
       pool: *pool
       pool-key: *key
-      cpus: *amount
-      gpus: *amount
-      memory: *size
+      cpus: *cpus
+      gpus: *gpus
+      memory: *memory
       resources: *resources
       priority: *priority
       cache: *cache
