@@ -10,7 +10,7 @@ import java.util.TreeSet;
 /**
  * The tests that the arguments of {@code mobula test} name.
  *
- * @param tests classes or methods, as Maven's property {@code test} takes them
+ * @param tests classes or methods, as Maven's option {@code -Dtest} takes them
  * @param properties the arguments that begin with {@code -D}
  */
 record TestSelection(String module, List<String> tests, List<String> properties) {
