@@ -216,11 +216,13 @@ public final class EncodedPayloads implements Payloads {
         return new Prepared(work, List.of(), List.of(), more);
         var refs = new LinkedHashSet<>(captured);
         refs.addAll(dependencyRefs);
+        // An own ref is held through its handle. The table refuses a hold on a freed own ref, which a task
+        // that runs again can have (REF-4).
         for (Object kept : work.kept()) if (kept instanceof CellRef<?> handle) handle.holdUntilEndOf(result);
         Port<RefEvent> table = runtime().process().core().refs();
         for (RefKey ref : refs) {
             if (ref.owner().equals(runtime().self())) continue;
-            // Another process owns the ref: this process holds it until the task has ended.
+            // Another process's ref is held in the table, because a handle that came with a task has no hold.
             table.accept(new RefEvent.LocalHoldAdded(ref));
             result.onEnd(_ -> table.accept(new RefEvent.LocalHoldDropped(ref)));
         }
