@@ -53,7 +53,7 @@ public final class Csv implements Serializable {
 
     /** Reads all files of a pattern in this thread, and reports how a table would read them with these options. */
     public CsvReport inspect(String pattern) {
-        var survey = new CsvSurvey(InputFile.list(InputFile.absolute(pattern)), options, new Surveyor(null));
+        var survey = new CsvSurvey(InputFile.list(InputFile.absolutePattern(pattern)), options, new Surveyor(null));
         var all = new LinkedHashMap<>(values);
         all.putAll(survey.findings());
         return new CsvReport(

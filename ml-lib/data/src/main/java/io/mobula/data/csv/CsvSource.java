@@ -11,7 +11,7 @@ import java.util.List;
 /** The CSV files of a pattern. */
 public record CsvSource(String pattern, CsvOptions options) implements Source.OfFiles {
     public CsvSource {
-        pattern = InputFile.absolute(pattern);
+        pattern = InputFile.absolutePattern(pattern);
     }
 
     @Override

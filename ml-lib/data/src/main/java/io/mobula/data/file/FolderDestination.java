@@ -22,8 +22,7 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
     static final String BEING_REPLACED = ".being-replaced";
 
     static FolderDestination of(String location, IfExists ifExists) {
-        // As a path, the name has no slash at its end, which a pattern with wildcards must not have.
-        Path folder = Path.of(InputFile.absolute(Path.of(location).toString())).normalize();
+        Path folder = Path.of(InputFile.absolute(location)).normalize();
         Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + Destination.writeId());
         return new FolderDestination(folder.toString(), work.toString(), ifExists);
     }

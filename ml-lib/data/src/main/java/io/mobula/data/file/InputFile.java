@@ -16,22 +16,28 @@ public interface InputFile extends Serializable {
      *
      * <p>Failure: {@code TABLE_NO_FILES} if there are none.
      *
-     * @param pattern a result of {@link #absolute}
+     * @param pattern a result of {@link #absolutePattern}
      */
     static List<InputFile> list(String pattern) {
         return InputListing.of(pattern);
     }
 
-    /** The pattern in a form that means the same in every process. */
-    static String absolute(String pattern) {
-        if (pattern.isBlank()) throw new IllegalArgumentException("The path of a table must not be blank");
-        if (Location.of(pattern).isUrl()) return pattern;
-        Path path = Path.of(pattern); // drops a slash at the end, so that the pattern would select files
-        if (pattern.matches("(?s).*[*?].*/") && !Files.exists(path))
+    /** Checks the pattern of a reader, and returns it in a form that means the same in every process. */
+    static String absolutePattern(String pattern) {
+        String absolute = absolute(pattern); // on a disk without its last slash, so it would select files
+        if (pattern.matches("(?s).*[*?].*/") && !Location.of(pattern).isUrl() && !Files.exists(Path.of(absolute)))
             throw new IllegalArgumentException(
                     "The pattern %s ends with a slash, so it selects no files. Write %s** for the files in those folders"
                             .formatted(pattern, pattern));
-        return path.toAbsolutePath().toString();
+        return absolute;
+    }
+
+    /** The path or address of a table in a form that means the same in every process. */
+    static String absolute(String location) {
+        if (location.isBlank()) throw new IllegalArgumentException("The path of a table must not be blank");
+        return Location.of(location).isUrl()
+                ? location
+                : Path.of(location).toAbsolutePath().toString();
     }
 
     /** The whole path or address. */

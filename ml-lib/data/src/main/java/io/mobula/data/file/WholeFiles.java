@@ -23,7 +23,7 @@ public record WholeFiles(String pattern) implements Source.OfFiles {
     private static final long MAX_FILE_BYTES = Integer.MAX_VALUE - 8;
 
     public WholeFiles {
-        pattern = InputFile.absolute(pattern);
+        pattern = InputFile.absolutePattern(pattern);
     }
 
     @Override

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** The JSON Lines files of a pattern. The table has a column for each key that any row has. */
 public record JsonSource(String pattern, List<String> textColumns) implements Source.OfFiles {
     public JsonSource {
-        pattern = InputFile.absolute(pattern);
+        pattern = InputFile.absolutePattern(pattern);
         textColumns = List.copyOf(textColumns);
     }
 

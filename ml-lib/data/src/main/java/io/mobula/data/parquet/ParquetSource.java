@@ -20,7 +20,7 @@ public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Sou
     private static final int MAX_FILES_PER_TASK = 64;
 
     public ParquetSource {
-        pattern = InputFile.absolute(pattern);
+        pattern = InputFile.absolutePattern(pattern);
     }
 
     @Override
