@@ -7,6 +7,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.cluster.ProcessSignals;
 import io.mobula.cluster.TestCluster;
 import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.RunFeed;
@@ -155,12 +156,6 @@ class LostRunsProcessIT {
         for (String part : parts) assertTrue(text.contains(part), text);
     }
 
-    private static void signal(String name, Process program) throws Exception {
-        new ProcessBuilder("kill", "-" + name, Long.toString(program.pid()))
-                .start()
-                .waitFor();
-    }
-
     @Test
     @Tag("drill")
     void eachRunOfAKilledProgramHasOneEndWhichFiresItsTrigger() throws Exception {
@@ -192,10 +187,10 @@ class LostRunsProcessIT {
     void aStoppedProgramKeepsItsRunsWhichCanBeCancelled() throws Exception {
         Triggers.on(mobula).set(Trigger.after("slow", "sweep.slow", RunStatus.State.FAILED), FOLLOWER);
         Process program = program("slow");
-        signal("STOP", program);
+        ProcessSignals.send("STOP", program);
         Thread.sleep(2_500); // within driver.grace, after which the cluster ends the job
         assertContains(runs(), id("sweep.slow") + "||running|", "sweep.slow-saved-1||running|");
-        signal("CONT", program);
+        ProcessSignals.send("CONT", program);
         for (String workflow : List.of("sweep.slow", "train.slow")) {
             runs("cancel", id(workflow));
             assertEnds(workflow, State.CANCELLED);

@@ -152,14 +152,9 @@ public final class TestCluster implements AutoCloseable {
 
     /** Like {@link #kill}, but the supervisor starts no other node until the result is closed. */
     public AutoCloseable keepDead(String node) throws IOException, InterruptedException {
-        signalSupervisor("STOP");
+        ProcessSignals.send("STOP", supervisor);
         kill(node);
-        return () -> signalSupervisor("CONT");
-    }
-
-    private void signalSupervisor(String signal) throws IOException, InterruptedException {
-        Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + supervisor.pid()).start();
-        if (kill.waitFor() != 0) throw new AssertionError("The supervisor did not get SIG" + signal);
+        return () -> ProcessSignals.send("CONT", supervisor);
     }
 
     /** Ends the processes of the node's jobs. The node lives on. */

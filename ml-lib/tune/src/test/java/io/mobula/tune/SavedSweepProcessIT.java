@@ -13,6 +13,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.cluster.ProcessSignals;
 import io.mobula.cluster.TestCluster;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.SweepException.Code;
@@ -128,9 +129,7 @@ class SavedSweepProcessIT {
         try {
             Trace.until(() -> trace.count("held") > 0 || !program.isAlive());
             while (program.isAlive() && !Files.readString(folder.resolve("out")).contains(" ended, ")) Thread.sleep(10);
-            new ProcessBuilder("kill", "-" + signal, Long.toString(program.pid()))
-                    .start()
-                    .waitFor();
+            if (program.isAlive()) ProcessSignals.send(signal, program); // else its output explains the failure
             program.waitFor();
         } finally {
             program.destroyForcibly();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.cluster.ProcessSignals;
 import io.mobula.tune.Sweeps.Epoch;
 import java.io.BufferedReader;
 import java.nio.file.Files;
@@ -55,9 +56,7 @@ class SweepInterruptIT {
         try (BufferedReader printed = program.inputReader()) {
             String line = printed.readLine();
             while (line != null && !line.startsWith("trial-00")) line = printed.readLine();
-            new ProcessBuilder("kill", "-INT", Long.toString(program.pid()))
-                    .start()
-                    .waitFor();
+            ProcessSignals.send("INT", program);
             List<String> last = printed.lines()
                     .dropWhile(text -> !text.startsWith("Interrupted."))
                     .toList();
