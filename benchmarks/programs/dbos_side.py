@@ -36,7 +36,7 @@ def chain(steps):
         start = time.perf_counter()
         empty()
         millis.append((time.perf_counter() - start) * 1e3)
-    return statistics.median_high(millis)
+    return statistics.median(millis)
 
 
 @DBOS.workflow()

@@ -99,7 +99,7 @@ def _median_during(seconds, run):
     values = [run()]
     while time.perf_counter() < end:
         values.append(run())
-    return statistics.median_high(values)
+    return statistics.median(values)
 
 
 def _exit_when_stopped():

@@ -48,7 +48,7 @@ def start():
         return done.pop().result()
 
     return {
-        peer.STEP: lambda: statistics.median_high(run(Chain, peer.chain_steps)),
+        peer.STEP: lambda: statistics.median(run(Chain, peer.chain_steps)),
         peer.FAN_OUT: lambda: peer.fan_out_rate(lambda steps: run(FanOut, steps)),
         peer.FIRST_STEP: lambda: peer.first_step_millis(lambda: run(First)),
     }

@@ -46,6 +46,6 @@ final class PeerSteps {
         do values.add(run.getAsDouble());
         while (System.nanoTime() - start < seconds * 1e9);
         values.sort(null);
-        return values.get(values.size() / 2);
+        return (values.get((values.size() - 1) / 2) + values.get(values.size() / 2)) / 2;
     }
 }

@@ -184,7 +184,7 @@ public final class ApiTimes {
             System.out.printf(
                     Locale.ROOT,
                     "%6.0f ms median, %4.0f ms longest of %d  %s%n",
-                    millis.get(millis.size() / 2),
+                    Results.Spread.of(millis).median(),
                     millis.getLast(),
                     millis.size(),
                     path);

@@ -43,15 +43,14 @@ public final class Recoveries {
 
         @Override
         public String toString() {
-            double[] sorted =
-                    millis.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+            var spread = Results.Spread.of(millis);
             return String.format(
                     Locale.ROOT,
                     "  %-52s %,7.0f / %,7.0f / %,7.0f ms   %s",
                     label,
-                    sorted[0],
-                    sorted[sorted.length / 2],
-                    sorted[sorted.length - 1],
+                    spread.min(),
+                    spread.median(),
+                    spread.max(),
                     Arrays.toString(millis.stream().mapToLong(Math::round).toArray()));
         }
     }

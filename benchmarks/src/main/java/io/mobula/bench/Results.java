@@ -38,7 +38,8 @@ final class Results {
         static Spread of(List<Double> values) {
             double[] sorted =
                     values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-            return new Spread(sorted[0], sorted[sorted.length / 2], sorted[sorted.length - 1]);
+            double median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+            return new Spread(sorted[0], median, sorted[sorted.length - 1]);
         }
     }
 

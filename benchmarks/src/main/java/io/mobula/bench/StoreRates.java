@@ -251,7 +251,7 @@ public final class StoreRates {
         }
 
         private double median() {
-            return rates.stream().sorted().skip(rates.size() / 2).findFirst().orElseThrow();
+            return Results.Spread.of(rates).median();
         }
 
         void print(String name, Trials limit) {
