@@ -38,14 +38,8 @@ record S3Http(S3Server server) {
     private static final Duration MAX_CLOCK_ERROR = Duration.ofMinutes(4);
     private static final RetryRule PAUSES = new RetryRule(0, List.of(), 250_000_000, 2, 0.5, Long.MAX_VALUE);
 
-    /** The clients keep connections open, and their threads are daemons. */
-    private static final Map<ClientKey, HttpClient> CLIENTS = new ConcurrentHashMap<>();
-
-    /**
-     * @param isDirect whether the client's one network thread delivers the bytes itself, which saves a change of threads
-     *     for each 48 KiB. That thread must not read the file of an upload, nor decrypt for all connections.
-     */
-    private record ClientKey(List<Proxy> proxies, boolean isDirect) {}
+    /** One client for each proxy. They keep connections open, and their threads are daemons. */
+    private static final Map<List<Proxy>, HttpClient> CLIENTS = new ConcurrentHashMap<>();
 
     interface Read<T> {
         T run() throws IOException;
@@ -114,15 +108,13 @@ record S3Http(S3Server server) {
     }
 
     private static HttpResponse<InputStream> exchange(HttpRoute route, HttpRequest request) throws IOException {
-        boolean isDirect =
-                request.method().equals("GET") && route.uri().getScheme().equals("http");
-        HttpClient client = CLIENTS.computeIfAbsent(new ClientKey(route.proxy().select(route.uri()), isDirect), _ -> {
-            HttpClient.Builder builder = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(TIME_LIMIT)
-                    .proxy(route.proxy());
-            return (isDirect ? builder.executor(Runnable::run) : builder).build();
-        });
+        HttpClient client = CLIENTS.computeIfAbsent(
+                route.proxy().select(route.uri()),
+                _ -> HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .connectTimeout(TIME_LIMIT)
+                        .proxy(route.proxy())
+                        .build());
         try {
             return client.send(request, HttpResponse.BodyHandlers.ofInputStream());
         } catch (IOException silent) {
