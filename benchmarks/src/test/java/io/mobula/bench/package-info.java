@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.bench;
-
-import org.jspecify.annotations.NullMarked;

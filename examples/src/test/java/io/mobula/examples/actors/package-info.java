@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.actors;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.basics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.digits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.quickstart;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.serving;
-
-import org.jspecify.annotations.NullMarked;

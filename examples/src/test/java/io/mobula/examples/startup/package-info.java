@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.startup;
-
-import org.jspecify.annotations.NullMarked;

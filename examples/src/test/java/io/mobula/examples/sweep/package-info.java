@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.sweep;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.examples.training;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.train.feature;
-
-import org.jspecify.annotations.NullMarked;

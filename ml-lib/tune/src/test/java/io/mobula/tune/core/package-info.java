@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.tune.core;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.tune;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.xgboost;
-
-import org.jspecify.annotations.NullMarked;

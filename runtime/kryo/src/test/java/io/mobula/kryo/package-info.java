@@ -1,4 +1,0 @@
-@NullMarked
-package io.mobula.kryo;
-
-import org.jspecify.annotations.NullMarked;
