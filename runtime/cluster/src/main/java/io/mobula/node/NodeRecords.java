@@ -123,7 +123,9 @@ final class NodeRecords implements AutoCloseable {
             spans.fetched(object, bytes, startNanos, System.nanoTime(), ending);
             if (!came)
                 events.addSeldom(
-                        Severity.WARNING, STORE, "object %s (%,d bytes) was not fetched".formatted(object, bytes));
+                        Severity.WARNING,
+                        STORE,
+                        "object %s (%,d bytes) could not be fetched from another process".formatted(object, bytes));
         }
 
         @Override

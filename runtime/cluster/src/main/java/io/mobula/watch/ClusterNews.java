@@ -116,11 +116,11 @@ public final class ClusterNews {
         }
         names.remove(process);
         String who = name.equals(process.toString()) ? name : name + " (" + process + ")";
-        String what = process.isNode()
-                ? who + (inOrder ? " left: " : " died: ")
-                : "the job of " + who + (inOrder ? " ended: " : " was lost: ");
+        String text = process.isNode()
+                ? who + (inOrder ? " left the cluster" : " died: " + died.detail())
+                : "the job of " + who + (inOrder ? " ended: " : " was lost: ") + died.detail();
         Severity severity = inOrder ? Severity.INFO : process.isNode() ? Severity.ERROR : Severity.WARNING;
-        news.add(new Notice("died " + died.index(), severity, name, what + died.detail()));
+        news.add(new Notice("died " + died.index(), severity, name, text));
     }
 
     /** The name of the process's node; otherwise its id. */
@@ -143,14 +143,14 @@ public final class ClusterNews {
                         key,
                         again ? Severity.WARNING : Severity.INFO,
                         subject,
-                        title + (again ? " is to be restarted, and waits: " : " waits: ") + waiting.why()));
+                        title + (again ? " waits for its restart: " : " waits for its start: ") + waiting.why()));
             case ActorRecord.Alive(ProcessId at) ->
                 news.add(new Notice(
                         key,
                         Severity.INFO,
                         subject,
-                        title + (again ? " restarted (life " + actor.epoch() + ")" : " started") + " on "
-                                + nameOf(at)));
+                        title + (again ? " restarted" : " started") + " on " + nameOf(at)
+                                + (again ? " (restart " + (actor.epoch() - 1) + ")" : "")));
             case ActorRecord.Dead dead -> {
                 Severity severity = severity(dead);
                 String how = severity == Severity.INFO ? " ended: " : " died: ";
@@ -175,7 +175,11 @@ public final class ClusterNews {
     private static String title(ActorSpec spec) {
         String type = spec.type()
                 .substring(Math.max(spec.type().lastIndexOf('.'), spec.type().lastIndexOf('$')) + 1);
-        return spec.name().isEmpty() ? type : type + " " + spec.name();
+        return "actor " + type + (spec.name().isEmpty() ? "" : " " + spec.name());
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     private void group(GroupRecord group, List<Notice> news) {
@@ -184,8 +188,8 @@ public final class ClusterNews {
         if (state.equals(over ? groups.remove(group.id()) : groups.put(group.id(), state))) return;
         String subject = group.id().toString();
         String title = group.spec().name().isEmpty()
-                ? "a group"
-                : "group " + group.spec().name();
+                ? "a placement group"
+                : "placement group " + group.spec().name();
         String key = NodeEvent.key(projects.apply(group.spec().job()), group.id() + " " + state);
         switch (group.state()) {
             case GroupRecord.Placed _ -> {}
@@ -196,11 +200,11 @@ public final class ClusterNews {
                         key,
                         Severity.INFO,
                         subject,
-                        "%s is ready: %d bundles on %d nodes"
+                        "%s is ready: %s on %s"
                                 .formatted(
                                         title,
-                                        ready.nodes().size(),
-                                        ready.nodes().stream().distinct().count())));
+                                        count(ready.nodes().size(), "bundle"),
+                                        count(ready.nodes().stream().distinct().count(), "node"))));
             case GroupRecord.Removed removed ->
                 news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + removed.why()));
         }

@@ -84,10 +84,10 @@ class ClusterNewsTest {
                 List.of(new ActorSpec.Lane("", 1)),
                 SPEC.policy());
         assertEquals(
-                List.of("INFO Decider decider-39ba1e3b159a5bed ended: it is no longer needed"),
+                List.of("INFO actor Decider decider-39ba1e3b159a5bed ended: it is no longer needed"),
                 heard(new ControlEvent.Directed(
                         new DirectoryChange(1, List.of(new ActorRecord(decider, 1, 1, killed)), List.of()))));
-        assertEquals(List.of("INFO Counter hits ended: it was killed by node-1.1/6"), actor(1, killed));
+        assertEquals(List.of("INFO actor Counter hits ended: it was killed by node-1.1/6"), actor(1, killed));
     }
 
     @Test
@@ -114,8 +114,11 @@ class ClusterNewsTest {
                 List.of("ERROR name-2 (node-2.1) died: silent for 3 s"),
                 heard(new ControlEvent.Died(1, SECOND, Cause.UNREACHABLE, "silent for 3 s")));
         assertEquals(
-                List.of("INFO the job of driver-7 ended: it said goodbye"),
-                heard(new ControlEvent.Died(2, DRIVER, Cause.LEFT, "it said goodbye")));
+                List.of("INFO name-1 (node-1.1) left the cluster"),
+                heard(new ControlEvent.Died(4, FIRST, Cause.LEFT, "it left the cluster")));
+        assertEquals(
+                List.of("INFO the job of driver-7 ended: its program closed the session"),
+                heard(new ControlEvent.Died(2, DRIVER, Cause.LEFT, "its program closed the session")));
         assertEquals(
                 List.of("WARNING the job of driver-7 was lost: silent"),
                 heard(new ControlEvent.Died(3, DRIVER, Cause.SESSION_LOST, "silent")));
@@ -125,7 +128,7 @@ class ClusterNewsTest {
     void theProcessOfAJobIsCalledAfterItsNodeAndOnlyItsCrashIsReported() {
         begin();
         var executor = new ProcessId(ProcessId.Kind.NODE, FIRST.number(), 4, FIRST.incarnation());
-        assertEquals(List.of("INFO Counter hits started on name-1"), actor(1, new ActorRecord.Alive(executor)));
+        assertEquals(List.of("INFO actor Counter hits started on name-1"), actor(1, new ActorRecord.Alive(executor)));
         assertEquals(List.of(), heard(new ControlEvent.Died(1, executor, Cause.LEFT, "its work here is done")));
         assertEquals(
                 List.of("ERROR a job's process on name-1 (node-1.1/4) died: exit code 1"),
@@ -136,15 +139,16 @@ class ClusterNewsTest {
     void eachStateChangeOfAnActorIsReportedOnce() {
         begin();
         heard(new ControlEvent.Viewed(view(1, FIRST, SECOND)));
-        assertEquals(List.of("INFO Counter hits started on name-1"), actor(1, new ActorRecord.Alive(FIRST)));
+        assertEquals(List.of("INFO actor Counter hits started on name-1"), actor(1, new ActorRecord.Alive(FIRST)));
         assertEquals(List.of(), actor(1, new ActorRecord.Alive(FIRST)));
         assertEquals(
-                List.of("WARNING Counter hits is to be restarted, and waits: no node has room"),
+                List.of("WARNING actor Counter hits waits for its restart: no node has room"),
                 actor(2, new ActorRecord.Waiting(WaitReason.other("no node has room"))));
         assertEquals(
-                List.of("INFO Counter hits restarted (life 2) on name-2"), actor(2, new ActorRecord.Alive(SECOND)));
+                List.of("INFO actor Counter hits restarted on name-2 (restart 1)"),
+                actor(2, new ActorRecord.Alive(SECOND)));
         assertEquals(
-                List.of("ERROR Counter hits died: name-2 is gone"),
+                List.of("ERROR actor Counter hits died: name-2 is gone"),
                 actor(2, new ActorRecord.Dead(ActorEnd.NODE_DIED, "name-2 is gone", Opaque.EMPTY)));
     }
 
@@ -153,7 +157,7 @@ class ClusterNewsTest {
         begin();
         actor(1, new ActorRecord.Alive(FIRST));
         assertEquals(
-                List.of("INFO Counter hits ended: it was stopped"),
+                List.of("INFO actor Counter hits ended: it was stopped"),
                 actor(1, new ActorRecord.Dead(ActorEnd.STOPPED, "it was stopped", Opaque.EMPTY)));
     }
 
@@ -169,7 +173,7 @@ class ClusterNewsTest {
                 List.of(Demand.NONE, Demand.NONE));
         var ready = new GroupRecord(spec, 1, 1, new GroupRecord.Ready(List.of(FIRST, SECOND)));
         var change = new ControlEvent.Directed(new DirectoryChange(1, List.of(), List.of(ready)));
-        assertEquals(List.of("INFO group ranks is ready: 2 bundles on 2 nodes"), heard(change));
+        assertEquals(List.of("INFO placement group ranks is ready: 2 bundles on 2 nodes"), heard(change));
         assertEquals(List.of(), heard(change));
     }
 }

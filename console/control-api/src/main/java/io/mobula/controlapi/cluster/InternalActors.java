@@ -15,7 +15,9 @@ final class InternalActors {
     /** Whether the event only says that such an actor has started or ended as it should. */
     static boolean isRoutine(Event event) {
         return event.severity().equals("INFO")
-                && TYPE_AND_NAME.matcher(event.text()).lookingAt();
+                && TYPE_AND_NAME
+                        .matcher(event.text().replaceFirst("^actor ", ""))
+                        .lookingAt();
     }
 
     static boolean contains(Actor actor) {

@@ -130,7 +130,7 @@ public final class DriverLeases implements AutoCloseable {
 
         @Override
         public CompletionStage<Void> goodbye() {
-            return control.driverDied(driver, Cause.LEFT, "it said goodbye");
+            return control.driverDied(driver, Cause.LEFT, "its program closed the session");
         }
 
         @Override

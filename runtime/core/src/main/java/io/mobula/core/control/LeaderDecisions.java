@@ -104,7 +104,7 @@ public final class LeaderDecisions {
     }
 
     private static ControlEntry driverDown(FailureDetector.Lost lost) {
-        String detail = "no node has renewed its lease for " + millis(lost.silentNanos()) + " ms";
+        String detail = "no node has heard from its program for " + millis(lost.silentNanos()) + " ms";
         return new ControlEntry.DriverDown(lost.process(), Cause.SESSION_LOST, detail);
     }
 

@@ -170,7 +170,7 @@ final class LargeCluster {
         leave(
                 nodes.get(homes.remove(driver)),
                 driver,
-                new ControlEntry.DriverDown(driver, Cause.LEFT, "it said goodbye"));
+                new ControlEntry.DriverDown(driver, Cause.LEFT, "its program closed the session"));
     }
 
     void endExecutor(ProcessId id, ProcessId job) {

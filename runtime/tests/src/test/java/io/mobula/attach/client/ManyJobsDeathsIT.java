@@ -88,7 +88,7 @@ class ManyJobsDeathsIT {
             assertFalse(listener.follow(first));
 
             until("the answer has come", () -> !heard.isEmpty());
-            assertEquals(List.of(new Died(1, first, ControlEvent.Cause.LEFT, "it said goodbye")), heard);
+            assertEquals(List.of(new Died(1, first, ControlEvent.Cause.LEFT, "its program closed the session")), heard);
         }
     }
 
