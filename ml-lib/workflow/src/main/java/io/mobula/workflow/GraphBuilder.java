@@ -5,6 +5,7 @@ import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.AssetFlow;
+import io.mobula.workflow.graph.FileSteps;
 import io.mobula.workflow.graph.GraphNode;
 import io.mobula.workflow.graph.NodeOptions;
 import io.mobula.workflow.graph.SliceGraph;
@@ -36,6 +37,7 @@ final class GraphBuilder {
     final AssetFlow assets = new AssetFlow();
     final SliceGraph links = new SliceGraph();
     final Set<Signal<?>> signals = new LinkedHashSet<>();
+    final FileSteps fileSteps = new FileSteps(this::id);
     final boolean keepsDecimals;
 
     private final String workflow;
@@ -57,14 +59,21 @@ final class GraphBuilder {
     static <I extends @Nullable Object> GraphProgram wire(String workflow, Workflow.Definition<I, ?> definition) {
         var graph = new GraphBuilder(workflow, definition instanceof KeepsDecimals);
         Subgraph root = ScopedValue.where(CURRENT, graph)
-                .call(() -> graph.subgraph("", () -> definition.wire(Wiring.INSTANCE, graph.parameter("input"))));
+                .call(() -> graph.fileSteps.collect(
+                        () -> graph.subgraph("", () -> definition.wire(Wiring.INSTANCE, graph.parameter("input")))));
         if (!graph.unfinished.isEmpty())
             throw graph.mistake("step '" + graph.unfinished.iterator().next()
                     + "' has options, but nothing to do. End it with a verb such as run(…)");
         graph.bodies.forEach(UserBody::checkCaptures);
         graph.assets.infer(root);
         return new GraphProgram(
-                root, new Graph(graph.drawing), graph.assets, graph.links, graph.facts, List.copyOf(graph.signals));
+                root,
+                new Graph(graph.drawing),
+                graph.assets,
+                graph.links,
+                graph.facts,
+                List.copyOf(graph.signals),
+                graph.fileSteps.byPath());
     }
 
     static GraphBuilder current() {

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.Value;
@@ -18,7 +19,13 @@ import java.util.Optional;
 
 /** Executes a wired graph. If the step that gives its result is skipped, the result is null. */
 record GraphProgram(
-        Subgraph root, Graph graph, AssetFlow assets, SliceGraph links, GraphFacts facts, List<Signal<?>> signals)
+        Subgraph root,
+        Graph graph,
+        AssetFlow assets,
+        SliceGraph links,
+        GraphFacts facts,
+        List<Signal<?>> signals,
+        Map<String, FileStep> fileSteps)
         implements WorkflowProgram {
     @Override
     public Fingerprint fingerprint() {

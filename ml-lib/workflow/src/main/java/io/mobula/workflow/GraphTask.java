@@ -163,6 +163,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             Workflow<I, O> inner, Out<? extends I> input) {
         GraphBuilder graph = GraphBuilder.current();
         graph.signals.addAll(inner.program().signals());
+        graph.fileSteps.addInner(options.name(), inner.program().fileSteps());
         graph.assets.addWorkflow(
                 graph.id(options.name()),
                 inner.program()::assetCode,

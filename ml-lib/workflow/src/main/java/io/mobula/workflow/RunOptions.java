@@ -6,6 +6,7 @@ import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.AssetPlaces;
 import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskOptions;
@@ -124,6 +125,11 @@ record RunOptions(
         @Override
         public SlicePlan plan(StoredSlice slice) {
             return steps.plan(slice);
+        }
+
+        @Override
+        public Map<String, FileStep> fileSteps() {
+            return steps.fileSteps();
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.Scope;
@@ -18,6 +19,11 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
 
     /** The signals for which the workflow may wait, as far as they are known before it runs. */
     List<Signal<?>> signals();
+
+    /** The steps that come from files, by their paths without numbers. */
+    default Map<String, FileStep> fileSteps() {
+        return Map.of();
+    }
 
     /** The version of the code of each step that produces an asset. Empty for plain code. */
     default Map<CodeKey, String> assetCode() {

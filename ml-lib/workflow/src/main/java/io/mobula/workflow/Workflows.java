@@ -376,6 +376,7 @@ public final class Workflows {
             checks.add(new JsonChecks.Named(JsonChecks.FILE, PrintableText.of(loaded.main())));
         for (Signal<?> signal : workflow.program().signals())
             checks.add(new JsonChecks.Named(signal.name(), SignalWait.check(signal)));
+        workflow.program().fileSteps().forEach((path, step) -> checks.add(JsonChecks.Named.of(path, step)));
         if (Body.isBody(workflow.function())) {
             var _ = StaticState.warnSoon(Body.of(workflow.function()), LOG::warn);
         }

@@ -50,7 +50,7 @@ public final class Loops {
 
     /** Ends the run if the finished rounds have begun with another value. */
     private static void checkFirst(Scope scope, Value first, RunEvent.Rounds done) {
-        String entry = scope.path() + "!first";
+        String entry = StepPaths.firstValue(scope.path());
         String digest = Long.toHexString(scope.digest(first, false).contents());
         Optional<String> recorded = LocalSteps.recall(scope, entry);
         if (recorded.filter(digest::equals).isPresent() || (recorded.isEmpty() && done.count() > 0)) return;

@@ -82,6 +82,16 @@ public final class StepPaths {
         return path.endsWith(pause("]")) ? Optional.of(path.substring(0, path.lastIndexOf('['))) : Optional.empty();
     }
 
+    /** The entry that a loop writes before its first round. */
+    public static String firstValue(String loop) {
+        return loop + "!first";
+    }
+
+    /** Whether the path is that of the time limit of its {@link #owner}. */
+    public static boolean isLimit(String path) {
+        return path.endsWith("!timeout") || path.endsWith("!deadline");
+    }
+
     /** The entry that describes the payload for which a step waits. */
     public static String signalType(String path) {
         return path + "!type";

@@ -43,9 +43,16 @@ public record StepLog(String step, Kind kind, String text) {
 
     /** The failure of the workflow's own code, which is in no event. */
     public static Optional<StepLog> of(Ending ending) {
-        return ending instanceof Ending.Failed(Failure failure, List<String> causes) && !causes.contains(failure.step())
+        return ending instanceof Ending.Failed(Failure failure, List<String> causes)
+                        && causes.stream().noneMatch(cause -> isEntryOf(failure.step(), cause))
                 ? Optional.of(of("", failure))
                 : Optional.empty();
+    }
+
+    /** Whether the path is that of the step, or of its time limit. */
+    private static boolean isEntryOf(String step, String path) {
+        return path.equals(step)
+                || (StepPaths.isLimit(path) && StepPaths.owner(path).equals(step));
     }
 
     private static StepLog of(String step, Failure failure) {

@@ -86,16 +86,17 @@ record LoopReader(FileContext file, ValueReader values) {
         List<String> ends = option(node, "ends").map(LoopReader::ends).orElse(List.of("succeeded"));
         Duration pause = option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL);
         var look = new OtherRunRecipe(workflow, scheduled, ownTime.expression(), names.zone(), ends);
-        return polling(options, pause, look, Map.of("run", Shape.TEXT, "state", Shape.TEXT));
+        return polling(options, pause, look, Map.of("run", Shape.TEXT, "state", Shape.TEXT))
+                .waitingFor(Optional.of(workflow));
     }
 
     Step start(YamlNode step, StepOptions options) {
         YamlNode node = step.get("start");
         YamlNode name = nameIn(node, List.of("workflow", "input", "wait", "every"));
         Expression workflow = values.text(name);
-        if (ValueReader.isConstant(workflow)) {
-            var _ = workflowName(name, Reference.Kind.STARTED_WORKFLOW);
-        }
+        Optional<String> fixedName = ValueReader.isConstant(workflow)
+                ? Optional.of(workflowName(name, Reference.Kind.STARTED_WORKFLOW))
+                : Optional.empty();
         if (step.has("retry"))
             throw step.get("retry")
                     .mistake("a retry would only look at the same run again. Give \"retry\" to the other workflow");
@@ -107,10 +108,11 @@ record LoopReader(FileContext file, ValueReader values) {
                 .orElse(NULL);
         var _ = values.names().resolve("run.id"); // the recipe reads it
         return polling(
-                options,
-                option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL_AFTER_START),
-                new StartRecipe(workflow, input, waits),
-                Map.of("run", Shape.TEXT));
+                        options,
+                        option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL_AFTER_START),
+                        new StartRecipe(workflow, input, waits),
+                        Map.of("run", Shape.TEXT))
+                .waitingFor(fixedName);
     }
 
     /** The step has the name of a workflow, or a mapping with these keys. */

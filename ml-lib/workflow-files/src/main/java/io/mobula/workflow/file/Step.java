@@ -1,11 +1,24 @@
 package io.mobula.workflow.file;
 
 import io.mobula.workflow.file.expression.Shape;
+import java.util.Optional;
 
-/** A checked step or group of steps: the shape of its result, and the function that wires it. */
-record Step(Shape shape, Outs.Part wiring) {
+/**
+ * A checked step or group of steps: the shape of its result, and the function that wires it.
+ *
+ * @param otherWorkflow the workflow whose run the step waits for, if the file has its name as a fixed text
+ */
+record Step(Shape shape, Outs.Part wiring, Optional<String> otherWorkflow) {
     /** Stands for a step with a mistake. A file with mistakes is never wired. */
     static final Step BROKEN = new Step(Shape.ANY, _ -> {
         throw new IllegalStateException("A step with a mistake cannot be wired");
     });
+
+    Step(Shape shape, Outs.Part wiring) {
+        this(shape, wiring, Optional.empty());
+    }
+
+    Step waitingFor(Optional<String> workflow) {
+        return new Step(shape, wiring, workflow);
+    }
 }

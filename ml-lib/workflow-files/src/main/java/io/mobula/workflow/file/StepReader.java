@@ -1,6 +1,7 @@
 package io.mobula.workflow.file;
 
 import io.mobula.api.Retry;
+import io.mobula.run.exec.FileStep;
 import io.mobula.workflow.Join;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Policies;
@@ -15,6 +16,7 @@ import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.reading.Problems;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.workflow.file.reading.VisibleNames;
+import io.mobula.workflow.graph.FileSteps;
 import io.mobula.yaml.YamlNode;
 import java.time.Duration;
 import java.util.Arrays;
@@ -88,14 +90,24 @@ record StepReader(FileContext file, VisibleNames names) {
         Optional<String> key =
                 new MainKey(file.problems(), node.checked(file.reader().classes()::kinds)).of(field);
         if (key.isEmpty()) return Step.BROKEN;
-        Optional<Verb> found = Verb.find(key.get());
-        YamlNode main = node.get(key.get());
+        Step step = read(key.get(), field, options);
+        return new Step(step.shape(), outs -> {
+            FileSteps.note(options.name(), new FileStep(key.get(), step.otherWorkflow()));
+            return step.wiring().wire(outs);
+        });
+    }
+
+    /** @param key the key that says what the step does */
+    private Step read(String key, YamlNode.Field field, StepOptions options) {
+        YamlNode node = field.value();
+        Optional<Verb> found = Verb.find(key);
+        YamlNode main = node.get(key);
         StepOptions ofTask = options.orElse(file.defaults());
         VisibleNames within = (found.isEmpty() ? ofTask : options).namesWithin(names);
         boolean hasPartition =
                 found.map(Verb::hasBody).orElse(true) && options.assets().mayHavePartition();
         var values = new ValueReader(file.problems(), hasPartition ? within.withPartition() : within, node.has("join"));
-        if (found.isEmpty()) return new KindReader(file, values).read(key.get(), field, ofTask);
+        if (found.isEmpty()) return new KindReader(file, values).read(key, field, ofTask);
         return switch (found.get()) {
             case SIGNAL -> new SignalReader(values).read(main, options);
             case SLEEP -> sleep(main, options, values.withoutJoin());

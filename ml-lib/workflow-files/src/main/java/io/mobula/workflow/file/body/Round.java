@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Round {
     public static final String NAME = "loop";
 
-    private static final String DONE_KEY = "done";
+    public static final String DONE_KEY = "done";
     private static final String PREVIOUS_KEY = "previous";
     private static final String NUMBER_KEY = "round";
 

@@ -1,0 +1,40 @@
+package io.mobula.workflow.graph;
+
+import io.mobula.run.exec.FileStep;
+import io.mobula.run.log.StepPaths;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Collects the descriptions of a file's steps while its graph is wired, which is when their paths are known. */
+public final class FileSteps {
+    private static final ScopedValue<FileSteps> CURRENT = ScopedValue.newInstance();
+
+    private final UnaryOperator<String> pathOf;
+    private final Map<String, FileStep> byPath = new LinkedHashMap<>();
+
+    /** @param pathOf gives the path that a step with this name gets at the present point of the wiring */
+    public FileSteps(UnaryOperator<String> pathOf) {
+        this.pathOf = pathOf;
+    }
+
+    public <T> T collect(Supplier<T> wiring) {
+        return ScopedValue.where(CURRENT, this).call(wiring::get);
+    }
+
+    /** Describes the step that is wired next. Call it only within {@link #collect}. */
+    public static void note(String name, FileStep step) {
+        FileSteps steps = CURRENT.get();
+        steps.byPath.put(steps.pathOf.apply(name), step);
+    }
+
+    /** Adds the steps of an inner workflow, which runs as the step with this name. */
+    public void addInner(String name, Map<String, FileStep> inner) {
+        inner.forEach((path, step) -> byPath.put(StepPaths.child(pathOf.apply(name), path), step));
+    }
+
+    public Map<String, FileStep> byPath() {
+        return byPath;
+    }
+}
