@@ -1,6 +1,8 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Texts;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
@@ -12,6 +14,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The schema {@code RunGraph}. */
@@ -25,6 +28,7 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
             String name,
             String title,
             String kind,
+            Optional<String> fileKind,
             List<String> after,
             Map<String, Integer> states,
             boolean frame,
@@ -35,14 +39,13 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
 
     record Edge(String path, boolean arrow) {}
 
-    static GraphJson of(Graph graph, StepSnapshot run, int mostNodes) {
-        return of(graph, run.statesByName(), mostNodes);
-    }
-
-    static GraphJson of(Graph graph, Map<String, Map<State, Integer>> byName, int mostNodes) {
+    static GraphJson of(
+            Graph graph, Map<String, FileStep> fileSteps, Map<String, Map<State, Integer>> byName, ApiRequest request) {
         boolean isPlain = graph.nodes().isEmpty();
         List<Graph.Node> all = isPlain ? chain(byName.keySet()) : graph.nodes();
-        if (all.size() > mostNodes) return new GraphJson(all.size(), isPlain, 0, 0, List.of(), List.of());
+        if (!isPlain && StepForm.of(request) == StepForm.FOLDED) all = withoutChecks(all, fileSteps);
+        if (all.size() > request.integer("mostNodes"))
+            return new GraphJson(all.size(), isPlain, 0, 0, List.of(), List.of());
         var nodes = new HashMap<String, Graph.Node>();
         all.forEach(node -> nodes.put(node.path(), node));
         Set<String> paths = nodes.keySet();
@@ -54,7 +57,8 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
             }
         });
         GraphLayout.Drawing drawing = GraphLayout.of(all.stream()
-                .map(node -> new GraphLayout.Node(node.path(), node.after(), chars(node, paths)))
+                .map(node -> new GraphLayout.Node(
+                        node.path(), node.after(), chars(node, fileKind(node.path(), fileSteps), paths)))
                 .toList());
         return new GraphJson(
                 all.size(),
@@ -66,6 +70,7 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
                                 place.path(),
                                 title(place.path(), paths),
                                 Texts.word(nodes.get(place.path()).kind()),
+                                fileKind(place.path(), fileSteps),
                                 nodes.get(place.path()).after(),
                                 Texts.byWord(states.getOrDefault(place.path(), Map.of())),
                                 place.isFrame(),
@@ -89,8 +94,24 @@ record GraphJson(int nodeCount, boolean plainCode, int width, int height, List<N
         return nodes;
     }
 
-    private static int chars(Graph.Node node, Set<String> paths) {
-        int kindChars = node.kind() == Graph.Kind.TASK ? 0 : node.kind().name().length() + 1;
+    /** Leaves out the task within each step that polls. */
+    private static List<Graph.Node> withoutChecks(List<Graph.Node> nodes, Map<String, FileStep> fileSteps) {
+        return nodes.stream()
+                .filter(node -> {
+                    FileStep outer = fileSteps.get(
+                            node.path().substring(0, Math.max(0, node.path().lastIndexOf('/'))));
+                    return outer == null || !outer.polls();
+                })
+                .toList();
+    }
+
+    private static Optional<String> fileKind(String path, Map<String, FileStep> fileSteps) {
+        return Optional.ofNullable(fileSteps.get(path)).map(FileStep::kind);
+    }
+
+    private static int chars(Graph.Node node, Optional<String> fileKind, Set<String> paths) {
+        int kindChars = fileKind.map(kind -> kind.length() + 1)
+                .orElse(node.kind() == Graph.Kind.TASK ? 0 : node.kind().name().length() + 1);
         return Math.max(STATE_CHARS, title(node.path(), paths).length() + kindChars);
     }
 

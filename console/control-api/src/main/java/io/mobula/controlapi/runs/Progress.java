@@ -13,6 +13,8 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.StepView;
 import io.mobula.run.view.StepView.State;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -46,6 +48,7 @@ record Progress(
             String name,
             Map<String, Integer> states,
             Optional<Map<String, Integer>> answers,
+            Optional<Map<String, Integer>> marks,
             int expected,
             OptionalLong meanMillis,
             OptionalLong remainingMillis) {}
@@ -61,26 +64,13 @@ record Progress(
             int attempts,
             OptionalInt attemptLimit,
             Optional<String> question,
-            Optional<FormField> form) {
-        Wait and(Wait other) {
-            Wait longer = other.since.isBefore(since) ? other : this;
-            return new Wait(
-                    awaited,
-                    longer.detail,
-                    name,
-                    longer.step,
-                    steps + other.steps,
-                    longer.since,
-                    longer.dueAt,
-                    longer.attempts,
-                    longer.attemptLimit,
-                    longer.question,
-                    longer.form);
-        }
-    }
+            Optional<FormField> form,
+            Optional<String> loop,
+            Optional<Poll.Json> poll) {}
 
-    /** The times of the steps of one name. */
-    private static final class Times {
+    /** The times and the marks of the steps of one name. */
+    private static final class Tally {
+        final List<Row> marked = new ArrayList<>(0);
         String firstPath = "";
         /** When the first of its steps began in the run's latest retry, and how many of those have ended. */
         long firstMillis = Long.MAX_VALUE;
@@ -93,12 +83,13 @@ record Progress(
     static Progress of(
             StepSnapshot run,
             Function<List<Row>, Optional<Map<String, Integer>>> answers,
+            Function<Poll, Poll.Json> polls,
             Optional<FailureJson> firstFailure,
             long nowMillis) {
         Map<String, Map<State, Integer>> byName = run.statesByName();
         var states = new EnumMap<State, Integer>(State.class);
         byName.values().forEach(counts -> counts.forEach((state, count) -> states.merge(state, count, Integer::sum)));
-        Map<String, Times> times = times(run);
+        Map<String, Tally> tallies = tallies(run);
         Map<String, List<Row>> signals = run.rows().stream()
                 .filter(row -> row.step().history().kind() == StepKind.SIGNAL)
                 .collect(Collectors.groupingBy(row -> row.step().name()));
@@ -108,7 +99,7 @@ record Progress(
                         run,
                         answers.apply(signals.getOrDefault(entry.getKey(), List.of())),
                         entry,
-                        times.getOrDefault(entry.getKey(), new Times()),
+                        tallies.getOrDefault(entry.getKey(), new Tally()),
                         nowMillis))
                 .toList();
         boolean provisional = run.rows().stream().anyMatch(row -> isJustQueued(row.view(), nowMillis));
@@ -117,7 +108,7 @@ record Progress(
                 Texts.byWord(states),
                 names,
                 byName.size(),
-                waits(run, nowMillis),
+                waits(run, polls, nowMillis),
                 firstFailure,
                 provisional);
     }
@@ -134,9 +125,14 @@ record Progress(
 
     /** A note for a list, about the waits that do not end by themselves at once. May be empty. */
     static String describeWaits(StepSnapshot run) {
-        return waits(run, Long.MIN_VALUE / 2).stream()
+        return waits(run, poll -> new Poll.Json(poll.workflow(), poll.checks(), Optional.empty()), Long.MIN_VALUE / 2)
+                .stream()
                 .map(wait -> switch (wait.awaited()) {
-                    case "timer" -> "sleeps in step " + wait.name();
+                    case "timer" ->
+                        wait.loop()
+                                .map(loop -> "waits for the next round of step " + StepPaths.label(loop))
+                                .orElse("sleeps in step " + wait.name());
+                    case "run" -> "waits for " + Poll.awaited(wait.poll().flatMap(Poll.Json::workflow));
                     case "retry" -> "waits to retry step " + wait.name();
                     default ->
                         "waits for " + wait.awaited() + " " + wait.detail().orElse("")
@@ -149,19 +145,20 @@ record Progress(
                 .collect(Collectors.joining("; "));
     }
 
-    private static Map<String, Times> times(StepSnapshot run) {
-        var all = new HashMap<String, Times>();
+    private static Map<String, Tally> tallies(StepSnapshot run) {
+        var all = new HashMap<String, Tally>();
         for (Row row : run.rows()) {
             StepView step = row.view();
-            Times times = all.computeIfAbsent(row.step().name(), _ -> new Times());
-            if (times.firstPath.isEmpty()) times.firstPath = row.step().path();
-            if (step.state() == State.SUCCEEDED) {
-                times.succeeded++;
-                times.succeededMillis += Math.max(0, step.sinceMillis() - step.startedMillis());
+            Tally tally = all.computeIfAbsent(row.step().name(), _ -> new Tally());
+            if (tally.firstPath.isEmpty()) tally.firstPath = row.step().path();
+            if (row.mark().isPresent()) tally.marked.add(row);
+            else if (step.state() == State.SUCCEEDED) {
+                tally.succeeded++;
+                tally.succeededMillis += Math.max(0, step.sinceMillis() - step.startedMillis());
             }
             if (row.step().history().began().generation() < run.facts().generation()) continue;
-            times.firstMillis = Math.min(times.firstMillis, step.startedMillis());
-            if (step.state().hasEnded()) times.ended++;
+            tally.firstMillis = Math.min(tally.firstMillis, step.startedMillis());
+            if (step.state().hasEnded()) tally.ended++;
         }
         return all;
     }
@@ -170,25 +167,26 @@ record Progress(
             StepSnapshot run,
             Optional<Map<String, Integer>> answers,
             Map.Entry<String, Map<State, Integer>> named,
-            Times times,
+            Tally tally,
             long nowMillis) {
         Map<State, Integer> states = named.getValue();
         RunSummary.State state = run.facts().run().state();
-        int expected = Math.max(sum(states), state == RunSummary.State.SUCCEEDED ? 0 : items(run, times.firstPath));
+        int expected = Math.max(sum(states), state == RunSummary.State.SUCCEEDED ? 0 : items(run, tally.firstPath));
         int left = expected
                 - states.entrySet().stream()
                         .filter(count -> count.getKey().hasEnded())
                         .mapToInt(Map.Entry::getValue)
                         .sum();
-        boolean canEstimate = state == RunSummary.State.RUNNING && left > 0 && times.ended >= LEAST_SAMPLES;
+        boolean canEstimate = state == RunSummary.State.RUNNING && left > 0 && tally.ended >= LEAST_SAMPLES;
         return new OfName(
                 named.getKey(),
                 Texts.byWord(states),
                 answers,
+                StepSnapshot.marks(tally.marked),
                 expected,
-                times.succeeded == 0 ? OptionalLong.empty() : OptionalLong.of(times.succeededMillis / times.succeeded),
+                tally.succeeded == 0 ? OptionalLong.empty() : OptionalLong.of(tally.succeededMillis / tally.succeeded),
                 canEstimate
-                        ? OptionalLong.of(Math.max(0, nowMillis - times.firstMillis) * left / times.ended)
+                        ? OptionalLong.of(Math.max(0, nowMillis - tally.firstMillis) * left / tally.ended)
                         : OptionalLong.empty());
     }
 
@@ -200,51 +198,60 @@ record Progress(
         return isDirect ? run.items().getOrDefault(StepPaths.label(path.substring(0, item)), 0) : 0;
     }
 
-    private static List<Wait> waits(StepSnapshot run, long nowMillis) {
+    private static List<Wait> waits(StepSnapshot run, Function<Poll, Poll.Json> polls, long nowMillis) {
         if (run.facts().run().isOrphaned()) return List.of();
-        var forms = new HashMap<String, Optional<FormField>>();
-        var waits = new LinkedHashMap<List<String>, Wait>();
+        var alike = new LinkedHashMap<List<String>, List<Row>>();
         for (Row row : run.rows()) {
             StepView step = row.view();
             boolean isQueued = step.state() == State.QUEUED && !isJustQueued(step, nowMillis);
-            if (!isQueued && step.state() != State.WAITING && step.state() != State.RETRYING) continue;
-            Wait wait = wait(row, run.signalNotes(), forms);
-            waits.merge(List.of(wait.awaited(), wait.name()), wait, Wait::and);
+            if (isQueued || step.state() == State.WAITING || step.state() == State.RETRYING)
+                alike.computeIfAbsent(List.of(awaited(row), row.step().name()), _ -> new ArrayList<>())
+                        .add(row);
         }
-        return waits.values().stream()
-                .sorted(Comparator.comparing(Wait::since))
+        Comparator<Row> longestFirst =
+                Comparator.comparingLong(row -> row.view().sinceMillis());
+        return alike.values().stream()
+                .map(rows -> Map.entry(Collections.min(rows, longestFirst), rows.size()))
+                .sorted(Map.Entry.comparingByKey(longestFirst))
                 .limit(MOST_WAITS)
+                .map(longest -> wait(longest.getKey(), longest.getValue(), run.signalNotes(), polls))
                 .toList();
     }
 
-    /** @param forms those that were made so far, by their stored checks; the items of a map share one */
-    private static Wait wait(Row row, Map<String, String> signalNotes, Map<String, Optional<FormField>> forms) {
-        StepView step = row.view();
+    private static String awaited(Row row) {
         StepKind kind = row.step().history().kind();
-        String awaited = switch (step.state()) {
+        return switch (row.view().state()) {
             case QUEUED -> "resources";
             case RETRYING -> "retry";
-            default -> kind == StepKind.SLEEP ? "timer" : Texts.word(kind);
+            default -> row.poll().isPresent() ? "run" : kind == StepKind.SLEEP ? "timer" : Texts.word(kind);
         };
+    }
+
+    /** @param steps the number of steps that wait like this one */
+    private static Wait wait(Row row, int steps, Map<String, String> signalNotes, Function<Poll, Poll.Json> polls) {
+        StepView step = row.view();
+        StepKind kind = row.step().history().kind();
         String detail = row.step().history().last() instanceof RunEvent.Failed failed
                 ? failed.failure().message()
                 : kind == StepKind.SIGNAL || kind == StepKind.POOL
                         ? row.step().history().began().step().detail()
                         : "";
         return new Wait(
-                awaited,
+                awaited(row),
                 Texts.unlessEmpty(detail),
                 row.step().name(),
                 step.path(),
-                1,
+                steps,
                 Instant.ofEpochMilli(step.sinceMillis()),
                 row.dueAt(),
                 step.attempts(),
                 row.step().attemptLimit(),
                 Optional.ofNullable(signalNotes.get(StepPaths.signalQuestion(step.path()))),
                 Optional.ofNullable(signalNotes.get(StepPaths.signalType(step.path())))
-                        .flatMap(check -> forms.computeIfAbsent(
-                                check, _ -> JsonCheck.parse(check).map(JsonCheck::form))));
+                        .flatMap(JsonCheck::parse)
+                        .map(JsonCheck::form),
+                StepPaths.pausedLoop(step.path()),
+                row.poll().map(polls));
     }
 
     private static int sum(Map<State, Integer> states) {

@@ -40,32 +40,38 @@ final class RunGrid {
             String name,
             Map<String, Integer> states,
             Optional<Map<String, Integer>> answers,
+            Optional<Map<String, Integer>> marks,
             Optional<String> path,
             int attempts,
             OptionalLong durationMillis,
-            Optional<String> error) {}
+            Optional<String> error,
+            OptionalLong resultBytes) {}
 
     record Cells(List<Cell> cells, int nameCount, long idleMillis) {}
 
     /** @param steps empty if the request had no time left to read them */
     record Column(RunLists.RunJson run, Optional<Cells> steps) {}
 
-    /** A retry changes the summary, so the cells of an ended run are valid for as long as their key. */
-    private final RecentValues<RunSummary, Cells> ofEndedRuns = new RecentValues<>(MAX_KNOWN_COLUMNS);
+    private record Key(RunSummary run, StepForm form) {}
 
-    Page<Column> page(RunReader reader, String workflow, Paging paging) {
+    /** A retry changes the summary, so the cells of an ended run are valid for as long as their key. */
+    private final RecentValues<Key, Cells> ofEndedRuns = new RecentValues<>(MAX_KNOWN_COLUMNS);
+
+    Page<Column> page(RunReader reader, String workflow, Paging paging, StepForm form) {
         long endNanos = System.nanoTime() + READING_TIME.toNanos();
         var lists = new RunLists(reader);
         Page<RunSummary> runs = month(reader.all(), workflow, paging);
         // One run is read in any case, so that repeated requests complete the grid also on a slow server.
         Optional<RunSummary> firstUnread = runs.items().stream()
-                .filter(run -> run.state().hasEnded() && ofEndedRuns.get(run).isEmpty())
+                .filter(run -> run.state().hasEnded()
+                        && ofEndedRuns.get(new Key(run, form)).isEmpty())
                 .findFirst();
         return runs.map(run -> {
             boolean reads =
                     !run.state().hasEnded() || firstUnread.equals(Optional.of(run)) || System.nanoTime() - endNanos < 0;
             return new Column(
-                    lists.listed(run), reads ? Optional.of(cells(reader, lists.view(run))) : ofEndedRuns.get(run));
+                    lists.listed(run),
+                    reads ? Optional.of(cells(reader, lists.view(run), form)) : ofEndedRuns.get(new Key(run, form)));
         });
     }
 
@@ -83,9 +89,10 @@ final class RunGrid {
         return Page.of(runs, new Paging(limit, paging.cursor())).map(RunIndex.Row::summary);
     }
 
-    Cells cells(RunReader reader, RunView run) {
-        Cells cells = ofEndedRuns.get(run.summary()).orElseGet(() -> count(reader.steps(run), reader.approvals()));
-        if (run.summary().state().hasEnded()) ofEndedRuns.put(run.summary(), cells);
+    Cells cells(RunReader reader, RunView run, StepForm form) {
+        var key = new Key(run.summary(), form);
+        Cells cells = ofEndedRuns.get(key).orElseGet(() -> count(reader.steps(run, form), reader.approvals()));
+        if (run.summary().state().hasEnded()) ofEndedRuns.put(key, cells);
         return cells;
     }
 
@@ -149,18 +156,21 @@ final class RunGrid {
                 name,
                 Texts.byWord(states),
                 approvals.count(rows),
+                StepSnapshot.marks(rows),
                 shown.map(row -> row.view().path()),
                 rows.stream()
                         .mapToInt(row -> ownAttempts(row.step(), startedMillis))
                         .reduce(1, Math::max),
                 duration(steps),
-                shown.flatMap(StepSnapshot.Row::error));
+                shown.flatMap(StepSnapshot.Row::error),
+                shown.map(StepSnapshot.Row::resultBytes).orElse(OptionalLong.empty()));
     }
 
-    /** Leaves out the attempts that a replay has copied. */
+    /** Leaves out the attempts that a replay has copied, and marks. */
     private static int ownAttempts(IndexedStep step, long startedMillis) {
         return (int) step.attempts().stream()
                 .filter(attempt -> attempt.began().atMillis() >= startedMillis)
+                .filter(attempt -> attempt.began().step().mark().isEmpty())
                 .count();
     }
 

@@ -84,14 +84,14 @@ final class RunLists {
     }
 
     Page<RunJson> list(ApiRequest request) {
-        return list(request, request.query("kind").orElse(""), request.queries("label"));
+        return list(request, request.query("kind").orElse(""), request.queries("label"), DayRange.of(request));
     }
 
     Page<RunJson> list(ApiRequest request, String kind) {
-        return list(request, kind, List.of());
+        return list(request, kind, List.of(), Optional.empty());
     }
 
-    private Page<RunJson> list(ApiRequest request, String kind, List<String> labels) {
+    private Page<RunJson> list(ApiRequest request, String kind, List<String> labels, Optional<DayRange> days) {
         Set<State> states = EnumSet.allOf(State.class);
         List<String> wanted = request.queries("state");
         if (!wanted.isEmpty()) states.removeIf(state -> !wanted.contains(Texts.word(state)));
@@ -107,7 +107,8 @@ final class RunLists {
                     && (kind.isEmpty() || kind(run).equals(kind))
                     && (parent.isEmpty() || AttachedRuns.parent(run).equals(parent))
                     && (text.isEmpty() || row.words().contains(text))
-                    && (wanted.isEmpty() || states.contains(view(run).state()))) found.add(run);
+                    && (wanted.isEmpty() || states.contains(view(run).state()))
+                    && (days.isEmpty() || days.get().contains(row, reader.causes()))) found.add(run);
         }
         return Page.of(found, request.paging()).map(this::listed);
     }
@@ -215,7 +216,9 @@ final class RunLists {
         RunView run = view(summary);
         String note = run.note(reader.client());
         boolean mayWait = note.isEmpty() && run.state() == State.RUNNING && !AttachedRuns.isAttached(summary);
-        return json(run, mayWait && isCheap(summary.id()) ? Progress.describeWaits(reader.steps(run)) : note);
+        return json(
+                run,
+                mayWait && isCheap(summary.id()) ? Progress.describeWaits(reader.steps(run, StepForm.FOLDED)) : note);
     }
 
     private boolean isCheap(String id) {

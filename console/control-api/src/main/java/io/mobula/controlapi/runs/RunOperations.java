@@ -52,10 +52,12 @@ public final class RunOperations implements Operations {
                         Reply.json(steps(request).details(request.query("path").orElseThrow())));
         all.put(
                 "getWorkflowGrid",
-                request -> Reply.json(reader().grid().page(reader(), request.path("name"), request.paging())));
+                request -> Reply.json(
+                        reader().grid().page(reader(), request.path("name"), request.paging(), StepForm.of(request))));
         all.put(
                 "getRunCells",
-                request -> Reply.json(reader().grid().cells(reader(), reader().run(request.path("id")))));
+                request -> Reply.json(
+                        reader().grid().cells(reader(), reader().run(request.path("id")), StepForm.of(request))));
         all.put(
                 "getWorkflowForm",
                 request -> Reply.json(new RegisteredWorkflows(reader().client()).inputForm(request.path("name"))));
@@ -177,12 +179,12 @@ public final class RunOperations implements Operations {
 
     private StepLists steps(ApiRequest request) {
         RunReader runs = reader();
-        return new StepLists(runs, runs.steps(request.path("id")));
+        return StepLists.of(runs, request.path("id"), StepForm.of(request));
     }
 
     private Reply timeline(ApiRequest request) {
         RunReader runs = reader();
-        StepSnapshot run = runs.steps(request.path("id"));
+        StepSnapshot run = runs.steps(runs.run(request.path("id")), StepForm.of(request));
         int retry =
                 request.query("retry").map(Integer::parseInt).orElse(run.facts().generation());
         return Reply.json(Timeline.of(
@@ -196,8 +198,9 @@ public final class RunOperations implements Operations {
     private Reply graph(ApiRequest request) {
         RunReader runs = reader();
         String id = request.path("id");
-        int mostNodes = request.integer("mostNodes");
-        return Reply.json(GraphJson.of(runs.handle(id).graph(), runs.steps(id), mostNodes));
+        StepSnapshot run = runs.steps(runs.run(id), StepForm.of(request));
+        return Reply.json(
+                GraphJson.of(runs.handle(id).graph(), runs.fileSteps(run.summary()), run.statesByName(), request));
     }
 
     private Reply export(ApiRequest request) {

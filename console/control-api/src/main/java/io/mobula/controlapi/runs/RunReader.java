@@ -7,12 +7,14 @@ import io.mobula.controlapi.operation.ApiException;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
+import io.mobula.run.view.RunHints;
 import io.mobula.run.view.RunView;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
@@ -37,6 +39,11 @@ final class RunReader {
     /** More than the workflows that have metrics, each of which needs one duration. */
     private static final int MAX_KNOWN_DURATIONS = 4_000;
 
+    /** More than the runs of one page of a list or a grid. */
+    private static final int MAX_KNOWN_FILES = 200;
+
+    private static final int MAX_OUTPUT_RECORDS = 8;
+
     /** The shortest wait for a change, so that changes which concern no follower cost few reads. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -52,6 +59,8 @@ final class RunReader {
     private final RunErrors errors;
     private final RunGrid grid = new RunGrid();
     private final RecentValues<RunSummary, Long> durations = new RecentValues<>(MAX_KNOWN_DURATIONS);
+    /** Other code for a run changes its summary. */
+    private final RecentValues<RunSummary, Map<String, FileStep>> fileSteps = new RecentValues<>(MAX_KNOWN_FILES);
     /** Guarded by itself. */
     private final LinkedHashMap<String, RunSteps> steps = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -134,7 +143,7 @@ final class RunReader {
     private long idleMillis(RunSummary run) {
         return store.commands(run.id()).restarts().isEmpty()
                 ? 0
-                : grid.cells(this, RunView.of(run, client)).idleMillis();
+                : grid.cells(this, RunView.of(run, client), StepForm.RECORDED).idleMillis();
     }
 
     /** The number of runs that were deleted without an entry in the feed, as far as {@link #all} has noticed. */
@@ -174,6 +183,25 @@ final class RunReader {
         return steps(run(id));
     }
 
+    StepSnapshot steps(RunView run, StepForm form) {
+        return inForm(steps(run), form);
+    }
+
+    StepSnapshot inForm(StepSnapshot recorded, StepForm form) {
+        return form == StepForm.FOLDED
+                ? new StepFolding(recorded, fileSteps(recorded.summary()), client.storage()).fold()
+                : recorded;
+    }
+
+    /** The steps that the run's workflow file describes, by their names. */
+    Map<String, FileStep> fileSteps(RunSummary run) {
+        Map<String, FileStep> found = fileSteps
+                .get(run)
+                .orElseGet(() -> new RunHints(client, run.id()).checks().fileSteps());
+        fileSteps.put(run, found);
+        return found;
+    }
+
     StepSnapshot steps(RunView run) {
         RunSteps indexed;
         synchronized (steps) {
@@ -201,11 +229,7 @@ final class RunReader {
 
     /** Reads the event that has ended an attempt. Empty if the log was replaced meanwhile. */
     Optional<RunEvent> end(String id, IndexedStep.Attempt attempt) {
-        List<RunEvent> events = store.journal()
-                .record(Streams.EVENTS.of(id), attempt.endRecord(), EventBatch.class)
-                .map(EventBatch::events)
-                .orElse(List.of());
-        return events.reversed().stream()
+        return events(id, attempt.endRecord()).reversed().stream()
                 .filter(event -> event.path().equals(attempt.began().path()))
                 .filter(event -> switch (event) {
                     case RunEvent.Succeeded end -> !attempt.failed() && end.atMillis() == attempt.endedMillis();
@@ -213,6 +237,25 @@ final class RunReader {
                     default -> false;
                 })
                 .findFirst();
+    }
+
+    /** Reads the last line that a step has printed, if that was in one of its latest records. */
+    Optional<String> lastOutput(String id, IndexedStep step) {
+        int last = step.records().last();
+        for (int record = last; record >= Math.max(step.records().first(), last - MAX_OUTPUT_RECORDS); record--)
+            for (RunEvent event : events(id, record).reversed())
+                if (event instanceof RunEvent.Printed printed
+                        && printed.path().equals(step.path())
+                        && !printed.text().isBlank())
+                    return Optional.of(printed.text().strip().lines().toList().getLast());
+        return Optional.empty();
+    }
+
+    private List<RunEvent> events(String id, int record) {
+        return store.journal()
+                .record(Streams.EVENTS.of(id), record, EventBatch.class)
+                .map(EventBatch::events)
+                .orElse(List.of());
     }
 
     static ApiException unknown(String id) {

@@ -32,6 +32,9 @@ final class RunSteps {
     /** Of a larger run, the steps that ended first are only counted. */
     static final int MOST_STEPS = 200_000;
 
+    /** The value that a wait carries from round to round is never larger. */
+    private static final int MAX_CARRIED_BYTES = 4 << 10;
+
     private final RunStore store;
     private final String id;
     private final int mostSteps;
@@ -129,6 +132,7 @@ final class RunSteps {
 
         final Map<String, String> names = new HashMap<>();
         final Map<String, Integer> itemsOfMaps = new HashMap<>();
+        final Map<String, RunEvent.Rounds> loops = new HashMap<>();
         final Map<String, Map<StepView.State, Integer>> omitted = new LinkedHashMap<>();
         final BitSet logRecords = new BitSet();
 
@@ -189,6 +193,8 @@ final class RunSteps {
             Entry known = steps.get(path);
             if (event instanceof RunEvent.Items items) {
                 itemsOfMaps.put(path, items.count());
+            } else if (event instanceof RunEvent.Rounds rounds) {
+                if (omitted.isEmpty() && rounds.carried().sizeBytes() <= MAX_CARRIED_BYTES) loops.put(path, rounds);
             } else if (event instanceof RunEvent.Began began && known == null) {
                 boolean isPool = began.step().kind() == StepKind.POOL;
                 String name = StepPaths.label(isPool ? StepPaths.owner(path) : path);
@@ -231,6 +237,17 @@ final class RunSteps {
             return notes;
         }
 
+        private Map<String, StepSnapshot.Loop> loopsWithStarts() {
+            var all = new HashMap<String, StepSnapshot.Loop>();
+            loops.forEach((path, rounds) -> all.put(
+                    path,
+                    new StepSnapshot.Loop(
+                            rounds,
+                            Optional.ofNullable(steps.get(StepPaths.firstValue(path)))
+                                    .map(first -> first.step.history().began()))));
+            return all;
+        }
+
         StepSnapshot snapshot(StepView.OfRun facts) {
             var rows = new ArrayList<Row>(steps.size());
             var earlier = new ArrayList<IndexedStep>();
@@ -248,6 +265,7 @@ final class RunSteps {
                     earlier,
                     counted,
                     items,
+                    loopsWithStarts(),
                     signalNotes(rows),
                     (BitSet) logRecords.clone(),
                     records,

@@ -5,7 +5,9 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.IndexedStep.Attempt;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
+import io.mobula.run.exec.FileStep;
 import io.mobula.run.log.Commands;
+import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
@@ -25,8 +27,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Answers the requests for the steps of one run. */
-record StepLists(RunReader reader, StepSnapshot run) {
+/**
+ * Answers the requests for the steps of one run.
+ *
+ * @param run the steps in the requested form
+ */
+record StepLists(RunReader reader, StepSnapshot recorded, StepForm form, StepSnapshot run) {
     private static final int MOST_INPUTS = 20;
     /** The failures of this many of a step's latest attempts are read from the journal. */
     private static final int MOST_FAILURES = 20;
@@ -35,8 +41,10 @@ record StepLists(RunReader reader, StepSnapshot run) {
             String path,
             String name,
             String kind,
+            Optional<String> fileKind,
             String state,
             Optional<String> answer,
+            Optional<String> mark,
             int attempts,
             OptionalInt attemptLimit,
             Instant startedAt,
@@ -62,7 +70,17 @@ record StepLists(RunReader reader, StepSnapshot run) {
 
     record UsageJson(Map<String, Double> reserved, long cpuMillis, long allocatedBytes) {}
 
-    record Details(StepJson step, List<AttemptJson> attempts, List<StepJson> inputs, int inputCount) {}
+    record Details(
+            StepJson step,
+            List<AttemptJson> attempts,
+            List<StepJson> inputs,
+            int inputCount,
+            Optional<Poll.Json> poll) {}
+
+    static StepLists of(RunReader reader, String id, StepForm form) {
+        StepSnapshot recorded = reader.steps(id);
+        return new StepLists(reader, recorded, form, reader.inForm(recorded, form));
+    }
 
     Page<StepJson> list(ApiRequest request) {
         Set<State> states = EnumSet.allOf(State.class);
@@ -86,14 +104,18 @@ record StepLists(RunReader reader, StepSnapshot run) {
     }
 
     Progress progress() {
-        Optional<FailureJson> first = Progress.firstFailed(run)
+        Optional<FailureJson> first = Progress.firstFailed(recorded)
                 .flatMap(row -> failure(row.step().attempts().getLast()));
         return Progress.of(
-                run, reader.approvals()::count, first, reader.client().now());
+                run,
+                reader.approvals()::count,
+                this::json,
+                first,
+                reader.client().now());
     }
 
     Details details(String path) {
-        Row row = run.find(path).orElseThrow(() -> RunReader.unknownStep(id(), path));
+        Row row = run.find(path).or(() -> recorded.find(path)).orElseThrow(() -> RunReader.unknownStep(id(), path));
         List<Attempt> attempts = row.step().attempts();
         Commands commands = reader.store().commands(id());
         var listed = new ArrayList<AttemptJson>();
@@ -107,7 +129,8 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 json(row),
                 listed,
                 inputs.stream().limit(MOST_INPUTS).map(this::json).toList(),
-                inputs.size());
+                inputs.size(),
+                row.poll().map(this::json));
     }
 
     /** The steps that this one depends on. Within a map they are those of the same item. */
@@ -148,7 +171,19 @@ record StepLists(RunReader reader, StepSnapshot run) {
 
     private Optional<FailureJson> failure(Attempt attempt) {
         if (!attempt.failed()) return Optional.empty();
-        return reader.end(id(), attempt).map(end -> FailureJson.of(((RunEvent.Failed) end).failure()));
+        return reader.end(id(), attempt).map(end -> FailureJson.of(inForm(((RunEvent.Failed) end).failure())));
+    }
+
+    /** In the folded form, an expired time limit is the failure of its step. */
+    private Failure inForm(Failure failure) {
+        return form == StepForm.FOLDED && StepPaths.isLimit(failure.step())
+                ? new Failure(StepPaths.owner(failure.step()), failure.reason(), failure.message())
+                : failure;
+    }
+
+    private Poll.Json json(Poll poll) {
+        return new Poll.Json(
+                poll.workflow(), poll.checks(), poll.lastCheck().flatMap(check -> reader.lastOutput(id(), check)));
     }
 
     private StepJson json(Row row) {
@@ -160,8 +195,12 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 step.path(),
                 row.step().name(),
                 Texts.word(history.kind()),
+                Optional.ofNullable(
+                                reader.fileSteps(run.summary()).get(row.step().name()))
+                        .map(FileStep::kind),
                 Texts.word(step.state()),
                 reader.approvals().answer(row),
+                row.mark(),
                 step.attempts(),
                 row.step().attemptLimit(),
                 Instant.ofEpochMilli(step.startedMillis()),
@@ -171,9 +210,7 @@ record StepLists(RunReader reader, StepSnapshot run) {
                 Texts.unlessEmpty(step.note()),
                 row.error(),
                 row.dueAt(),
-                history.hasSucceeded() && row.step().resultBytes() > 0
-                        ? OptionalLong.of(row.step().resultBytes())
-                        : OptionalLong.empty());
+                row.resultBytes());
     }
 
     private static AttemptJson json(Attempt attempt, Commands commands, Optional<FailureJson> failure) {

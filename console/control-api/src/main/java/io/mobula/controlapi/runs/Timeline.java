@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Paging;
+import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.runs.IndexedStep.Attempt;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
@@ -34,7 +35,12 @@ final class Timeline {
             long total,
             Optional<String> nextCursor) {}
 
-    record Row(String title, int steps, Optional<List<Span>> spans, Optional<Map<String, Object>> load) {}
+    record Row(
+            String title,
+            int steps,
+            Optional<String> mark,
+            Optional<List<Span>> spans,
+            Optional<Map<String, Object>> load) {}
 
     record Span(String phase, long fromMillis, long toMillis, long durationMillis, boolean failed, boolean open) {}
 
@@ -151,7 +157,17 @@ final class Timeline {
 
     private Row row(IndexedStep step) {
         String path = step.history().kind() == StepKind.POOL ? StepPaths.owner(step.path()) : step.path();
-        return new Row(path, 1, Optional.of(spans(step)), Optional.empty());
+        return new Row(
+                path,
+                1,
+                step.history()
+                        .began()
+                        .step()
+                        .mark()
+                        .filter(_ -> step.history().began().generation() == retry)
+                        .map(Texts::word),
+                Optional.of(spans(step)),
+                Optional.empty());
     }
 
     private List<Span> spans(IndexedStep step) {
@@ -213,6 +229,6 @@ final class Timeline {
                 Arrays.stream(parts)
                         .map(mean -> Math.ceil(mean * 100 - 1e-6) / 100 + 0.0)
                         .toArray()));
-        return new Row(alike.getFirst().name(), alike.size(), Optional.empty(), Optional.of(load));
+        return new Row(alike.getFirst().name(), alike.size(), Optional.empty(), Optional.empty(), Optional.of(load));
     }
 }

@@ -5,9 +5,14 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.TextSearch;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.VersionStore;
+import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.Registration;
+import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
+import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.Workflows;
 import java.time.Instant;
@@ -75,7 +80,13 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
     }
 
     GraphJson graph(ApiRequest request) {
-        return GraphJson.of(versions(request).graph(number(request)), Map.of(), request.integer("mostNodes"));
+        Graph graph = versions(request).graph(number(request));
+        Value checks = new VersionStore(client)
+                .read(request.path("name"), number(request))
+                .code()
+                .checks();
+        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
+        return GraphJson.of(graph, JsonChecks.load(checks, values).fileSteps(), Map.of(), request);
     }
 
     WorkflowVersions.Difference compare(ApiRequest request) {

@@ -36,6 +36,7 @@ paths:
         - $ref: "runs.yaml#/components/parameters/WorkflowName"
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
+        - $ref: "runs.yaml#/components/parameters/Fold"
       responses:
         "200":
           description: One page of columns.
@@ -48,6 +49,7 @@ paths:
       x-role: viewer
       parameters:
         - $ref: "runs.yaml#/components/parameters/RunId"
+        - $ref: "runs.yaml#/components/parameters/Fold"
       responses:
         "200":
           description: The cells.
@@ -140,10 +142,12 @@ components:
         name: { type: string }
         states: { $ref: "runs.yaml#/components/schemas/StepCounts" }
         answers: { $ref: "runs.yaml#/components/schemas/AnswerCounts" }
+        marks: { $ref: "runs.yaml#/components/schemas/MarkCounts" }
         path: { type: string, description: "The first step that has failed, or the only one." }
         attempts: { type: integer, description: "The most attempts of one step, also before retries of the run, but not before a replay. From 1 to 100." }
         durationMillis: { type: integer, format: int64, description: "From the first start to the last end, once all have ended." }
         error: { type: string, description: The last line of the error of the step in `path`. }
+        resultBytes: { type: integer, format: int64, description: "The encoded size of the result of the step in `path`, if it has one." }
     GridColumnPage:
       type: object
       required: [items, total]

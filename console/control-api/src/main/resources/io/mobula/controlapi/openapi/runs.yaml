@@ -35,6 +35,18 @@ paths:
           in: query
           description: A part of the id, the key or the failure, in any case.
           schema: { type: string, maxLength: 200 }
+        - name: from
+          in: query
+          description: Only runs of this day or a later one. A run counts by its `date`, in the zone of that date, or else by its start.
+          schema: { type: string, format: date }
+        - name: to
+          in: query
+          description: Only runs of this day or an earlier one.
+          schema: { type: string, format: date }
+        - name: zone
+          in: query
+          description: The time zone in which `from` and `to` are compared with the start of a run that has no `date`.
+          schema: { type: string, maxLength: 100, default: UTC }
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
       responses:
@@ -129,7 +141,9 @@ paths:
       tags: [runs]
       summary: Count the steps by name and state, and say what waits and what failed first
       x-role: viewer
-      parameters: [{ $ref: "#/components/parameters/RunId" }]
+      parameters:
+        - $ref: "#/components/parameters/RunId"
+        - $ref: "#/components/parameters/Fold"
       responses:
         "200":
           description: The progress.
@@ -153,6 +167,7 @@ paths:
           schema: { type: string, maxLength: 200 }
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/Fold"
       responses:
         "200":
           description: One page of steps.
@@ -170,6 +185,7 @@ paths:
           required: true
           description: The path of the step, such as `fit[2]/train`.
           schema: { type: string, minLength: 1, maxLength: 4000 }
+        - $ref: "#/components/parameters/Fold"
       responses:
         "200":
           description: The step.
@@ -191,6 +207,7 @@ paths:
         - $ref: "#/components/parameters/StepName"
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/Fold"
       responses:
         "200":
           description: One page of rows.
@@ -210,6 +227,7 @@ paths:
           in: query
           description: A larger graph is answered with its `nodeCount` alone.
           schema: { type: integer, minimum: 1, maximum: 5000, default: 500 }
+        - $ref: "#/components/parameters/Fold"
       responses:
         "200":
           description: The graph.
@@ -521,6 +539,13 @@ components:
       in: query
       description: The step that saved it. The default is the last one that saved an artifact of this name.
       schema: { type: string, maxLength: 4000 }
+    Fold:
+      name: fold
+      in: query
+      description: >-
+        Gives the steps as the workflow's author has written them. All rounds of a `wait-for` or a `start` are then one step
+        of the kind `sleep`. An expired time limit, such as `load!timeout`, is the failure of its step.
+      schema: { type: boolean, default: false }
     RunId:
       name: id
       in: path
@@ -725,8 +750,10 @@ components:
         path: { type: string }
         name: { type: string, description: "The path without the numbers of items, uses and attempts." }
         kind: { type: string, enum: [task, undo, sleep, signal, limit, pool, skipped] }
+        fileKind: { $ref: "#/components/schemas/FileKind" }
         state: { $ref: "#/components/schemas/StepState" }
         answer: { type: string, enum: [approved, rejected], description: For a step that has taken the signal true or false. }
+        mark: { $ref: "#/components/schemas/StepMark" }
         attempts: { type: integer }
         attemptLimit: { type: integer, description: "The most attempts that its retry rule allows, once one has failed." }
         startedAt: { type: string, format: date-time }
@@ -735,8 +762,31 @@ components:
         node: { type: string, description: Recorded for a body that runs longer than about 300 ms. }
         note: { type: string, description: "Where the step runs, what it waits for, or why it has no result." }
         error: { type: string, description: "For a failed step, the last line of its error." }
-        dueAt: { type: string, format: date-time, description: "The end of a sleep, or the time of the next attempt." }
+        dueAt: { type: string, format: date-time, description: "The end of a sleep, or the time of the next attempt or check." }
         resultBytes: { type: integer, format: int64, description: The encoded size of the result. }
+    FileKind:
+      type: string
+      description: >-
+        The key that says what a step of a workflow file does, such as `sql` or `wait-for`. Absent for other steps, and if an
+        earlier release has stored the workflow.
+    StepMark:
+      type: string
+      description: Present if a person has ended the step without running it. Its state is then `succeeded` or `skipped`.
+      enum: [done, skipped]
+    MarkCounts:
+      type: object
+      description: The number of succeeded steps that are marked as done, and of skipped ones that are marked. Absent if there is none.
+      properties:
+        done: { type: integer }
+        skipped: { type: integer }
+    RunPoll:
+      type: object
+      description: The checks of a `wait-for` or a `start`. Present only with `fold`.
+      required: [checks]
+      properties:
+        workflow: { type: string, description: The workflow of the other run. Absent if an expression names it. }
+        checks: { type: integer, format: int64, description: The number of checks so far. }
+        lastOutput: { type: string, description: "The line that the last check has printed, for people." }
     StepPage:
       type: object
       required: [items, total]
@@ -758,6 +808,7 @@ components:
           description: In a graph, the first 20 steps that this one depends on. The journal does not keep captured values.
           items: { $ref: "#/components/schemas/Step" }
         inputCount: { type: integer }
+        poll: { $ref: "#/components/schemas/RunPoll" }
     StepAttempt:
       type: object
       required: [number, retry, queuedAt]
@@ -815,6 +866,7 @@ components:
         name: { type: string }
         states: { $ref: "#/components/schemas/StepCounts" }
         answers: { $ref: "#/components/schemas/AnswerCounts" }
+        marks: { $ref: "#/components/schemas/MarkCounts" }
         expected: { type: integer, description: "The number of items of the map around it, or else of the steps so far." }
         meanMillis: { type: integer, format: int64, description: "The mean time of its succeeded steps, waits included." }
         remainingMillis: { type: integer, format: int64, description: An estimate from the rate at which its steps have ended. }
@@ -822,13 +874,15 @@ components:
       type: object
       required: [for, name, step, steps, since]
       properties:
-        for: { type: string, enum: [resources, signal, timer, pool, retry] }
+        for: { type: string, enum: [resources, signal, timer, pool, retry, run], description: "`run` occurs only with `fold`." }
         detail: { type: string, description: "The name of the signal or the pool, or the error before a retry." }
         name: { type: string }
         step: { type: string, description: The path of the step that has waited longest. }
         steps: { type: integer, description: The number of steps of this name that wait in this way. }
         since: { type: string, format: date-time }
         dueAt: { type: string, format: date-time }
+        loop: { type: string, description: "For a timer between two rounds, the path of their loop." }
+        poll: { $ref: "#/components/schemas/RunPoll" }
         question: { type: string, description: The question that this step asks the sender of its signal. }
         form: { $ref: "pipelines.yaml#/components/schemas/FormField" }
         attempts: { type: integer, description: The attempts of that step so far. }
@@ -865,6 +919,7 @@ components:
       properties:
         title: { type: string, description: "The path of the step, or the name of the folded steps." }
         steps: { type: integer }
+        mark: { $ref: "#/components/schemas/StepMark" }
         spans:
           type: array
           items:
@@ -909,6 +964,7 @@ components:
               name: { type: string }
               title: { type: string }
               kind: { type: string, enum: [task, sleep, signal, map, branch, loop, block, workflow] }
+              fileKind: { $ref: "#/components/schemas/FileKind" }
               after: { type: array, items: { type: string } }
               states: { $ref: "#/components/schemas/StepCounts" }
               frame: { type: boolean, description: Whether the node contains others. }

@@ -43,6 +43,7 @@ paths:
           in: query
           description: A larger graph is answered with its `nodeCount` alone.
           schema: { type: integer, minimum: 1, maximum: 5000, default: 500 }
+        - $ref: "runs.yaml#/components/parameters/Fold"
       responses:
         "200":
           description: The graph, without states. Plain code has no nodes.

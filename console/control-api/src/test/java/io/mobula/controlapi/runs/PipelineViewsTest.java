@@ -113,6 +113,15 @@ class PipelineViewsTest {
         assertEquals(2, get("backfills?workflow=daily").get("total").asInt());
         assertEquals(0, get("backfills?workflow=other").get("total").asInt());
 
+        // In UTC, each of these dates lies on the day before.
+        assertEquals(
+                List.of("2025-02-28T00:00:00+09:00", "2025-03-01T00:00:00+09:00"),
+                texts(get("runs?label=team&from=2025-02-28&to=2025-03-01").get("items"), "/date").stream()
+                        .sorted()
+                        .toList());
+        assertEquals(1, get("runs?workflow=daily&to=2025-02-27").get("total").asInt());
+        assertEquals(11, get("runs?workflow=daily&from=2025-03-21").get("total").asInt());
+
         JsonNode overview = get("workflow-overview?label=team&state=succeeded");
         assertEquals(List.of("daily"), texts(overview.get("items"), "/workflow/name"));
         assertEquals(14, overview.at("/items/0/runs").size());
@@ -155,6 +164,19 @@ class PipelineViewsTest {
                 Instant.parse(attempts.at("/0/endedAt").asString()),
                 Instant.parse(attempts.at("/1/queuedAt").asString()));
         assertEquals(untilRetry.toMillis(), retried.get("idleMillis").asLong());
+    }
+
+    @Test
+    void aRunWithoutADateIsFoundByItsStartInTheGivenZone() throws IOException {
+        register("{name: manual, steps: {one: {value: 1}}}");
+        JsonNode run = api.post("/api/v1/workflows/manual/runs", Map.of()).ok();
+        LocalDate day = LocalDate.ofInstant(Instant.parse(run.get("startedAt").asString()), ZoneId.of("Etc/GMT-14"));
+        String query = "runs?workflow=manual&from=" + day + "&to=" + day + "&zone=";
+
+        assertEquals(1, get(query + "Etc/GMT-14").get("total").asInt());
+        assertEquals(0, get(query + "-11:00").get("total").asInt()); // 25 hours behind
+        assertEquals(400, api.get("/api/v1/" + query + "Mars").status());
+        assertEquals(400, api.get("/api/v1/runs?from=2025-02-30").status());
     }
 
     @Test

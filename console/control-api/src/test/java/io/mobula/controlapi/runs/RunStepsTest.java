@@ -93,7 +93,12 @@ class RunStepsTest {
     }
 
     private static Progress progress(StepSnapshot run, long nowMillis) {
-        return Progress.of(run, _ -> Optional.empty(), Optional.empty(), nowMillis);
+        return Progress.of(
+                run,
+                _ -> Optional.empty(),
+                _ -> new Poll.Json(Optional.empty(), 0, Optional.empty()),
+                Optional.empty(),
+                nowMillis);
     }
 
     @Test
@@ -146,6 +151,7 @@ class RunStepsTest {
                 List.of(new Progress.OfName(
                         "fit/train",
                         Map.of("succeeded", 20),
+                        Optional.empty(),
                         Optional.empty(),
                         100,
                         OptionalLong.of(1_200),
