@@ -209,6 +209,25 @@ describe('pipelines by keyboard', () => {
     await press('Escape');
     await shows('Marked as done');
     await succeeds();
+    await shows('marked as done', page.getByRole('table', { name: 'Progress by step' }));
+    await openWorkflow('Grid');
+    await page.getByRole('button', { name: /^sales-1 .* load marked as done/ }).waitFor();
+  });
+
+  test('the graph of a workflow names the kinds of its steps', async () => {
+    await openWorkflow('Graph');
+    await shows(/^shell$/);
+  });
+
+  test('runs are filtered by the day of their date, and by label', async () => {
+    await press('g', 'r');
+    await type('From', '2025-03-02');
+    await type('To', '2025-03-02');
+    await page.getByLabel('Label', { exact: true }).selectOption('team=data');
+    await page.getByRole('row', { name: /sales-3/ }).waitFor({ state: 'detached' });
+    await page.getByRole('row', { name: /sales-2/ }).waitFor();
+    assert.match(page.url(), /from=2025-03-02&to=2025-03-02&label=team/);
+    await page.getByRole('heading', { name: 'Runs' }).click();
   });
 
   test('a form starts a run with exact values, which holds a pool until it is approved', async () => {
@@ -334,6 +353,29 @@ describe('pipelines by keyboard', () => {
     await tabTo(page.getByLabel("Show Mobula's own"));
     await press('Space');
     await shows('Decider');
+  });
+
+  test('a wait is one step that names its workflow, and its timeout is one failure', async () => {
+    const wait = (name: string, limit: string) =>
+      `{name: ${name}, steps: {w: {wait-for: {workflow: extract, every: 200ms}, timeout: ${limit}}}}`;
+    cluster.apply(wait('waiting', '1h'));
+    cluster.mobula('runs', 'start', 'waiting');
+    await page.goto('/runs/waiting-1');
+    await shows('w waits for a run of extract');
+    await shows(/After \d+ checks: Workflow extract is not registered/);
+    await shows('1 step begun, 0 ended');
+    cluster.mobula('runs', 'kill', 'waiting-1');
+
+    cluster.apply(wait('late', '1s'));
+    cluster.mobula('runs', 'start', 'late');
+    await page.goto('/runs/late-1');
+    await shows('Step w timed out');
+    await loaded(page);
+    assert.equal(await page.getByText('did not end within').count(), 1);
+    assert.doesNotMatch(await page.locator('main').innerText(), /!timeout/);
+    await activate(button('w', page.getByRole('alert')));
+    await shows('wait-for', dialog());
+    await press('Escape');
   });
 
   test('a project without workflows links to the others', async () => {

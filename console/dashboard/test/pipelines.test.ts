@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
-import { formatExecution, formatRunDate, outcomeOf } from '../src/pages/runs/run';
+import { barParts, formatExecution, formatRunDate, formatStep, outcomeOf } from '../src/pages/runs/run';
 import { describeItems, describeSource, nextTrigger } from '../src/pages/triggers/schedule';
 import { endedByTime, slowestFirst, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
@@ -149,4 +149,22 @@ test('common cron expressions are shown in words, and all others as they are', (
     assert.equal(describeSource(trigger(cron)), 'the words of the server');
   assert.equal(describeSource({ ...trigger('0 6 * * *'), unless: 'a fired' }), 'daily at 06:00 (UTC), unless a fired');
   assert.equal(describeSource({ source: 'cron 0 6 * * * (UTC)', zone: 'UTC' }), 'cron 0 6 * * * (UTC)');
+});
+
+test('a marked step never shows as a success, and hides no failure', () => {
+  assert.deepEqual(outcomeOf({ states: { succeeded: 1 }, marks: { done: 1 } }), {
+    state: 'marked',
+    text: 'marked as done',
+  });
+  const marks = { done: 1, skipped: 1 };
+  assert.equal(outcomeOf({ states: { succeeded: 9, skipped: 1 }, marks }).text, '2 of 10 marked');
+  assert.equal(outcomeOf({ states: { succeeded: 1, skipped: 1, failed: 1 }, marks }).state, 'failed');
+  assert.deepEqual(
+    barParts({ succeeded: 9, skipped: 1 }, marks).flatMap(({ state, count }) => (count ? `${count} ${state}` : [])),
+    ['8 succeeded', '1 marked as done', '1 marked as skipped'],
+  );
+});
+
+test('the parts that the engine adds to a step are shown in words', () => {
+  assert.deepEqual(['load!when', 'ready[3]/!pause'].map(formatStep), ['load (when)', 'ready[3] (pause)']);
 });

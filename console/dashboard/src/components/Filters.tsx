@@ -42,6 +42,16 @@ export function SearchField({ label, value, onChange }: FieldProps) {
   );
 }
 
+/** A filter for one day, as `2026-03-01`. The empty value means no limit. */
+export function DayField({ label, value, onChange }: FieldProps) {
+  return (
+    <label className={value ? 'day chosen' : 'day'}>
+      {label}
+      <input type="date" max="9999-12-31" value={value} onChange={(event) => onChange(event.target.value)} />
+    </label>
+  );
+}
+
 /** A constant, which is shown as a word, or a value with its label. */
 export type Choice = string | { value: string; label: string };
 

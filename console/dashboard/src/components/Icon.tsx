@@ -32,6 +32,7 @@ const outlines = {
   menu: 'M2 4h12M2 8h12M2 12h12',
   close: 'M3.5 3.5l9 9M12.5 3.5l-9 9',
   check: 'M3 8.5l3.3 3.3L13 4.5',
+  pencil: 'M2.5 13.5l.8-3.3L11 2.5 13.5 5l-7.7 7.7z',
   copy: 'M5.5 5.5h8v8h-8zM10.5 3V2.5h-8v8H3',
   download: 'M8 2v8.5M4.5 7L8 10.5 11.5 7M2.5 13.5h11',
   alert: 'M8 2l6.5 11.5h-13zM8 6.5v3M8 11.5v.1',

@@ -4,7 +4,7 @@ import type { Polled } from '../api/usePoll';
 import { setQuery, useLocation } from '../app/router';
 import { formatCount } from '../text/format';
 import { Empty } from './Empty';
-import { ChoiceField, SearchField, type Choice } from './Filters';
+import { ChoiceField, DayField, SearchField, type Choice } from './Filters';
 import { Icon } from './Icon';
 import { Card, Loaded } from './Section';
 import { Table, type TableProps } from './Table';
@@ -20,11 +20,12 @@ type Item<P extends ListPath> = Answer<P> extends ListPage<infer T> ? T : never;
 type QueryName<P extends ListPath> =
   Params<P> extends { query?: infer Query } ? keyof NonNullable<Query> & string : never;
 
-/** A query parameter that the user can set: from `choices`, or else as text. */
+/** A query parameter that the user can set: from `choices`, as a day, or else as text. */
 export interface Filter<Name extends string> {
   name: Name;
   label: string;
   choices?: readonly Choice[];
+  isDay?: boolean;
 }
 
 interface PagedTableProps<P extends ListPath> extends Omit<TableProps<Item<P>>, 'rows'> {
@@ -89,12 +90,13 @@ export function PagedTable<P extends ListPath>(props: PagedTableProps<P>) {
     <Card title={title} actions={title ? actions : undefined} flush>
       {(filters.length > 0 || (!title && actions)) && (
         <div className="toolbar row">
-          {filters.map(({ name, label, choices }) => {
+          {filters.map(({ name, label, choices, isDay }) => {
             const field = {
               label,
               value: chosen[name] ?? '',
               onChange: (value: string) => setQuery({ [prefix + name]: value }),
             };
+            if (isDay) return <DayField key={name} {...field} />;
             return choices ? (
               <ChoiceField key={name} {...field} choices={choices} />
             ) : (

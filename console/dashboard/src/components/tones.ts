@@ -37,6 +37,7 @@ const states: Record<Exclude<Tone, 'idle'>, string[]> = {
     'silent',
     'degraded',
     'rejected',
+    'marked',
     'warning',
     'warn',
   ],

@@ -3,7 +3,7 @@ import { get } from '../../api/useGet';
 import { path } from '../../app/paths';
 import type { FeedItem } from '../../components';
 import { plural, toMillis } from '../../text/format';
-import { runLink } from '../runs/run';
+import { describeAwaitedRun, FOLDED, formatStep, runLink } from '../runs/run';
 
 export const MAX_SHOWN = 6;
 /** A list of runs says what they wait for only for this many. */
@@ -27,22 +27,23 @@ export async function loadActiveRuns(signal: AbortSignal): Promise<{ items: Acti
   );
   const withProgress = async (run: Schemas['Run'], index: number): Promise<ActiveRun> =>
     run.kind === 'workflow' && index < MAX_SHOWN
-      ? { run, progress: await get('/api/v1/runs/{id}/progress', { path: { id: run.id } }, signal) }
+      ? { run, progress: await get('/api/v1/runs/{id}/progress', { path: { id: run.id }, query: FOLDED }, signal) }
       : { run };
   return { items: await Promise.all(items.map(withProgress)), total };
 }
 
-function describeWait({ for: awaited, detail, name, steps }: Schemas['RunWait']): string {
+function describeWait({ for: awaited, detail, name, steps, poll }: Schemas['RunWait']): string {
   const object = {
     resources: 'resources',
     signal: `the signal ${detail}`,
     timer: 'a timer',
     pool: `a slot of ${detail}`,
     retry: 'a retry',
+    run: describeAwaitedRun(poll),
   }[awaited];
   return steps === 1
-    ? `The step ${name} waits for ${object}.`
-    : `${plural(steps, 'step')} named ${name} wait for ${object}.`;
+    ? `The step ${formatStep(name)} waits for ${object}.`
+    : `${plural(steps, 'step')} named ${formatStep(name)} wait for ${object}.`;
 }
 
 /** Each wait for resources, and then the longest wait of each run, the oldest run first. */

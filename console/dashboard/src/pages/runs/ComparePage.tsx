@@ -7,7 +7,7 @@ import { Card, Dialog, Empty, Facts, Loaded, Page, StateBadge, Table, toneOf, ty
 import { formatDateTime, formatDuration, plural } from '../../text/format';
 import { cellOf, stepNames } from '../workflows/grid';
 import { VersionDiff } from '../workflows/Versions';
-import { formatRunDate, formatStep, outcomeOf, runLink, stepsLink, type Run } from './run';
+import { FOLDED, formatRunDate, formatStep, outcomeOf, runLink, stepsLink, type Run } from './run';
 import { RunTime } from './RunTime';
 import { Value } from './Value';
 
@@ -17,7 +17,7 @@ async function load(id: string, signal: AbortSignal): Promise<Side> {
   const params = { path: { id } };
   const [{ run }, steps] = await Promise.all([
     get('/api/v1/runs/{id}', params, signal),
-    get('/api/v1/runs/{id}/cells', params, signal),
+    get('/api/v1/runs/{id}/cells', { ...params, query: FOLDED }, signal),
   ]);
   return { run, steps };
 }
@@ -130,9 +130,7 @@ function Result({ side, name }: { side: Side; name: string }) {
   return (
     <Card title={side.run.id} hint={<Outcome cell={cell} />}>
       {cell?.error && <p className="wrap">{cell.error}</p>}
-      {cell?.path && (cell.states.succeeded ?? cell.states.cached) && (
-        <Value id={side.run.id} query={{ step: cell.path }} />
-      )}
+      {cell?.path && cell.resultBytes !== undefined && <Value id={side.run.id} query={{ step: cell.path }} />}
       <Link to={stepsLink(side.run, name)}>Open in the run</Link>
     </Card>
   );

@@ -1,9 +1,9 @@
-import { useState } from 'react';
+import { useState, type CSSProperties } from 'react';
 import type { Schemas } from '../../api/client';
 import { get, useGet } from '../../api/useGet';
 import { Empty, GraphCanvas, Section, toneOf } from '../../components';
 import { formatCount } from '../../text/format';
-import { outcomeOf, sum, type CountedSteps, type Run } from './run';
+import { FOLDED, outcomeOf, sum, type CountedSteps, type Run } from './run';
 import { openStep, openSteps } from './StepLink';
 
 type Node = Schemas['RunGraph']['nodes'][number];
@@ -14,14 +14,14 @@ const MOST_NODES = 5000;
 export function Graph({ run, names }: { run: Run; names: Schemas['StepNameProgress'][] }) {
   const [mostNodes, setMostNodes] = useState<number>();
   const path = { id: run.id };
-  const polled = useGet('/api/v1/runs/{id}/graph', { path, query: { mostNodes } }, { keepPrevious: true });
+  const polled = useGet('/api/v1/runs/{id}/graph', { path, query: { ...FOLDED, mostNodes } }, { keepPrevious: true });
 
-  const answers = new Map(names.map((counted) => [counted.name, counted.answers]));
+  const counts = new Map(names.map(({ name, answers, marks }) => [name, { answers, marks }]));
 
   async function open({ name, states }: Node) {
     const page =
       sum(states) === 1
-        ? await get('/api/v1/runs/{id}/steps', { path, query: { name, limit: 1 } }).catch(() => undefined)
+        ? await get('/api/v1/runs/{id}/steps', { path, query: { ...FOLDED, name, limit: 1 } }).catch(() => undefined)
         : undefined;
     if (page?.items[0]) openStep(page.items[0].path);
     else openSteps(name);
@@ -54,11 +54,7 @@ export function Graph({ run, names }: { run: Run; names: Schemas['StepNameProgre
             <div className="graph">
               <GraphCanvas label="Graph" width={width} height={height} edges={edges}>
                 {nodes.map((node) => (
-                  <Box
-                    key={node.name}
-                    node={{ ...node, answers: answers.get(node.name) }}
-                    onOpen={() => void open(node)}
-                  />
+                  <Box key={node.name} node={{ ...node, ...counts.get(node.name) }} onOpen={() => void open(node)} />
                 ))}
               </GraphCanvas>
             </div>
@@ -69,9 +65,19 @@ export function Graph({ run, names }: { run: Run; names: Schemas['StepNameProgre
   );
 }
 
-/** Without `onOpen`, the node belongs to no run, and shows its kind in place of a state. */
-export function Box({ node, onOpen }: { node: Node & CountedSteps; onOpen?: () => void }) {
+export const kindOf = (node: Node) => node.fileKind ?? node.kind;
+
+interface BoxProps {
+  node: Node & CountedSteps;
+  /** Without it, the node belongs to no run, and shows its kind in place of a state. */
+  onOpen?: () => void;
+  /** The colour of a node that has no state. */
+  color?: string;
+}
+
+export function Box({ node, onOpen, color }: BoxProps) {
   const { state, text } = outcomeOf(node);
+  const kind = kindOf(node);
   const classes = [
     'graph-node',
     `tone-${state ? toneOf(state) : 'idle'}`,
@@ -84,7 +90,7 @@ export function Box({ node, onOpen }: { node: Node & CountedSteps; onOpen?: () =
       transform={`translate(${node.x} ${node.y})`}
       role={onOpen && 'button'}
       tabIndex={onOpen && 0}
-      style={onOpen ? undefined : { cursor: 'auto' }}
+      style={onOpen ? undefined : ({ cursor: 'auto', '--tone-fill': color } as CSSProperties)}
       onClick={onOpen}
       onKeyDown={(event) => event.key === 'Enter' && onOpen?.()}
     >
@@ -92,10 +98,10 @@ export function Box({ node, onOpen }: { node: Node & CountedSteps; onOpen?: () =
       <rect width={node.width} height={node.height} rx={8} />
       <text x={12} y={20}>
         <tspan className="graph-title">{node.title}</tspan>
-        {onOpen && node.kind !== 'task' && <tspan className="graph-kind">{` ${node.kind}`}</tspan>}
+        {onOpen && kind !== 'task' && <tspan className="graph-kind">{` ${kind}`}</tspan>}
       </text>
       <text x={12} y={37} className="graph-state">
-        {onOpen ? text : node.kind}
+        {onOpen ? text : kind}
       </text>
     </g>
   );

@@ -1,9 +1,11 @@
+import type { ReactNode } from 'react';
 import type { Schemas } from '../../api/client';
 import { Ago, Code, Elapsed, Notice } from '../../components';
 import { TERMINAL_CODES } from '../../components/logLines';
 import { formatCount, formatShare, plural } from '../../text/format';
 import { StepDownloads } from './Artifacts';
-import { hasEnded, withoutEngineFrames, type RunDetails } from './run';
+import { AwaitedRun, ExpiredWait, LastCheck } from './Checks';
+import { formatStep, hasEnded, withoutEngineFrames, type RunDetails } from './run';
 import { AnswerButtons } from './Signals';
 import { RunNowButton } from './StepActions';
 import { openSteps, StepLink } from './StepLink';
@@ -22,7 +24,13 @@ export function Notices({ details, progress }: { details: RunDetails; progress?:
   const shown = waits.filter((wait, index) => index < MOST_WAITS || wait.for === 'signal');
   return (
     <>
-      {failure && <FailureNotice failure={failure} failed={failed} />}
+      {failure && (
+        <FailureNotice failure={failure} failed={failed}>
+          {failure.reason === 'timedOut' && failure.step && failure.step === first?.step && (
+            <ExpiredWait id={run.id} path={failure.step} />
+          )}
+        </FailureNotice>
+      )}
       {failure?.step && <StepDownloads id={run.id} step={failure.step} />}
       {first && first.step !== failure?.step && (!failure || failed === 1 || first.message !== failure.message) && (
         <FailureNotice failure={first} failed={failure ? 0 : failed} earlier />
@@ -34,7 +42,7 @@ export function Notices({ details, progress }: { details: RunDetails; progress?:
           tone="idle"
           title={
             <>
-              Marked as {as} <Ago time={time} />: {steps.join(', ')}
+              Marked as {as} <Ago time={time} />: {steps.map(formatStep).join(', ')}
             </>
           }
         >
@@ -51,8 +59,15 @@ export function Notices({ details, progress }: { details: RunDetails; progress?:
   );
 }
 
-/** With `earlier`, the failure is the first of a step, and has not ended the run. */
-function FailureNotice({ failure, failed, earlier }: { failure: Failure; failed: number; earlier?: boolean }) {
+interface FailureNoticeProps {
+  failure: Failure;
+  failed: number;
+  /** The failure is the first of a step, and has not ended the run. */
+  earlier?: boolean;
+  children?: ReactNode;
+}
+
+function FailureNotice({ failure, failed, earlier, children }: FailureNoticeProps) {
   const title = failure.step ? (
     <>
       {earlier ? 'First failure: step' : 'Step'} <StepLink path={failure.step} />{' '}
@@ -65,6 +80,7 @@ function FailureNotice({ failure, failed, earlier }: { failure: Failure; failed:
     <Notice tone={earlier ? 'warn' : 'bad'} title={title}>
       <div className="stack tight">
         <FailureText failure={failure} />
+        {children}
         {failed > 1 && (
           <span>
             <button type="button" className="link" onClick={() => openSteps('', 'failed')}>
@@ -109,7 +125,12 @@ function WaitNotice({ details: { run, actions }, wait, shared }: { details: RunD
   const awaited = {
     resources: run.state === 'paused' ? 'for the run to resume' : 'for a free node',
     signal: `for the signal ${wait.detail}`,
-    timer: 'for a timer',
+    timer: wait.loop ? 'for the next round' : 'for a timer',
+    run: (
+      <>
+        for <AwaitedRun poll={wait.poll} />
+      </>
+    ),
     pool: `for a slot in the pool ${wait.detail}`,
     retry:
       wait.steps === 1 && wait.attempts
@@ -118,7 +139,11 @@ function WaitNotice({ details: { run, actions }, wait, shared }: { details: RunD
   }[wait.for];
   const title = (
     <>
-      {wait.steps === 1 ? <StepLink path={wait.step} /> : `${formatCount(wait.steps)} steps of ${wait.name}`}{' '}
+      {wait.steps === 1 ? (
+        <StepLink path={wait.step} name={wait.loop} />
+      ) : (
+        `${formatCount(wait.steps)} steps of ${formatStep(wait.name)}`
+      )}{' '}
       {wait.steps === 1 ? 'waits' : 'wait'} {awaited}
     </>
   );
@@ -139,11 +164,12 @@ function WaitNotice({ details: { run, actions }, wait, shared }: { details: RunD
         <Elapsed from={wait.since} /> so far
         {wait.dueAt && (
           <>
-            , due <Ago time={wait.dueAt} />
+            , {wait.for === 'run' ? 'next check' : 'due'} <Ago time={wait.dueAt} />
           </>
         )}
         .{wait.for === 'retry' && ` Last error: ${wait.detail}`}
       </p>
+      {wait.poll && <LastCheck poll={wait.poll} />}
     </Notice>
   );
 }

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Schemas } from '../../api/client';
 import type { Polled } from '../../api/usePoll';
-import { Empty, Section, StateBadge, StateBar, Table, useNow, type Column } from '../../components';
+import { Empty, Section, StateBadge, StateBar, Table, toneOf, useNow, type Column } from '../../components';
 import { formatCount, formatDuration, plural } from '../../text/format';
-import { barParts, describeAnswers, formatStep, hasEnded, STEP_STATES, sum } from './run';
+import { barParts, describeAnswers, formatStep, hasEnded, sum } from './run';
 import { openSteps } from './StepLink';
 
 type OfName = Schemas['StepNameProgress'];
@@ -11,28 +11,35 @@ type OfName = Schemas['StepNameProgress'];
 /** With more names than this, the finished ones are hidden at first. */
 const MOST_SHOWN = 4;
 
-function describe({ states, answers }: OfName) {
-  return STEP_STATES.filter((state) => states[state]).map((state, index) => (
+function describe({ states, answers, marks }: OfName) {
+  const parts = barParts(states, marks).filter(({ count }) => count > 0);
+  return parts.map(({ state, count }, index) => (
     <span key={state}>
       {index > 0 && ', '}
       {state === 'succeeded' && answers ? (
         <StateBadge state={describeAnswers(answers, sum(states))} tone={answers.rejected ? 'warn' : 'good'} />
       ) : (
-        <span className={state === 'failed' ? 'toned tone-bad' : undefined}>
-          {sum(states) > 1 && formatCount(states[state])} {state}
+        <span className={state === 'failed' || state.startsWith('marked') ? `toned tone-${toneOf(state)}` : undefined}>
+          {sum(states) > 1 && formatCount(count)} {state}
         </span>
       )}
     </span>
   ));
 }
 
-/** A rejected approval stays in view. */
-const isFinished = ({ states, answers, expected }: OfName) =>
-  !answers?.rejected && sum(states, (state) => ['succeeded', 'cached', 'skipped'].includes(state)) === expected;
+/** A rejected approval and a marked step stay in view. */
+const isFinished = ({ states, answers, marks, expected }: OfName) =>
+  !answers?.rejected &&
+  !marks &&
+  sum(states, (state) => ['succeeded', 'cached', 'skipped'].includes(state)) === expected;
 
 const columns: Column<OfName>[] = [
   { header: 'Step', cell: (row) => <div className="step-name truncate">{formatStep(row.name)}</div> },
-  { header: 'Progress', cell: (row) => <StateBar parts={barParts(row.states)} total={row.expected} />, width: 110 },
+  {
+    header: 'Progress',
+    cell: (row) => <StateBar parts={barParts(row.states, row.marks)} total={row.expected} />,
+    width: 110,
+  },
   {
     header: 'Ended',
     cell: (row) => `${formatCount(sum(row.states, hasEnded))} of ${formatCount(row.expected)}`,

@@ -2,7 +2,7 @@ import { concernsRun } from '../../api/runFeed';
 import { get } from '../../api/useGet';
 import { Empty, LogViewer, type ReadLog } from '../../components';
 import { formatClock } from '../../text/format';
-import { withoutEngineFrames, type RunDetails } from './run';
+import { formatStep, withoutEngineFrames, type RunDetails } from './run';
 
 /** The output and the exceptions of all steps, or of one. */
 export function RunLog({ details: { run, retries }, step }: { details: RunDetails; step?: string }) {
@@ -16,7 +16,9 @@ export function RunLog({ details: { run, retries }, step }: { details: RunDetail
     return {
       lines: part.entries.map((entry) => ({
         text: entry.kind === 'failure' ? withoutEngineFrames(entry.text) : entry.text,
-        prefix: [entry.time && formatClock(entry.time), entry.step !== step && entry.step].filter(Boolean).join(' '),
+        prefix: [entry.time && formatClock(entry.time), entry.step !== step && formatStep(entry.step)]
+          .filter(Boolean)
+          .join(' '),
         tone: tones[entry.kind],
       })),
       nextOffset: String(part.nextOffset),

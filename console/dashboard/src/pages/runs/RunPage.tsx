@@ -8,7 +8,7 @@ import { Children } from './Children';
 import { Graph } from './Graph';
 import { Notices } from './Notices';
 import { Progress } from './Progress';
-import { hasEnded, type RunDetails } from './run';
+import { FOLDED, hasEnded, type RunDetails } from './run';
 import { RunFrame } from './RunFrame';
 import { RunLog } from './RunLog';
 import { StartButton } from './StartButton';
@@ -27,7 +27,7 @@ export function RunPage({ id }: { id: string }) {
 
 function Sections({ details }: { details: RunDetails }) {
   const { run } = details;
-  const params = { path: { id: run.id } };
+  const params = { path: { id: run.id }, query: FOLDED };
   const progress = useGet('/api/v1/runs/{id}/progress', params, { until: ({ provisional }) => !provisional });
   const [step, setStep] = useQueryParam('step');
   const hasSteps = run.kind === 'workflow' || !!progress.data?.steps;

@@ -37,9 +37,12 @@ export const runColumns: Column<Run>[] = [
   { header: 'Note', cell: (run) => run.error ?? run.note ?? '', grow: true, wideOnly: true },
 ];
 
+/** A run without a date is shown by its start in this zone, so the filters must use it too. */
+const BROWSER_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
 interface RunTableProps {
   workflow?: string;
-  filters: Filter<'state' | 'kind' | 'workflow'>[];
+  filters: Filter<'state' | 'kind' | 'workflow' | 'label'>[];
   empty: ReactNode;
 }
 
@@ -50,8 +53,13 @@ export function RunTable({ workflow, filters, empty }: RunTableProps) {
     <PagedTable
       label="Runs"
       path="/api/v1/runs"
-      params={{ query: { workflow } }}
-      filters={[{ name: 'text', label: 'Id, key or error' }, ...filters]}
+      params={{ query: { workflow, zone: BROWSER_ZONE } }}
+      filters={[
+        { name: 'text', label: 'Id, key or error' },
+        { name: 'from', label: 'From', isDay: true },
+        { name: 'to', label: 'To', isDay: true },
+        ...filters,
+      ]}
       actions={ids.length > 0 && <SelectedRuns ids={ids} onChange={setIds} />}
       selection={{ idOf: (run) => run.id, ids, onChange: setIds }}
       columns={runColumns}

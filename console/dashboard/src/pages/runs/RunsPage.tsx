@@ -1,12 +1,13 @@
 import { useGet } from '../../api/useGet';
 import { Empty, Page } from '../../components';
 import { formatCount, formatWord, plural } from '../../text/format';
-import { RUN_STATES } from './run';
+import { ON_REGISTRATION, RUN_STATES } from './run';
 import { RunTable } from './RunTable';
 import { StartButton } from './StartButton';
 
 export function RunsPage() {
   const counts = useGet('/api/v1/run-counts', {}).data;
+  const labels = useGet('/api/v1/workflow-overview', { query: { limit: 1 } }, ON_REGISTRATION).data?.labels ?? [];
   const counted = (label: string, count: number | undefined) => (count ? `${label} (${formatCount(count)})` : label);
   return (
     <Page title="Runs" subtitle={counts && plural(counts.total, 'run')} actions={<StartButton />}>
@@ -23,8 +24,8 @@ export function RunsPage() {
             label: 'Workflow',
             choices: counts?.workflows.map(({ name, runs }) => ({ value: name, label: counted(name, runs) })) ?? [],
           },
+          { name: 'label', label: 'Label', choices: labels.map((value) => ({ value, label: value })) },
         ]}
-
         empty={
           <Empty title="No runs yet" command="./mobula demo">
             A run is one execution of a workflow, a sweep or a training run. The demo starts all three.

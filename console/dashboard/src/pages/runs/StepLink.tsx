@@ -1,4 +1,5 @@
 import { setQuery } from '../../app/router';
+import { formatStep } from './run';
 
 export function openStep(step: string): void {
   setQuery({ step, find: undefined });
@@ -10,10 +11,10 @@ export function openSteps(name: string, state?: string): void {
   document.querySelector('[role=tablist]')?.scrollIntoView({ block: 'nearest' });
 }
 
-export function StepLink({ path }: { path: string }) {
+export function StepLink({ path, name = path }: { path: string; name?: string }) {
   return (
     <button type="button" className="link step-link" onClick={() => openStep(path)}>
-      {path}
+      {formatStep(name)}
     </button>
   );
 }

@@ -9,11 +9,21 @@ import {
   formatDateTime,
   formatDuration,
   formatShare,
-  formatWord,
   toMillis,
 } from '../../text/format';
+import { AwaitedRun } from './Checks';
 import { FailureText } from './Notices';
-import { formatExecution, formatRunDate, formatVersion, runLink, type RunDetails } from './run';
+import {
+  FOLDED,
+  formatExecution,
+  formatRunDate,
+  formatStep,
+  formatVersion,
+  kindOfStep,
+  runLink,
+  stateOf,
+  type RunDetails,
+} from './run';
 import { RunLog } from './RunLog';
 import { RunTime } from './RunTime';
 import { StepActions } from './StepActions';
@@ -51,8 +61,8 @@ const attemptColumns = (details: RunDetails): Column<Attempt>[] => [
 ];
 
 const inputColumns: Column<Schemas['Step']>[] = [
-  { header: 'Step', cell: (step) => step.path, grow: true },
-  { header: 'State', cell: (step) => <StateBadge state={step.answer ?? step.state} /> },
+  { header: 'Step', cell: (step) => formatStep(step.path), grow: true },
+  { header: 'State', cell: (step) => <StateBadge state={stateOf(step)} /> },
   { header: 'Result', cell: (step) => formatBytes(step.resultBytes), numeric: true },
 ];
 
@@ -70,17 +80,17 @@ function usageFacts(attempt: Attempt | undefined) {
 /** One step with its failure, result, inputs, attempts and log. */
 export function StepPanel({ details, path, onClose }: { details: RunDetails; path: string; onClose: () => void }) {
   const { run } = details;
-  const polled = useGet('/api/v1/runs/{id}/step', { path: { id: run.id }, query: { path } });
+  const polled = useGet('/api/v1/runs/{id}/step', { path: { id: run.id }, query: { ...FOLDED, path } });
   return (
-    <Dialog title={path} onClose={onClose} side>
+    <Dialog title={formatStep(path)} onClose={onClose} side>
       <Loaded of={polled}>
-        {({ step, attempts, inputs, inputCount }) => {
+        {({ step, attempts, inputs, inputCount, poll }) => {
           const failure = step.state === 'failed' || step.state === 'retrying' ? attempts.at(-1)?.failure : undefined;
           const isTask = step.kind === 'task' || step.kind === 'undo';
           return (
             <>
               <div className="row">
-                <StateBadge state={step.answer ?? step.state} />
+                <StateBadge state={stateOf(step)} />
                 <span className="muted grow wrap">{!failure && step.note}</span>
                 <StepActions details={details} step={step} />
               </div>
@@ -93,12 +103,16 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
                 facts={{
                   Run: <Link to={runLink(run)}>{run.id}</Link>,
                   Date: run.date && formatRunDate(run.date),
-                  Kind: formatWord(step.kind),
+                  Kind: kindOfStep(step),
+                  'Waits for': poll && <AwaitedRun poll={poll} />,
+                  Checks: poll && formatCount(poll.checks),
                   Began: formatDateTime(step.startedAt),
                   Time: <RunTime of={step} />,
                   Attempt: isTask && formatShare(step.attempts, step.attemptLimit),
                   Node: step.node,
-                  [step.state === 'retrying' ? 'Next attempt' : 'Ends']: step.dueAt && <Ago time={step.dueAt} />,
+                  [step.state === 'retrying' ? 'Next attempt' : poll ? 'Next check' : 'Ends']: step.dueAt && (
+                    <Ago time={step.dueAt} />
+                  ),
                   ...usageFacts(attempts.at(-1)),
                 }}
               />

@@ -1,13 +1,14 @@
 import type { Schemas } from '../../api/client';
 import { Empty, PagedTable, StateBadge, type Column } from '../../components';
 import { formatBytes, formatClock, formatShare } from '../../text/format';
-import { STEP_STATES, type Run } from './run';
+import { FOLDED, formatStep, kindOfStep, stateOf, STEP_STATES, type Run } from './run';
 import { RunTime } from './RunTime';
 import { openStep } from './StepLink';
 
 const columns: Column<Schemas['Step']>[] = [
-  { header: 'Step', cell: (step) => <div className="step-name truncate">{step.path}</div> },
-  { header: 'State', cell: (step) => <StateBadge state={step.answer ?? step.state} /> },
+  { header: 'Step', cell: (step) => <div className="step-name truncate">{formatStep(step.path)}</div> },
+  { header: 'Kind', cell: kindOfStep, wideOnly: true },
+  { header: 'State', cell: (step) => <StateBadge state={stateOf(step)} /> },
   { header: 'Attempts', cell: (step) => formatShare(step.attempts, step.attemptLimit), numeric: true, wideOnly: true },
   { header: 'Began', cell: (step) => formatClock(step.startedAt), wideOnly: true },
   { header: 'Time', cell: (step) => <RunTime of={step} />, numeric: true },
@@ -26,11 +27,11 @@ export function StepTable({ run, names }: { run: Run; names: string[] }) {
     <PagedTable
       label="Steps"
       path="/api/v1/runs/{id}/steps"
-      params={{ path: { id: run.id } }}
+      params={{ path: { id: run.id }, query: FOLDED }}
       filters={[
         { name: 'text', label: 'Path or error' },
         { name: 'state', label: 'State', choices: STEP_STATES },
-        { name: 'name', label: 'Name', choices: names.map((value) => ({ value, label: value })) },
+        { name: 'name', label: 'Name', choices: names.map((value) => ({ value, label: formatStep(value) })) },
       ]}
       columns={columns}
       onRowClick={(step) => openStep(step.path)}

@@ -5,7 +5,7 @@ import { useQueryParam } from '../../app/router';
 import { Card, Empty, Icon, Loaded, Pager, useNow, useWidth, VirtualList } from '../../components';
 import { formatCount, formatDateTime, formatDuration, formatNumber, plural } from '../../text/format';
 import { grow } from './growth';
-import { formatExecution, formatStep, type RunDetails } from './run';
+import { FOLDED, formatExecution, formatMark, formatStep, type RunDetails } from './run';
 import { openStep } from './StepLink';
 import { ticks } from './ticks';
 
@@ -29,7 +29,7 @@ export function Timeline({ details }: { details: RunDetails }) {
   const [paging, setPaging] = useState({ list: '', cursors: [] as string[] });
   const list = `${retry} ${name}`;
   const cursors = paging.list === list ? paging.cursors : [];
-  const query = { retry, name: name || undefined, limit: PAGE_ROWS, cursor: cursors.at(-1) };
+  const query = { ...FOLDED, retry, name: name || undefined, limit: PAGE_ROWS, cursor: cursors.at(-1) };
   const polled = useGet('/api/v1/runs/{id}/timeline', { path: { id: run.id }, query }, { keepPrevious: true });
   return (
     <Card flush>
@@ -111,6 +111,7 @@ function Chart({ timeline, receivedAt, onUnfold }: ChartProps) {
         <span className="timeline-title" title={item.title}>
           <bdi>
             {formatStep(item.title)} {item.load && <span className="muted">× {formatCount(item.steps)}</span>}
+            {item.mark && <span className="toned tone-warn">{formatMark(item.mark)}</span>}
           </bdi>
         </span>
         <span className="timeline-track">

@@ -1,7 +1,7 @@
 import type { Schemas } from '../../api/client';
 import { path } from '../../app/paths';
 import type { BarPart } from '../../components';
-import { formatCount, formatDateTime, formatWord } from '../../text/format';
+import { formatCount, formatDateTime, formatShare, formatWord } from '../../text/format';
 
 export type Run = Schemas['Run'];
 export type RunDetails = Schemas['RunDetails'];
@@ -40,7 +40,7 @@ export function runLink({ id, kind }: Pick<Run, 'id' | 'kind'>): string {
 
 /** `load!when` becomes `load (when)`: the engine marks the parts that it adds to a step. */
 export const formatStep = (name: string) =>
-  name.replace(/!(\w+)/g, (_, part: string) => ` (${formatWord(part).toLowerCase()})`).trim();
+  name.replace(/\/?!(\w+)/g, (_, part: string) => ` (${formatWord(part).toLowerCase()})`).trim();
 
 /** Leaves out the frames of the engine, which say nothing about a failed command. */
 export const withoutEngineFrames = (stack: string) =>
@@ -49,13 +49,27 @@ export const withoutEngineFrames = (stack: string) =>
 /** The table of a run's steps with this name. */
 export const stepsLink = (run: Run, name: string) => path`/runs/${run.id}?tab=steps&name=${name}`;
 
-export function barParts(counts: StepCounts): BarPart[] {
-  return STEP_STATES.map((state) => ({
-    state,
-    count: counts[state] ?? 0,
-    tone: state === 'queued' ? 'idle' : undefined,
-  }));
+/** The number of steps in each state. Steps that a person has marked are counted apart from those that have run. */
+export function barParts(counts: StepCounts, { done = 0, skipped = 0 }: Schemas['MarkCounts'] = {}): BarPart[] {
+  const marks: StepCounts = { succeeded: done, skipped };
+  return [
+    ...STEP_STATES.map((state): BarPart => ({
+      state,
+      count: (counts[state] ?? 0) - (marks[state] ?? 0),
+      tone: state === 'queued' ? 'idle' : undefined,
+    })),
+    { state: formatMark('done'), count: done },
+    { state: formatMark('skipped'), count: skipped },
+  ];
 }
+
+export const formatMark = (mark: Schemas['StepMark']) => `marked as ${mark}`;
+
+/** The entry of a step that did not run does not say its kind. */
+export const kindOfStep = ({ fileKind, kind }: Schemas['Step']) => fileKind ?? (kind === 'skipped' ? undefined : kind);
+
+/** The word for a step's badge. A mark or an answer says more than the state. */
+export const stateOf = (step: Schemas['Step']) => (step.mark ? formatMark(step.mark) : (step.answer ?? step.state));
 
 export function sum(counts: StepCounts, included: (state: Schemas['StepState']) => boolean = () => true): number {
   return STEP_STATES.filter(included).reduce((total, state) => total + (counts[state] ?? 0), 0);
@@ -91,6 +105,7 @@ function describeCounts(counts: StepCounts): string {
 export interface CountedSteps {
   states: StepCounts;
   answers?: Schemas['AnswerCounts'];
+  marks?: Schemas['MarkCounts'];
 }
 
 /** `rejected` for one approval, `1 rejected, 2 approved` for several. */
@@ -101,9 +116,19 @@ export function describeAnswers({ approved = 0, rejected = 0 }: Schemas['AnswerC
     .join(', ');
 }
 
-/** The most urgent state and its description. An approval shows its answer, because both answers let it succeed. */
-export function outcomeOf({ states, answers }: CountedSteps = { states: {} }) {
+/** `marked as done` for one step, `2 of 10 marked` for several. */
+function describeMarks({ done = 0, skipped = 0 }: Schemas['MarkCounts'], steps: number): string {
+  return steps > 1 ? `${formatShare(done + skipped, steps)} marked` : formatMark(done ? 'done' : 'skipped');
+}
+
+/**
+ * The most urgent state and its description. An approval shows its answer, because both answers let it succeed.
+ * A marked step has not done its work, so it never shows as a success.
+ */
+export function outcomeOf({ states, answers, marks }: CountedSteps = { states: {} }) {
   const state = mostUrgent(states);
+  if (marks && (state === 'succeeded' || state === 'cached' || state === 'skipped'))
+    return { state: 'marked' as const, text: describeMarks(marks, sum(states)) };
   if (state !== 'succeeded' || !answers) return { state, text: describeCounts(states) };
   return { state: answers.rejected ? ('rejected' as const) : state, text: describeAnswers(answers, sum(states)) };
 }
@@ -114,6 +139,13 @@ export function formatExecution({ replayOf }: Pick<RunDetails, 'replayOf'>, numb
   if (replayOf && retry < 0) return number === 0 ? replayOf.run : `${replayOf.run}, execution ${number + 1}`;
   return retry > 0 ? `Retry ${retry}` : replayOf ? 'Replay' : 'First execution';
 }
+
+/** Asks for the steps as their author has written them: a wait is one step, and a timeout is the failure of its step. */
+export const FOLDED = { fold: true };
+
+/** `a run of extract` */
+export const describeAwaitedRun = (poll?: Schemas['RunPoll']) =>
+  poll?.workflow ? `a run of ${poll.workflow}` : 'another run';
 
 export const workflowLink = (name: string) => path`/workflows/${name}`;
 

@@ -3,7 +3,7 @@ import { useGet } from '../../api/useGet';
 import { setQuery, useQueryParam } from '../../app/router';
 import { Card, Empty, Icon, LineChart, Section, type Series } from '../../components';
 import { formatCount, formatDuration, plural } from '../../text/format';
-import { formatStep } from '../runs/run';
+import { FOLDED, formatStep } from '../runs/run';
 import { StepPanel } from '../runs/StepPanel';
 import { activeMillis, cellOf, endedByTime, slowestFirst, stepNames, type GridColumn } from './grid';
 import { RunGrid } from './RunGrid';
@@ -20,7 +20,7 @@ export function Month({ name }: { name: string }) {
   const cursors = pages ? pages.split('.') : [];
   const grid = useGet(
     '/api/v1/workflows/{name}/grid',
-    { path: { name }, query: { limit: MAX_RUNS, cursor: cursors.at(-1) } },
+    { path: { name }, query: { ...FOLDED, limit: MAX_RUNS, cursor: cursors.at(-1) } },
     {
       follows: (changes, page) =>
         concernsList(

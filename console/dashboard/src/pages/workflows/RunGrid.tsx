@@ -17,7 +17,8 @@ import {
 import { activeMillis, cellOf, spans, type GridColumn } from './grid';
 
 /** Signs tell the states apart without their colours. */
-const SIGNS: Record<Schemas['StepState'] | 'rejected', IconName> = {
+const SIGNS: Record<Schemas['StepState'] | 'rejected' | 'marked', IconName> = {
+  marked: 'pencil',
   rejected: 'close',
   succeeded: 'check',
   cached: 'copy',
@@ -59,7 +60,7 @@ function describe(column: GridColumn, name?: string): string {
   const isKnown = attempts > 0 || (steps && steps.nameCount === steps.cells.length);
   const facts = name
     ? [
-        `${name} ${isKnown ? outcomeOf(cell).text : 'not loaded'}`,
+        `${formatStep(name)} ${isKnown ? outcomeOf(cell).text : 'not loaded'}`,
         durationMillis && formatDuration(durationMillis),
         attempts > 1 && plural(attempts, 'attempt'),
         error,

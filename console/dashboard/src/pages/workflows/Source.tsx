@@ -1,8 +1,9 @@
+import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
 import { Code, Empty, GraphCanvas, Section } from '../../components';
 import { formatBytes, formatCount } from '../../text/format';
-import { Box } from '../runs/Graph';
-import { ON_REGISTRATION } from '../runs/run';
+import { Box, kindOf } from '../runs/Graph';
+import { FOLDED, ON_REGISTRATION } from '../runs/run';
 import { useVersionChoice, type Versioned } from './Versions';
 
 /** The files of one version. */
@@ -35,11 +36,21 @@ export function Source(workflow: Versioned) {
   );
 }
 
+/** The number of `--series` colours, without the grey one. */
+const COLORS = 7;
+
+/** Steps of one kind share a colour. */
+function Boxes({ nodes }: { nodes: Schemas['RunGraph']['nodes'] }) {
+  const kinds = [...new Set(nodes.filter((node) => !node.frame).map(kindOf))];
+  const colorOf = (kind: string) => `var(--series-${Math.max(0, kinds.indexOf(kind)) % COLORS})`;
+  return nodes.map((node) => <Box key={node.name} node={node} color={colorOf(kindOf(node))} />);
+}
+
 export function VersionGraph(workflow: Versioned) {
   const [number, choice] = useVersionChoice(workflow, 'version');
   const graph = useGet(
     '/api/v1/workflows/{name}/versions/{number}/graph',
-    { path: { name: workflow.name, number } },
+    { path: { name: workflow.name, number }, query: FOLDED },
     ON_REGISTRATION,
   );
   return (
@@ -54,9 +65,7 @@ export function VersionGraph(workflow: Versioned) {
         ) : (
           <div className="graph">
             <GraphCanvas label="Graph" width={width} height={height} edges={edges}>
-              {nodes.map((node) => (
-                <Box key={node.name} node={node} />
-              ))}
+              <Boxes nodes={nodes} />
             </GraphCanvas>
           </div>
         )
