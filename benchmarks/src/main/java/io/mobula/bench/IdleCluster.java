@@ -37,7 +37,7 @@ final class IdleCluster {
     /** A class of its own, so that nodes need not initialise the list of benchmarks. */
     static final class Work {
         static final Workflow<Input, Integer> NIGHTLY =
-                Workflow.durable("nightly", Input.class, (w, input) -> w.task("read", () -> input.x()));
+                Workflow.<Input, Integer>durable("nightly", Input.class, (w, input) -> w.task("read", () -> input.x()));
 
         Input echo(Input input) {
             return input;

@@ -39,7 +39,7 @@ final class OtherLibraries {
                     .post("/order", Order.class, (_, order) -> order.describe())
                     .deploy(() -> new Object());
             Workflows.on(mobula)
-                    .register(Workflow.durable(
+                    .register(Workflow.<Order, String>durable(
                             "order", Order.class, (w, order) -> w.task("describe", () -> order.describe())));
             System.out.println(post(serve.uri()));
         }

@@ -112,7 +112,7 @@ abstract class ArtifactStoreContract {
 
     @Test
     void aCachedStepRunsAgainOnlyWhenItsArtifactIsGone() throws IOException {
-        Workflow<ArtifactStore, Artifact<Model>> job = Workflow.durable(
+        Workflow<ArtifactStore, Artifact<Model>> job = Workflow.<ArtifactStore, Artifact<Model>>durable(
                 "job",
                 (w, store) -> w.task("train")
                         .cache(Cache.forTime(Duration.ofDays(1)))

@@ -330,7 +330,7 @@ public class S3StoreProcessIT extends ArtifactStoreContract {
     @Test
     void aRunRecordsTheStoreButNoCredentials() throws IOException {
         Path runs = folder.resolve("mobula");
-        Workflow<ArtifactStore, Integer> job = Workflow.durable(
+        Workflow<ArtifactStore, Integer> job = Workflow.<ArtifactStore, Integer>durable(
                 "job", (w, store) -> w.task("save", () -> store.saveJson("n", 1).load()));
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(runs))) {
             Workflows.on(mobula).start(job, store()).result();

@@ -27,6 +27,7 @@ import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredFileSteps;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.view.PoolView;
@@ -376,7 +377,6 @@ public final class Workflows {
             checks.add(new JsonChecks.Named(JsonChecks.FILE, PrintableText.of(loaded.main())));
         for (Signal<?> signal : workflow.program().signals())
             checks.add(new JsonChecks.Named(signal.name(), SignalWait.check(signal)));
-        workflow.program().fileSteps().forEach((path, step) -> checks.add(JsonChecks.Named.of(path, step)));
         if (Body.isBody(workflow.function())) {
             var _ = StaticState.warnSoon(Body.of(workflow.function()), LOG::warn);
         }
@@ -385,7 +385,8 @@ public final class Workflows {
                         workflow.owner(),
                         values.save(workflow, "the definition of " + workflow),
                         workflow.graph().save(values))
-                .withChecks(new JsonChecks(checks).save(values));
+                .withChecks(new JsonChecks(checks).save(values))
+                .withFileSteps(new StoredFileSteps(workflow.program().fileSteps()).save(values));
     }
 
     private <O extends @Nullable Object> Run<O> run(Workflow<?, O> workflow, String id) {

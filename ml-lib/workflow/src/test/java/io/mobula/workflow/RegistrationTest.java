@@ -25,7 +25,7 @@ class RegistrationTest {
 
     record Params(int points, List<Part> parts) {}
 
-    static final Workflow<List<Long>, Long> SUM = Workflow.durable(
+    static final Workflow<List<Long>, Long> SUM = Workflow.<List<Long>, Long>durable(
             "sum",
             (w, numbers) ->
                     w.task("add", () -> numbers.stream().mapToLong(n -> n).sum()));

@@ -2,7 +2,7 @@ package io.mobula.controlapi.runs;
 
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Texts;
-import io.mobula.run.exec.FileStep;
+import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;

@@ -7,14 +7,15 @@ import io.mobula.controlapi.operation.ApiException;
 import io.mobula.run.LostRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
-import io.mobula.run.exec.FileStep;
 import io.mobula.run.log.EventBatch;
+import io.mobula.run.log.FileStep;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StoredFileSteps;
 import io.mobula.run.log.Streams;
-import io.mobula.run.view.RunHints;
 import io.mobula.run.view.RunView;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
@@ -195,11 +196,14 @@ final class RunReader {
 
     /** The steps that the run's workflow file describes, by their names. */
     Map<String, FileStep> fileSteps(RunSummary run) {
-        Map<String, FileStep> found = fileSteps
-                .get(run)
-                .orElseGet(() -> new RunHints(client, run.id()).checks().fileSteps());
+        Map<String, FileStep> found = fileSteps.get(run).orElseGet(() -> readFileSteps(run.id()));
         fileSteps.put(run, found);
         return found;
+    }
+
+    private Map<String, FileStep> readFileSteps(String id) {
+        List<RunCommand.Define> code = client.store().commands(id).ofType(RunCommand.Define.class);
+        return code.isEmpty() ? Map.of() : StoredFileSteps.of(code.getLast(), client.storage());
     }
 
     StepSnapshot steps(RunView run) {

@@ -3,7 +3,7 @@ package io.mobula.controlapi.runs;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.runs.IndexedStep.Attempt;
 import io.mobula.controlapi.runs.StepSnapshot.Row;
-import io.mobula.run.exec.FileStep;
+import io.mobula.run.log.FileStep;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;

@@ -6,12 +6,10 @@ import io.mobula.controlapi.operation.TextSearch;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.VersionStore;
-import io.mobula.run.exec.JsonChecks;
 import io.mobula.run.log.Claim;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.Registration;
-import io.mobula.run.log.Value;
-import io.mobula.run.log.Values;
+import io.mobula.run.log.StoredFileSteps;
 import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.Workflows;
@@ -81,12 +79,8 @@ record WorkflowRequests(RunClient client, Workflows workflows) {
 
     GraphJson graph(ApiRequest request) {
         Graph graph = versions(request).graph(number(request));
-        Value checks = new VersionStore(client)
-                .read(request.path("name"), number(request))
-                .code()
-                .checks();
-        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
-        return GraphJson.of(graph, JsonChecks.load(checks, values).fileSteps(), Map.of(), request);
+        var version = new VersionStore(client).read(request.path("name"), number(request));
+        return GraphJson.of(graph, StoredFileSteps.of(version.code(), client.storage()), Map.of(), request);
     }
 
     WorkflowVersions.Difference compare(ApiRequest request) {

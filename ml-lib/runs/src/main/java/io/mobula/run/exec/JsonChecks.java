@@ -2,14 +2,12 @@ package io.mobula.run.exec;
 
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The checks that are stored with the code of a workflow: one for its input, and those for its signals. Further entries describe its file. */
+/** The checks that are stored with the code of a workflow: one for its input, and those for its signals. */
 public record JsonChecks(List<Named> all) {
     /** The name of the check of the input. No signal can have it. */
     public static final String INPUT = "!input";
@@ -17,24 +15,13 @@ public record JsonChecks(List<Named> all) {
     /** The name of the entry whose text is the name of the workflow's file. Only a workflow from a file has it. */
     public static final String FILE = "!file";
 
-    /** The name of the entries that each describe a {@link FileStep}. */
-    private static final String STEP = "!step";
-
     /** The name of a signal that stands for all names. Code has it if it names its signals only when it runs. */
     public static final String ANY_SIGNAL = "mobula.any";
 
     public static final JsonChecks NONE = new JsonChecks(List.of());
 
     /** @param text a stored {@link JsonCheck} */
-    public record Named(String name, String text) {
-        /** The entry of a step. Its fields are separated by tabs, which no name contains. */
-        public static Named of(String path, FileStep step) {
-            return new Named(
-                    STEP,
-                    path + "\t" + step.kind()
-                            + step.workflow().map(name -> "\t" + name).orElse(""));
-        }
-    }
+    public record Named(String name, String text) {}
 
     public Value save(Values values) {
         if (all.isEmpty()) return Value.NOTHING;
@@ -57,23 +44,10 @@ public record JsonChecks(List<Named> all) {
                 .findFirst();
     }
 
-    /** The steps of the workflow's files, by their paths without numbers. Empty if an earlier release has stored the code. */
-    public Map<String, FileStep> fileSteps() {
-        var steps = new HashMap<String, FileStep>();
-        for (Named one : all) {
-            if (!one.name.equals(STEP)) continue;
-            List<String> fields = List.of(one.text.split("\t", 0));
-            steps.put(
-                    fields.get(0),
-                    new FileStep(fields.get(1), fields.stream().skip(2).findFirst()));
-        }
-        return steps;
-    }
-
     public List<String> signals() {
         return all.stream()
                 .map(Named::name)
-                .filter(name -> !name.equals(INPUT) && !name.equals(FILE) && !name.equals(STEP))
+                .filter(name -> !name.equals(INPUT) && !name.equals(FILE))
                 .distinct()
                 .toList();
     }

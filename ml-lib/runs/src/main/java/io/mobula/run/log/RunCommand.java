@@ -68,6 +68,7 @@ public sealed interface RunCommand {
      * @param checks describes the input and the signals to programs without their classes; may be nothing
      * @param version the number of the registered version that has this code
      * @param sinceMillis when a live run has moved to this code; 0 if the code came with the start or a retry
+     * @param fileSteps a {@link StoredFileSteps}, if the workflow has steps from files
      */
     @Field(2)
     record Define(
@@ -77,15 +78,19 @@ public sealed interface RunCommand {
             @Field(4) Value classPath,
             @Field(5) Value checks,
             @Field(6) Optional<Integer> version,
-            @Field(7) long sinceMillis)
+            @Field(7) long sinceMillis,
+            @Field(8) Optional<Value> fileSteps)
             implements RunCommand {
         public Define(String ownerClass, Value definition, Value outline, Value classPath) {
-            this(ownerClass, definition, outline, classPath, Value.NOTHING, Optional.empty(), 0);
+            this(ownerClass, definition, outline, classPath, Value.NOTHING, Optional.empty(), 0, Optional.empty());
         }
 
-        /** The checks do not count: only a registration has the one for the input. */
+        /** Descriptions do not count. For example, only a registration has the check of the input. */
         public boolean hasCodeOf(Define other) {
-            return equals(other.withChecks(checks).withVersion(version).since(sinceMillis));
+            return equals(other.withChecks(checks)
+                    .withFileSteps(fileSteps)
+                    .withVersion(version)
+                    .since(sinceMillis));
         }
 
         /** Names the code for people. Workflow files share their program, and differ only in their definitions. */
@@ -94,20 +99,25 @@ public sealed interface RunCommand {
         }
 
         public Define withChecks(Value saved) {
-            return new Define(ownerClass, definition, outline, classPath, saved, version, sinceMillis);
+            return new Define(ownerClass, definition, outline, classPath, saved, version, sinceMillis, fileSteps);
+        }
+
+        public Define withFileSteps(Optional<Value> saved) {
+            return new Define(ownerClass, definition, outline, classPath, checks, version, sinceMillis, saved);
         }
 
         public Define withVersion(Optional<Integer> number) {
-            return new Define(ownerClass, definition, outline, classPath, checks, number, sinceMillis);
+            return new Define(ownerClass, definition, outline, classPath, checks, number, sinceMillis, fileSteps);
         }
 
         public Define since(long millis) {
-            return new Define(ownerClass, definition, outline, classPath, checks, version, millis);
+            return new Define(ownerClass, definition, outline, classPath, checks, version, millis, fileSteps);
         }
 
         @Override
         public List<Value> keptValues() {
-            return List.of(definition, outline, classPath, checks);
+            return Stream.concat(Stream.of(definition, outline, classPath, checks), fileSteps.stream())
+                    .toList();
         }
     }
 

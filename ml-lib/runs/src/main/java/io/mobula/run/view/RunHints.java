@@ -74,7 +74,7 @@ public record RunHints(RunClient client, String id) {
     }
 
     /** The checks that are stored with the run's code; none if they cannot be read, because a hint must not fail. */
-    public JsonChecks checks() {
+    JsonChecks checks() {
         List<RunCommand.Define> code = client.store().commands(id).ofType(RunCommand.Define.class);
         try {
             return code.isEmpty()

@@ -3,6 +3,7 @@ package io.mobula.run.earlier;
 import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Priority;
 import io.mobula.api.spi.SavedValue;
@@ -20,6 +21,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.UnreadableRecord;
 import java.nio.charset.StandardCharsets;
@@ -189,6 +191,15 @@ class RunFormatsTest {
                 "01 08 01 0161 01 0172 09", new RunCommand.Mark(List.of("a"), RunCommand.Mark.As.SKIPPED, "r", 9));
         assertTranslates("01 09 0172 0173", new RunCommand.CopiedFrom("r", "s"));
         assertTranslates("01 05 00", RunCommand.Control.PAUSE);
+    }
+
+    @Test
+    void theLastReleaseGetsTheCodeOfARunWithoutTheKindsOfItsSteps() {
+        var code = new RunCommand.Define("a", VALUE, Value.NOTHING, Value.NOTHING);
+        RunCommand.Define described = code.withFileSteps(Optional.of(VALUE));
+        byte[] earlier = EarlierRecords.get().toEarlier(RecordCodec.bytes(described));
+        assertEquals(code, RecordCodec.read(earlier, RunCommand.class));
+        assertTrue(described.hasCodeOf(code));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.mobula.workflow.file;
 
 import io.mobula.api.Retry;
-import io.mobula.run.exec.FileStep;
+import io.mobula.run.log.FileStep;
 import io.mobula.workflow.Join;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Policies;

@@ -1,6 +1,6 @@
 package io.mobula.workflow.graph;
 
-import io.mobula.run.exec.FileStep;
+import io.mobula.run.log.FileStep;
 import io.mobula.run.log.StepPaths;
 import java.util.LinkedHashMap;
 import java.util.Map;

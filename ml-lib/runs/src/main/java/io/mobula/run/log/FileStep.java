@@ -1,5 +1,6 @@
-package io.mobula.run.exec;
+package io.mobula.run.log;
 
+import io.mobula.run.record.Field;
 import java.util.Optional;
 
 /**
@@ -8,7 +9,7 @@ import java.util.Optional;
  * @param kind the key that says what the step does, such as {@code sql} or {@code wait-for}
  * @param workflow for a step that polls, the other workflow, unless an expression names it
  */
-public record FileStep(String kind, Optional<String> workflow) {
+public record FileStep(@Field(1) String kind, @Field(2) Optional<String> workflow) {
     /** Whether the step is a loop whose rounds only check the state of another run. */
     public boolean polls() {
         return kind.equals("wait-for") || kind.equals("start");
