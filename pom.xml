@@ -471,7 +471,7 @@
               <removeUnusedImports />
               <includes>
                 <include>src/*/java/**/*.java</include>
-                </includes>
+              </includes>
               <excludes>
                 <exclude>target/**</exclude>
               </excludes>

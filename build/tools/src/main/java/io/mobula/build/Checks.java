@@ -55,7 +55,8 @@ record Checks(Checkout checkout, Stages stages, TestRuns tests) {
             checkout.buildJars(options);
             checkout.mobula("version").run();
             if (Files.exists(checkout.dist().resolve("mobula-node.aot"))) return;
-            IO.print(Files.readString(checkout.dist().resolve("build.log")));
+            Path log = checkout.dist().resolve("build.log");
+            if (Files.exists(log)) IO.print(Files.readString(log));
             throw new Failure("The AOT caches were not made.");
         });
     }

@@ -7,16 +7,24 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Stops the child processes and undoes temporary changes when the JVM ends, also after Ctrl-C. */
 final class Cleanup {
     private static final long STOP_SECONDS = 30;
     private static final Deque<Work> UNDO = new ConcurrentLinkedDeque<>();
 
+    private static final Thread HOOK = new Thread(Cleanup::run);
+
     private Cleanup() {}
 
     static void install() {
-        Runtime.getRuntime().addShutdownHook(new Thread(Cleanup::run));
+        Runtime.getRuntime().addShutdownHook(HOOK);
+    }
+
+    /** Never returns once the JVM ends, so that no further program starts and no failure is reported. */
+    static void blockIfEnding() {
+        while (HOOK.getState() != Thread.State.NEW && !HOOK.equals(Thread.currentThread())) LockSupport.park();
     }
 
     /** The work runs after the child processes have ended. The work that was added last runs first. */
@@ -33,8 +41,9 @@ final class Cleanup {
         return folder;
     }
 
-    /** Asks the processes to end, and waits for them. */
-    static void stop(List<ProcessHandle> processes) {
+    /** Asks the child processes and their children to end, and waits for them. */
+    static void stopChildren() {
+        List<ProcessHandle> processes = ProcessHandle.current().descendants().toList();
         processes.forEach(ProcessHandle::destroy);
         for (ProcessHandle process : processes)
             process.onExit()
@@ -43,7 +52,7 @@ final class Cleanup {
     }
 
     private static void run() {
-        stop(ProcessHandle.current().children().toList());
+        stopChildren();
         UNDO.forEach(Work::succeeds);
     }
 }

@@ -96,6 +96,7 @@ final class Command {
     }
 
     private Process start() {
+        Cleanup.blockIfEnding();
         try {
             return builder.start();
         } catch (IOException failed) {
@@ -106,6 +107,7 @@ final class Command {
     private int exitCode(Process process) {
         int code = process.onExit().join().exitValue();
         if (code == INTERRUPTED) System.exit(code); // No failure is reported, and no further stage begins.
+        Cleanup.blockIfEnding();
         return code;
     }
 

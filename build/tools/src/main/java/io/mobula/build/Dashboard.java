@@ -43,7 +43,7 @@ final class Dashboard {
             case "bundle" -> bundle(Path.of(words.get(1)).toAbsolutePath());
             case "check" -> check(IO::println);
             case "browser" -> testInBrowser(words.subList(1, words.size()));
-            default -> throw Failure.ofUsage("Usage: bin/tool dashboard bundle FOLDER | check | browser [TEST ...]");
+            default -> throw Failure.ofUsage("Usage: bin/tool dashboard bundle FOLDER | check | browser [OPTION ...]");
         }
     }
 
@@ -83,11 +83,11 @@ final class Dashboard {
         if (!linted.join() || !passes) throw Failure.printed("A check of the dashboard", 1);
     }
 
-    /** Runs tests in Chromium against a new cluster: all, or those with these names. */
-    void testInBrowser(List<String> names) {
+    /** Runs tests in Chromium against a new cluster. The options go to Node's test runner. */
+    void testInBrowser(List<String> options) {
         install();
         checkout.buildJars();
-        node("scripts/test.js", "browser", names).run();
+        node("scripts/test.js", "browser", options).run();
     }
 
     /** Runs {@code npm ci} unless the packages of the lock file are installed. Returns the reason if that fails. */

@@ -70,8 +70,20 @@ final class Jars {
         if (!isCompiled) maven.build(log, this::show, PRODUCT, "-T1C", "compile");
         var pack = List.of("-q", "-Pdist", "-Ddist.lib=" + lib, "-Dmaven.main.skip=true", "-Dprotobuf.skip=true");
         maven.build(log, this::show, PRODUCT, pack, "package");
-        CacheableJars.change(lib, fresh.resolve("originals"), CACHED_LIBRARIES);
+        boolean isCacheable = prepareForCaches(fresh);
         replaceWith(fresh);
+        if (isCacheable) Files.write(dist.resolve(".uncached"), new byte[0]);
+    }
+
+    /** The product also works without the caches, so a library that cannot be rewritten does not fail the build. */
+    private static boolean prepareForCaches(Path fresh) {
+        try {
+            CacheableJars.change(fresh.resolve("lib"), fresh.resolve("originals"), CACHED_LIBRARIES);
+            return true;
+        } catch (IOException | RuntimeException failed) {
+            System.err.println("(Could not prepare the jars for the AOT caches, so starts are slower: " + failed + ")");
+            return false;
+        }
     }
 
     private void show(String line) {
@@ -82,11 +94,10 @@ final class Jars {
 
     /** Comes last, so that the old jars still work after a failed build. */
     private void replaceWith(Path fresh) throws IOException {
-        for (Path outdated : Folders.list(dist, "{" + STAMP + ",.no-dashboard,*.aot,cached-jars*,originals}"))
+        for (Path outdated : Folders.list(dist, "{" + STAMP + ",.no-dashboard,.uncached,*.aot,cached-jars*,originals}"))
             Folders.delete(outdated);
         if (Files.exists(dist.resolve("lib"))) Files.move(dist.resolve("lib"), ownFolder(dist, "old"));
         if (lacksDashboard) Files.createFile(dist.resolve(".no-dashboard"));
-        Files.write(dist.resolve(".uncached"), new byte[0]);
         for (String name : List.of("lib", "originals", STAMP)) Files.move(fresh.resolve(name), dist.resolve(name));
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.build;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,11 +31,17 @@ final class JavaModelTests {
                 .with(ModuleTests.only(tests), "-Dtests.models=true", "-Dtests.long=true")
                 .with("-Dtests.product=" + checkout.classPath(), "--fail-at-end", "test")
                 .run();
+        for (String module : modules)
+            if (!ModuleTests.hasRunAny(checkout.resolve(module + "/target/surefire-reports")))
+                throw new Failure("No test of " + module + " has run.");
     }
 
-    private static List<String> modules(Checkout checkout, List<String> names) throws IOException {
+    static List<String> modules(Checkout checkout, List<String> names) throws IOException {
         var modules = new LinkedHashSet<String>();
-        for (TestClass test : TestClass.mentioning(checkout, "\"tests.models\"")) modules.add(test.module());
+        for (String module : checkout.modulesWithTests())
+            for (Path file : Folders.walk(checkout.resolve(module + "/src/test/java")))
+                if (Files.isRegularFile(file) && Files.readString(file).contains("\"tests.models\""))
+                    modules.add(module);
         modules.addAll(checkout.modelExamples());
         if (names.isEmpty()) return List.copyOf(modules);
         return names.stream()

@@ -17,21 +17,12 @@ final class NetworkTests {
             + " ip rule add ipproto tcp dport 1 blackhole; ip tuntap add slow mode tun";
     private static final String STALL = "stall: ";
 
-    /** What happens on a machine that cannot run the tests. */
-    enum IfUnable {
-        SKIP,
-        FAIL
-    }
-
     private NetworkTests() {}
 
-    static void run(Checkout checkout, IfUnable ifUnable) throws IOException {
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-            if (ifUnable == IfUnable.FAIL) throw new Failure("The network tests cannot run: " + obstacle.get());
-            IO.println("The network tests are skipped: " + obstacle.get());
-            return;
-        }
+    static void run(Checkout checkout) throws IOException {
+        obstacle().ifPresent(reason -> {
+            throw new Failure("The network tests cannot run: " + reason);
+        });
         checkout.buildJars();
         ModuleTests.run(
                 checkout,
@@ -48,7 +39,8 @@ final class NetworkTests {
                 if (line.startsWith(STALL)) IO.println("  " + line.substring(STALL.length()));
     }
 
-    private static Optional<String> obstacle() {
+    /** The reason if this machine cannot run the tests. */
+    static Optional<String> obstacle() {
         if (!System.getProperty("os.name").equals("Linux"))
             return Optional.of("they need the network namespaces of Linux.");
         for (String program : List.of("ip", "unshare", "nsenter"))
@@ -68,8 +60,8 @@ final class NetworkTests {
     private static Path isolatedJava() throws IOException {
         Path home = Cleanup.temporaryFolder("network");
         Files.copy(Checkout.JDK.resolve("release"), home.resolve("release")); // Maven reads the version in it.
-        String script = "#!/bin/sh\nexec %s \"$JAVA_HOME/bin/java\" -Duser.home=\"$HOME\" \"$@\"\n"
-                .formatted(String.join(" ", ISOLATED));
+        String script = "#!/bin/sh\nexec %s '%s' -Duser.home=\"$HOME\" \"$@\"\n"
+                .formatted(String.join(" ", ISOLATED), Checkout.JAVA);
         Path java = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("java"), script);
         return Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
     }

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** Runs the tests that need scikit-learn, PyTorch, papermill, a model from the hub or a real MLflow server. */
 final class PythonModelTests {
@@ -33,9 +32,8 @@ final class PythonModelTests {
         Process server = startMlflow(python, port, work);
         try {
             test(checkout, python, awaitAddress(server, port, work), work);
-        } finally { // Its workers would outlive the server.
-            Cleanup.stop(Stream.concat(server.descendants(), Stream.of(server.toHandle()))
-                    .toList());
+        } finally {
+            Cleanup.stopChildren(); // the server and its workers
         }
     }
 

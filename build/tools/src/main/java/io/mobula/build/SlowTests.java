@@ -1,6 +1,5 @@
 package io.mobula.build;
 
-import io.mobula.build.NetworkTests.IfUnable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +8,13 @@ import java.util.List;
 /** The stages of each {@link Part}. Some of them have an option of their own, such as {@code --browser}. */
 record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
     private static final List<String> BELOW_CONSOLE = List.of("-pl", "!console/control-api,!examples,!benchmarks");
+    private static final String NETWORK_STAGE = "faulty networks";
+    private static final String ACCOUNT_STAGE = "accounts for projects";
+
+    /** The first words of the methods of {@code ClientsIT}. */
+    private static final List<String> CLIENTS =
+            List.of("fuzz", "python", "ray", "traces", "exports", "lineage", "prometheus", "alerts");
+
     private static final List<String> KUBERNETES =
             List.of("etcd", "kubernetes-client", "kubernetes-helm", "kubernetes-server");
 
@@ -25,7 +31,7 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
                 tagged("slow tests of the runtime", "slow & !drill", "-pl", "runtime/tests,runtime/kryo", "-am");
             case NETWORKS -> {
                 stages.run("slow searches for races", () -> tests.search(List.of("-Dgroups=slow")));
-                networks(IfUnable.FAIL);
+                stages.run(NETWORK_STAGE, () -> NetworkTests.run(checkout));
             }
             case LIBRARIES ->
                 tagged("slow tests of the libraries", "slow & !drill & !upgrade", BELOW_CONSOLE, "-Puntested-runtime");
@@ -43,13 +49,17 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
                 clients(List.of());
                 stages.run("the chart on Kubernetes", this::testKubernetes);
                 stages.run("the site with Javadoc", () -> Site.build(checkout, List.of("--java")));
-                stages.run("accounts for projects", this::testAccounts);
+                if (System.getProperty("user.name").equals("root")) stages.run(ACCOUNT_STAGE, this::testAccounts);
+                else stages.skip(ACCOUNT_STAGE, "they need root.");
             }
         }
     }
 
-    void networks(IfUnable ifUnable) {
-        stages.run("faulty networks", () -> NetworkTests.run(checkout, ifUnable));
+    void networksIfPossible() {
+        NetworkTests.obstacle()
+                .ifPresentOrElse(
+                        reason -> stages.skip(NETWORK_STAGE, reason),
+                        () -> stages.run(NETWORK_STAGE, () -> NetworkTests.run(checkout)));
     }
 
     void browser() {
@@ -68,8 +78,10 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
         stages.run("archive, wheel, Maven artifacts", () -> testProduct("DeliveryIT", "-Dtests.delivery=true"));
     }
 
-    /** @param names the first words of the methods of {@code ClientsIT}; none selects all */
+    /** @param names none selects all */
     void clients(List<String> names) {
+        for (String name : names)
+            if (!CLIENTS.contains(name)) throw Help.refusal("verify", "There is no test of a client " + name);
         String methods = names.isEmpty() ? "" : "#" + String.join("*+", names) + "*";
         stages.run("clients of others", () -> testProduct("ClientsIT" + methods, "-Dtests.clients=true"));
     }
@@ -80,7 +92,13 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
 
     private void testProduct(String test, String property) throws IOException {
         checkout.buildJars();
-        ModuleTests.run(checkout, List.of(test, property, "-Dsurefire.timeout=5400"));
+        ModuleTests.run(
+                checkout,
+                List.of(
+                        test,
+                        property,
+                        "-Dsurefire.timeout=5400",
+                        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
     }
 
     private void testKubernetes() throws IOException {
@@ -89,10 +107,6 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
     }
 
     private void testAccounts() throws IOException {
-        if (!Command.of("id", "-u").output().equals("0")) {
-            IO.println("The test of accounts is left out: it needs root.");
-            return;
-        }
         var accounts = new ArrayList<String>();
         for (String letter : List.of("a", "b")) {
             String account = "mobula-test-" + ProcessHandle.current().pid() + "-" + letter;

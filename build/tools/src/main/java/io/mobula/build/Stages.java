@@ -57,6 +57,12 @@ final class Stages {
         else rows.add(new Row(Result.SKIPPED, name, ""));
     }
 
+    /** For a stage that this machine cannot run. */
+    void skip(String name, String reason) {
+        out.printf("%n== %s%nThese tests are skipped: %s%n", name, reason);
+        rows.add(new Row(Result.SKIPPED, name, ""));
+    }
+
     /** Starts work that needs only one core. {@link #join} makes it a stage. */
     Background start(Work work) {
         if (!goesOn()) return new Background(Optional.empty());
@@ -84,7 +90,8 @@ final class Stages {
             out.printf("  %s  %-37s %10s%n", paint(row.result, "%-4s".formatted(row.result.word)), row.name, row.time);
         out.println();
         if (failed() == 0) {
-            out.println(paint(Result.PASSED, "Everything passed") + " in " + total);
+            boolean isWhole = rows.stream().allMatch(row -> row.result == Result.PASSED);
+            out.println(paint(Result.PASSED, isWhole ? "Everything passed" : "Nothing failed") + " in " + total);
             return;
         }
         failedTests.forEach(out::println);

@@ -78,7 +78,7 @@ final class Verify {
                 checks.all(List.of("-DexcludedGroups=slow")); // The parts run those, one at a time.
                 for (Part part : Part.values()) slow.run(part);
             }
-            case "--network" -> slow.networks(NetworkTests.IfUnable.SKIP);
+            case "--network" -> slow.networksIfPossible();
             case "--delivery" -> slow.delivery();
             case "--clients" -> slow.clients(names);
             case "--browser" -> slow.browser();

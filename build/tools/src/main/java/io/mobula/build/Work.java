@@ -1,6 +1,7 @@
 package io.mobula.build;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /** A piece of a command that fails by throwing. */
 interface Work {
@@ -13,7 +14,7 @@ interface Work {
             return true;
         } catch (Failure failure) {
             failure.print();
-        } catch (IOException failed) {
+        } catch (IOException | UncheckedIOException failed) {
             System.err.println("mobula: " + failed);
         }
         return false;

@@ -13,23 +13,23 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the control API, the exports of sweeps and the lineage events with clients that others have written. Each test
  * runs a script that makes the assertions. {@code mobula verify --clients NAME} selects a test by its first word.
  */
 @EnabledIfSystemProperty(named = "tests.clients", matches = "true", disabledReason = "run: mobula verify --clients")
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class ClientsIT {
     private static final Path CLIENTS = CHECKOUT.resolve("console/control-api/src/test/clients");
 
-    @TempDir
     private static Path shared;
 
     private Outside outside;
@@ -44,16 +44,20 @@ class ClientsIT {
         }
     }
 
+    @BeforeAll
+    static void makeSharedFolder() throws IOException {
+        shared = Outside.create().folder();
+    }
+
     @BeforeEach
-    void goOutside(@TempDir Path folder, TestInfo test) {
+    void goOutside(TestInfo test) throws IOException {
         IO.println("Testing that " + test.getDisplayName());
-        outside = new Outside(folder);
+        outside = Outside.create();
     }
 
     @AfterEach
-    void stopCluster() {
-        if (Files.exists(outside.cluster().resolve("supervisor.json")))
-            outside.run(CHECKOUT.resolve("mobula"), "cluster", "down");
+    void stopCluster() throws IOException {
+        outside.close();
     }
 
     /** The node starts no submitted program, so that no generated text runs as a command. */

@@ -18,25 +18,25 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests Mobula as users receive it: as an archive, as a wheel, and as artifacts in a Maven repository. */
 @EnabledIfSystemProperty(named = "tests.delivery", matches = "true", disabledReason = "run: mobula verify --delivery")
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class DeliveryIT {
     private static final String XGBOOST = "<dependency><groupId>ml.dmlc</groupId>"
             + "<artifactId>xgboost4j_2.13</artifactId><version>2.1.4</version></dependency>";
 
-    @TempDir
     private static Path delivered;
 
     private Outside outside;
 
     @BeforeAll
-    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
     static void packAndInstall() throws IOException {
         IO.println("Making the archive, and installing the artifacts ...");
+        delivered = Outside.create().folder();
         String archive = CHECKOUT.mobula("package", delivered).output();
         Files.createDirectory(delivered.resolve("archive"));
         Outside.run(Command.of("tar", "-xzf", archive, "-C", delivered.resolve("archive"), "--strip-components", 1));
@@ -44,15 +44,14 @@ class DeliveryIT {
     }
 
     @BeforeEach
-    void goOutside(@TempDir Path folder, TestInfo test) {
+    void goOutside(TestInfo test) throws IOException {
         IO.println("Testing that " + test.getDisplayName());
-        outside = new Outside(folder);
+        outside = Outside.create();
     }
 
     @AfterEach
-    void stopCluster() {
-        if (Files.exists(outside.cluster()))
-            outside.command(unpacked(), "cluster", "down").succeeds(_ -> {});
+    void stopCluster() throws IOException {
+        outside.close();
     }
 
     @Test

@@ -4,14 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Runs programs in a folder outside the clone, with a cluster folder of their own. */
-record Outside(Path folder) {
+record Outside(Path folder) implements AutoCloseable {
     static final Checkout CHECKOUT = new Checkout(root());
     private static final int MAX_SHOWN_LINES = 400;
+
+    static {
+        Cleanup.install();
+    }
+
+    /** Makes a new folder. Its cluster is stopped and the folder is deleted at the end of the JVM, also after Ctrl-C. */
+    static Outside create() throws IOException {
+        var outside = new Outside(Cleanup.temporaryFolder("outside"));
+        Cleanup.atExit(outside::close);
+        return outside;
+    }
+
+    /** Stops the programs that a failed test has left, and the cluster. */
+    @Override
+    public void close() throws IOException {
+        Cleanup.stopChildren();
+        if (Files.exists(cluster()))
+            command(CHECKOUT.resolve("mobula"), "cluster", "down").succeeds(_ -> {});
+        Folders.delete(folder);
+    }
 
     private static Path root() {
         try {

@@ -19,6 +19,7 @@ class RefusalsTest {
             --full --long           | Cannot use --long after --full
             --part --full           | Cannot use --full after --part
             --part runtime networks | Cannot use networks after --part
+            --clients fuzz typo     | There is no test of a client typo
             --part monday           | There is no part monday
             --part                  | This folder has no commit
             """)

@@ -67,6 +67,14 @@ class TestSelectionTest {
         assertTrue(message.contains(reason), message);
     }
 
+    /** In djl, only an annotation names the property. */
+    @Test
+    void theModulesWithModelsAreAllThatNeedNativeLibraries() throws IOException {
+        List<String> modules = JavaModelTests.modules(Outside.CHECKOUT, List.of());
+        assertEquals(List.of("ml-lib/djl", "ml-lib/onnx", "ml-lib/xgboost"), modules.subList(0, 3));
+        assertTrue(modules.contains("examples/models/embeddings"));
+    }
+
     @Test
     void aRunOfSkippedTestsAloneHasRunNothing() throws IOException {
         Files.writeString(root.resolve("TEST-a.xml"), "<testsuite><testcase><skipped/></testcase></testsuite>");
