@@ -100,7 +100,7 @@ final class DirectoryRequestQueue {
     private static long bytes(DirectoryRequest request) {
         return switch (request) {
             case DirectoryRequest.CreateActor create -> create.creation().bytes().length;
-            case DirectoryRequest.SaveSnapshot save -> save.state().bytes().length;
+            case DirectoryRequest.SaveSnapshot save -> save.state().inlineBytes();
             case DirectoryRequest.ActorEnded ended -> ended.failure().bytes().length;
             case DirectoryRequest.CreateGroup create ->
                 64L * create.spec().bundles().size();

@@ -9,10 +9,12 @@ import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
+import io.mobula.durable.DurableValues;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalWork;
 import io.mobula.session.error.Thrown;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Carries values and bodies between pieces of user code: as objects within one heap, or as bytes. */
@@ -127,6 +129,11 @@ public interface Payloads {
 
     @Nullable
     Object[] load(Opaque saved, MobulaSession session);
+
+    /** The cluster's durable values; empty on an embedded node. */
+    default Optional<DurableValues> durableValues() {
+        return Optional.empty();
+    }
 
     /** Called when the task's record is removed. */
     void ended(HostedTask task);

@@ -9,6 +9,7 @@ import io.mobula.core.actor.SnapshotTracker.Answering;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedActor;
 import io.mobula.core.host.HostedTask;
@@ -56,7 +57,7 @@ final class SimRestorable implements SavingEffects<SimBody> {
     }
 
     void restore(DirectoryReply.Creation creation) {
-        SimSnapshots.Snapshot from = snapshots.read(creation.snapshot());
+        SimSnapshots.Snapshot from = snapshots.read(((SavedSnapshot.Inline) creation.snapshot()).bytes());
         applied.addAll(from.applied());
         saved.restore(creation.snapshotNumber(), from.answers());
         snapshots.checkBegins(actor.spec.id(), applied);
@@ -168,7 +169,8 @@ final class SimRestorable implements SavingEffects<SimBody> {
 
     @Override
     public void save(long number, Opaque snapshot) {
-        var request = new DirectoryRequest.SaveSnapshot(actor.spec.id(), actor.epoch, number, snapshot);
+        var request = new DirectoryRequest.SaveSnapshot(
+                actor.spec.id(), actor.epoch, number, new SavedSnapshot.Inline(snapshot));
         process.later(delay(), "saves " + number + " of " + actor, () -> {
             DirectoryReply reply = process.ask(request);
             if (reply instanceof DirectoryReply.Done) snapshots.saved(actor.spec.id(), number, snapshot);

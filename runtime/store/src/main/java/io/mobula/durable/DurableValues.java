@@ -29,6 +29,11 @@ public interface DurableValues {
     void claim(DurableValue value);
 
     /**
+     * Allows the value to be deleted as soon as no entry names it, and not only an hour after its last claim. This ends the claims of all processes, so use it only for bytes that nobody else saves.
+     */
+    default void unclaim(DurableValue value) {}
+
+    /**
      * The value's bytes, read-only. If this machine has no copy, one is fetched first. The bytes stay readable until the segment is garbage-collected.
      *
      * @throws io.mobula.api.error.ObjectLostException if no node has an undamaged copy

@@ -129,8 +129,15 @@ public final class NodeValues implements AutoCloseable {
 
     /** See {@link ProcessValues#fulfil}. */
     void fulfil(ValueRequest request, DurableValue value, BlobFetcher asker) throws IOException {
-        store(value, List.of(asker));
-        if (request == ValueRequest.SAVE) copy(value);
+        switch (request) {
+            case SAVE -> {
+                store(value, List.of(asker));
+                copy(value);
+            }
+            case STORE, LOAD -> store(value, List.of(asker));
+            case UNCLAIM ->
+                folder.backdateClaim(value.sha256(), settings.unclaimed().toNanos());
+        }
     }
 
     /** Makes sure that this node has an undamaged copy. Reads it from the first of the sources that has one, and otherwise from another node. */
@@ -249,6 +256,7 @@ public final class NodeValues implements AutoCloseable {
     }
 
     private void fetch(DurableValue value) {
+        if (folder.find(value.sha256()).isPresent()) return; // it has arrived during this check
         try {
             store(value, List.of());
             reported.remove(value.sha256());

@@ -122,6 +122,18 @@ public final class ProcessValues implements DurableValues, BlobSource {
         });
     }
 
+    @Override
+    public void unclaim(DurableValue value) {
+        for (ClusterView.Node node :
+                ranked(value).stream().limit(CopyRules.COPIES).toList()) {
+            try {
+                ask(node.process(), ValueRequest.UNCLAIM, value);
+            } catch (IOException _) {
+                // The claim on that node expires by itself.
+            }
+        }
+    }
+
     /** Asks nodes to save the value until one has done so. Returns empty on success, and otherwise the reasons of all refusals. */
     private Optional<String> ask(DurableValue value) {
         var refusals = new StringJoiner("; ");

@@ -147,6 +147,12 @@ final class ValueFolder {
         }
     }
 
+    /** Lets the copy's last claim count as this old. */
+    synchronized void backdateClaim(String sha256, long ageNanos) {
+        Held there = held.get(sha256);
+        if (there != null) there.claimedNanos = clock.getAsLong() - ageNanos;
+    }
+
     /** Stores the value, replacing a damaged copy. Returns when the hash is verified and the file is forced to disk. */
     void write(DurableValue value, BlobFiles.Writer content) throws IOException {
         reserve(value);

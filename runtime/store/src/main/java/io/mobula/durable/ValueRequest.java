@@ -7,5 +7,7 @@ public enum ValueRequest {
     /** Store the value on this node. */
     STORE,
     /** Make sure that this node's folder has an undamaged copy. A process on the same machine will read it from there. */
-    LOAD
+    LOAD,
+    /** End the claim on this node's copy, so that it is deleted as soon as no log names it. From protocol version 6 on. */
+    UNCLAIM
 }

@@ -70,6 +70,7 @@ final class BulkCodec {
                     case SAVE -> header.setSaveValue(value(value));
                     case STORE -> header.setStoreValue(value(value));
                     case LOAD -> header.setLoadValue(value(value));
+                    case UNCLAIM -> header.setUnclaimValue(value(value));
                 }
             }
             case BulkFrame.SaveObject save -> header.setSaveObject(BulkNames.encode(save.key()));
@@ -117,6 +118,7 @@ final class BulkCodec {
                         id, BulkNames.decode(header.getElsewhere().getCopy()));
             case SAVE_VALUE -> new BulkFrame.AskValue(id, ValueRequest.SAVE, value(header.getSaveValue()));
             case STORE_VALUE -> new BulkFrame.AskValue(id, ValueRequest.STORE, value(header.getStoreValue()));
+            case UNCLAIM_VALUE -> new BulkFrame.AskValue(id, ValueRequest.UNCLAIM, value(header.getUnclaimValue()));
             case LOAD_VALUE -> new BulkFrame.AskValue(id, ValueRequest.LOAD, value(header.getLoadValue()));
             case SAVE_OBJECT -> new BulkFrame.SaveObject(id, BulkNames.decode(header.getSaveObject()));
             case SAVED -> new BulkFrame.Saved(id, value(header.getSaved()));

@@ -162,6 +162,23 @@ class NodeValuesTest {
     }
 
     @Test
+    void anUnclaimedValueStaysOnlyWhileTheLogNamesIt() throws IOException {
+        for (int i = 1; i <= 3; i++) node(i, 100 * MIB);
+        DurableValue unclaimed = driver().save(blob(bytes(1)));
+        DurableValue claimed = driver().save(blob(bytes(2)));
+        named.add(unclaimed);
+        driver().unclaim(unclaimed);
+
+        open.forEach(NodeValues::check);
+        assertEquals(2, files(unclaimed).size());
+
+        named.clear();
+        open.forEach(NodeValues::check);
+        assertEquals(List.of(), files(unclaimed));
+        assertEquals(2, files(claimed).size());
+    }
+
+    @Test
     void aSingleNodeIsEnough() throws IOException {
         node(1, 100 * MIB);
         assertEquals(1, files(driver().save(blob(bytes(1)))).size());

@@ -49,6 +49,9 @@ class BulkCodecTest {
                 Arguments.of(
                         new BulkFrame.AskValue(4, ValueRequest.LOAD, VALUE), "080472240a20" + "ab".repeat(32) + "1009"),
                 Arguments.of(
+                        new BulkFrame.AskValue(4, ValueRequest.UNCLAIM, VALUE),
+                        "08048a01240a20" + "ab".repeat(32) + "1009"),
+                Arguments.of(
                         new BulkFrame.SaveObject(5, key(5)),
                         "08057a1c0905000000000000001105000000000000001a060801100720012005"),
                 Arguments.of(new BulkFrame.Saved(6, VALUE), "0806820124" + "0a20" + "ab".repeat(32) + "1009"));

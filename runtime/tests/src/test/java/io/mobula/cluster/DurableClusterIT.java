@@ -8,6 +8,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.Restorable;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.MobulaException;
@@ -23,6 +24,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -195,6 +197,63 @@ class DurableClusterIT {
                     MobulaException.class,
                     () -> mobula.actor().name("heir").detached().start(() -> new Summer(failed.get().length)));
             assertTrue(lost.getMessage().contains("no model today"), lost.getMessage());
+        }
+    }
+
+    static final class Index implements Restorable<List<byte[]>> {
+        private List<byte[]> entries = new ArrayList<>();
+
+        int add(int seed) {
+            entries.add(bytes(seed));
+            return entries.size();
+        }
+
+        long sum() {
+            return entries.stream().mapToLong(DurableClusterIT::sum).sum();
+        }
+
+        @Override
+        public List<byte[]> snapshot() {
+            return entries;
+        }
+
+        @Override
+        public void restore(List<byte[]> state) {
+            entries = state;
+        }
+    }
+
+    private long largeFiles() {
+        return NAMES.stream()
+                .flatMap(node -> Stream.of(
+                        place.resolve(node).resolve("durable").toFile().listFiles()))
+                .filter(file -> file.length() >= SIZE && file.length() % SIZE < 10_000)
+                .count();
+    }
+
+    @Test
+    void aLargeStateSurvivesTheClusterAndOnlyItsLastSnapshotStaysOnTheDisks() throws Exception {
+        startAll();
+        try (Mobula mobula = connect()) {
+            ActorHandle<Index> index = mobula.actor()
+                    .name("index")
+                    .maxRestarts(-1)
+                    .maxTaskRetries(-1)
+                    .detached()
+                    .start(Index::new);
+            for (int i = 1; i <= 3; i++) {
+                int seed = i;
+                assertEquals(i, index.call(it -> it.add(seed)).get());
+            }
+            Until.holds("each node has one snapshot", LocalCluster.LIMIT, () -> largeFiles() == 2);
+        }
+        stopAll();
+        startAll();
+        try (Mobula mobula = connect()) {
+            ActorHandle<Index> index = mobula.find(Index.class, "index").orElseThrow();
+            assertEquals(
+                    sum(bytes(1)) + sum(bytes(2)) + sum(bytes(3)),
+                    index.call(Index::sum).get());
         }
     }
 

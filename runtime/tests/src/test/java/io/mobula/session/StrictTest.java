@@ -1,7 +1,6 @@
 package io.mobula.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,8 +11,6 @@ import io.mobula.api.Task;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.error.TaskFailedException;
-import io.mobula.api.error.ValueException;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,13 +54,9 @@ class StrictTest extends MobulaContract {
     }
 
     @Test
-    void aStateThatIsTooLargeToBeSavedFailsTheCallsUntilItIsSmaller() {
+    void aStateMayBeLargerThanAnEntryOfTheControlLog() {
         ActorHandle<Hoard> hoard = mobula().start(Hoard::new);
-        var failure = ContractBase.failure(
-                TaskFailedException.class, ErrorCode.TASK_FAILED, hoard.call(h -> h.keep(2 << 20)));
-        var cause = assertInstanceOf(ValueException.class, failure.getCause());
-        assertEquals(ErrorCode.SNAPSHOT_TOO_LARGE, cause.code());
-        assertEquals(10, hoard.call(h -> h.keep(10)).get());
+        assertEquals(2 << 20, hoard.call(h -> h.keep(2 << 20)).get());
     }
 
     @Test

@@ -41,11 +41,13 @@ public final class DirectoryCodec {
                         .setCause(ended.cause().code())
                         .setDetail(ended.detail())
                         .setFailure(bytes(ended.failure())));
-            case DirectoryRequest.SaveSnapshot save ->
-                proto.setSaveSnapshot(DirectoryRequestProto.SaveSnapshot.newBuilder()
+            case DirectoryRequest.SaveSnapshot save -> {
+                var fields = DirectoryRequestProto.SaveSnapshot.newBuilder()
                         .setLife(DirectoryRecordCodec.life(save.actor(), save.epoch()))
-                        .setNumber(save.number())
-                        .setState(bytes(save.state())));
+                        .setNumber(save.number());
+                SavedSnapshotCodec.encode(save.state(), fields::setState, fields::setStateFile);
+                proto.setSaveSnapshot(fields);
+            }
             case DirectoryRequest.CreateGroup create -> proto.setCreateGroup(DirectoryRecordCodec.spec(create.spec()));
             case DirectoryRequest.BundleReserved reserved ->
                 proto.setBundleReserved(DirectoryRequestProto.BundleReserved.newBuilder()
@@ -103,7 +105,7 @@ public final class DirectoryCodec {
                         CommonProtos.actor(save.getLife().getActor()),
                         save.getLife().getEpoch(),
                         save.getNumber(),
-                        opaque(save.getState()));
+                        SavedSnapshotCodec.decode(save.getState(), save.getStateFile()));
             }
             case CREATE_GROUP -> new DirectoryRequest.CreateGroup(DirectoryRecordCodec.spec(proto.getCreateGroup()));
             case BUNDLE_RESERVED ->
@@ -130,12 +132,14 @@ public final class DirectoryCodec {
             case DirectoryReply.Found found -> proto.setFound(DirectoryRecordCodec.record(found.actor()));
             case DirectoryReply.NameTaken taken -> proto.setNameTaken(DirectoryRecordCodec.record(taken.by()));
             case DirectoryReply.NoSuchActor _ -> proto.setNoSuchActor(true);
-            case DirectoryReply.Creation creation ->
-                proto.setCreation(DirectoryReplyProto.Creation.newBuilder()
+            case DirectoryReply.Creation creation -> {
+                var fields = DirectoryReplyProto.Creation.newBuilder()
                         .setActor(CommonProtos.actor(creation.actor()))
                         .setCreation(bytes(creation.creation()))
-                        .setSnapshotNumber(creation.snapshotNumber())
-                        .setSnapshot(bytes(creation.snapshot())));
+                        .setSnapshotNumber(creation.snapshotNumber());
+                SavedSnapshotCodec.encode(creation.snapshot(), fields::setSnapshot, fields::setSnapshotFile);
+                proto.setCreation(fields);
+            }
             case DirectoryReply.Outdated _ -> proto.setOutdated(true);
             case DirectoryReply.FoundGroup found -> proto.setFoundGroup(DirectoryRecordCodec.record(found.group()));
             case DirectoryReply.Refused refused -> proto.setRefused(refused.why());
@@ -154,7 +158,9 @@ public final class DirectoryCodec {
                         CommonProtos.actor(proto.getCreation().getActor()),
                         opaque(proto.getCreation().getCreation()),
                         proto.getCreation().getSnapshotNumber(),
-                        opaque(proto.getCreation().getSnapshot()));
+                        SavedSnapshotCodec.decode(
+                                proto.getCreation().getSnapshot(),
+                                proto.getCreation().getSnapshotFile()));
             case OUTDATED -> new DirectoryReply.Outdated();
             case FOUND_GROUP -> new DirectoryReply.FoundGroup(DirectoryRecordCodec.record(proto.getFoundGroup()));
             case REFUSED -> new DirectoryReply.Refused(proto.getRefused());

@@ -29,12 +29,7 @@ final class DirectorySnapshotCodec {
         for (ActorRecord actor : directory.view().actors().values()) {
             var one = DirectorySnapshotProto.Actor.newBuilder().setRecord(DirectoryRecordCodec.record(actor));
             Creation creation = directory.creations().get(actor.id());
-            if (creation != null)
-                one.setCreation(DirectorySnapshotProto.Creation.newBuilder()
-                        .setFactory(DirectoryCodec.bytes(creation.factory()))
-                        .setSnapshotNumber(creation.snapshotNumber())
-                        .setSnapshot(DirectoryCodec.bytes(creation.snapshot()))
-                        .setQueued(creation.queued()));
+            if (creation != null) one.setCreation(creation(creation));
             proto.addActors(one);
         }
         for (GroupRecord group : directory.view().groups().values()) {
@@ -55,6 +50,15 @@ final class DirectorySnapshotCodec {
             }
             proto.addRefusals(one);
         }
+        return proto.build();
+    }
+
+    private static DirectorySnapshotProto.Creation creation(Creation creation) {
+        var proto = DirectorySnapshotProto.Creation.newBuilder()
+                .setFactory(DirectoryCodec.bytes(creation.factory()))
+                .setSnapshotNumber(creation.snapshotNumber())
+                .setQueued(creation.queued());
+        SavedSnapshotCodec.encode(creation.snapshot(), proto::setSnapshot, proto::setSnapshotFile);
         return proto.build();
     }
 
@@ -88,7 +92,7 @@ final class DirectorySnapshotCodec {
                         new Creation(
                                 DirectoryCodec.opaque(creation.getFactory()),
                                 creation.getSnapshotNumber(),
-                                DirectoryCodec.opaque(creation.getSnapshot()),
+                                SavedSnapshotCodec.decode(creation.getSnapshot(), creation.getSnapshotFile()),
                                 creation.getQueued()));
         }
         var groups = new ArrayList<GroupRecord>();

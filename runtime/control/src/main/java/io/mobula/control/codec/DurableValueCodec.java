@@ -9,17 +9,21 @@ public final class DurableValueCodec {
     private DurableValueCodec() {}
 
     public static List<DurableValueProto> encode(List<DurableValue> values) {
-        return values.stream()
-                .map(value -> DurableValueProto.newBuilder()
-                        .setSha256(value.sha256())
-                        .setSizeBytes(value.sizeBytes())
-                        .build())
-                .toList();
+        return values.stream().map(DurableValueCodec::encode).toList();
+    }
+
+    static DurableValueProto encode(DurableValue value) {
+        return DurableValueProto.newBuilder()
+                .setSha256(value.sha256())
+                .setSizeBytes(value.sizeBytes())
+                .build();
     }
 
     public static List<DurableValue> decode(List<DurableValueProto> protos) {
-        return protos.stream()
-                .map(value -> new DurableValue(value.getSha256(), value.getSizeBytes()))
-                .toList();
+        return protos.stream().map(DurableValueCodec::decode).toList();
+    }
+
+    static DurableValue decode(DurableValueProto proto) {
+        return new DurableValue(proto.getSha256(), proto.getSizeBytes());
     }
 }

@@ -5,10 +5,13 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.NamedValues;
 import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.id.ActorId;
 import io.mobula.core.message.DurableValue;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,19 +21,24 @@ import java.util.Set;
  */
 final class ActorFiles {
     private long version = -1;
+    private Map<ActorId, DurableValue> snapshots = Map.of();
     private Map<ProjectName, Set<SavedValue.File>> byProject = Map.of();
 
     synchronized Map<ProjectName, Set<SavedValue.File>> in(ControlState state) {
-        if (state.published().directory().version() == version) return byProject;
+        if (state.published().directory().version() == version
+                && state.directory().snapshotFiles().equals(snapshots)) return byProject;
         version = state.published().directory().version();
+        snapshots = state.directory().snapshotFiles();
         byProject = new HashMap<>();
         for (ActorRecord actor : state.published().directory().actors().values()) {
-            if (actor.isDead() || !actor.spec().detached()) continue;
+            var values = new ArrayList<DurableValue>();
+            if (!actor.isDead() && actor.spec().detached()) values.addAll(NamedValues.needs(actor, state));
+            Optional.ofNullable(snapshots.get(actor.id())).ifPresent(values::add);
+            if (values.isEmpty()) continue;
             state.job(actor.spec().job()).ifPresent(job -> {
                 Set<SavedValue.File> files =
                         byProject.computeIfAbsent(job.jobShare().project(), _ -> new HashSet<>());
-                for (DurableValue value : NamedValues.needs(actor, state))
-                    files.add(new SavedValue.File(value.sha256(), value.sizeBytes()));
+                for (DurableValue value : values) files.add(new SavedValue.File(value.sha256(), value.sizeBytes()));
             });
         }
         return byProject;

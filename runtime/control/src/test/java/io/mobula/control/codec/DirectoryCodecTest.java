@@ -20,6 +20,7 @@ import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
+import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.GroupId;
@@ -63,6 +64,8 @@ class DirectoryCodecTest {
     private static final GroupSpec PAIR =
             new GroupSpec(GROUP, DRIVER, DRIVER, "pair", GroupSpec.Strategy.STRICT_SPREAD, List.of(CPU, CPU));
 
+    private static final SavedSnapshot IN_FILE = new SavedSnapshot.InFile(new DurableValue("ab".repeat(32), 1L << 30));
+
     private static final List<DirectoryRequest> REQUESTS = List.of(
             new DirectoryRequest.CreateActor(SPEC, BYTES),
             new DirectoryRequest.FindActor("default", "hits"),
@@ -71,7 +74,7 @@ class DirectoryCodecTest {
             new DirectoryRequest.EndActor(ACTOR, ActorEnd.UNREACHABLE, "x"),
             new DirectoryRequest.ActorStarted(ACTOR, 2),
             new DirectoryRequest.ActorEnded(ACTOR, 2, ActorEnd.CREATION_FAILED, "x", BYTES),
-            new DirectoryRequest.SaveSnapshot(ACTOR, 2, 3, BYTES),
+            new DirectoryRequest.SaveSnapshot(ACTOR, 2, 3, new SavedSnapshot.Inline(BYTES)),
             new DirectoryRequest.CreateGroup(PAIR),
             new DirectoryRequest.BundleReserved(BUNDLE, 2),
             new DirectoryRequest.RemoveGroup(GROUP, "x"));
@@ -150,13 +153,20 @@ class DirectoryCodecTest {
     }
 
     @Test
+    void decodesTheSaveOfASnapshotThatIsInAFile() {
+        var request = new DirectoryRequest.SaveSnapshot(ACTOR, 2, 3, IN_FILE);
+        assertEquals(request, DirectoryCodec.decode(DirectoryCodec.encode(request)));
+    }
+
+    @Test
     void decodesEveryReply() {
         List<DirectoryReply> replies = List.of(
                 new DirectoryReply.Done(),
                 new DirectoryReply.Found(actors().getFirst()),
                 new DirectoryReply.NameTaken(actors().getLast()),
                 new DirectoryReply.NoSuchActor(),
-                new DirectoryReply.Creation(ACTOR, BYTES, 0, Opaque.EMPTY),
+                new DirectoryReply.Creation(ACTOR, BYTES, 0, SavedSnapshot.none()),
+                new DirectoryReply.Creation(ACTOR, BYTES, 4, IN_FILE),
                 new DirectoryReply.Outdated(),
                 new DirectoryReply.FoundGroup(groups().getFirst()),
                 new DirectoryReply.Refused("why"));
@@ -183,7 +193,9 @@ class DirectoryCodecTest {
                 new DirectoryEntry.GroupPlaced(GROUP, 1, List.of(NODE, NODE)),
                 new DirectoryEntry.Asked(new DirectoryRequest.BundleReserved(BUNDLE, 1)),
                 new DirectoryEntry.Asked(new DirectoryRequest.EndActor(new ActorId(8, 8), ActorEnd.KILLED, "by test")),
-                new DirectoryEntry.Asked(new DirectoryRequest.SaveSnapshot(ACTOR, 1, 1, BYTES)));
+                new DirectoryEntry.Asked(
+                        new DirectoryRequest.SaveSnapshot(ACTOR, 1, 1, new SavedSnapshot.Inline(BYTES))),
+                new DirectoryEntry.Asked(new DirectoryRequest.SaveSnapshot(new ActorId(9, 9), 1, 1, IN_FILE)));
         for (ControlEntry entry : List.of(
                 new ControlEntry.NodeJoined(new UUID(1, 1), node, NodeRole.CONTROL, "m#1"),
                 new ControlEntry.JobStarted(new UUID(1, 2), new Job("j", NODE, List.of())),

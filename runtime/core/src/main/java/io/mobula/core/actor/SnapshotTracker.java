@@ -144,7 +144,7 @@ public final class SnapshotTracker<C> {
         settled(number);
     }
 
-    /** Handles a snapshot that was too large to save. Calls that wait for it fail, unless a smaller one is saved before. */
+    /** Handles a snapshot that could not be saved. Calls that wait for it fail, unless a later one is saved before. */
     public void refused(long number, String why) {
         for (Held<C> one : List.copyOf(held)) if (one.covering <= number) out.refused(one.call, why);
         settled(number);
@@ -174,7 +174,9 @@ public final class SnapshotTracker<C> {
             for (Held<C> one; (one = held.poll()) != null; ) out.lost(one.call, one.outcome);
         } else if (taken > settled && !outdated) {
             saving = true;
-            out.save(taken, newest);
+            Opaque snapshot = newest;
+            newest = Opaque.EMPTY; // it may be large
+            out.save(taken, snapshot);
         }
     }
 

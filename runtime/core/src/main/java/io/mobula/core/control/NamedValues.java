@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The durable values that the control log names, and the keepers of each (KEEP-7). This state belongs to the leader, and a new leader derives it from the log.
  *
- * <p>Cost: a new value costs a pass over the nodes, and a change of the nodes a pass over the values. A question costs as much as its answer.
+ * <p>Cost: a new value costs a pass over the nodes, a change of the nodes a pass over the values, and a large snapshot a pass over the actors that have one. A question costs as much as its answer.
  */
 public final class NamedValues {
     /** From this protocol version on, nodes ask the leader for named values. Before, they follow all jobs with detached actors and find the values there. */
@@ -37,6 +38,7 @@ public final class NamedValues {
     /** Follows the log. */
     public void applied(ControlState newer) {
         PublishedState older = state.published();
+        snapshotsChanged(state.directory().snapshotFiles(), newer.directory().snapshotFiles());
         state = newer;
         ClusterView view = newer.published().view();
         if (!view.nodes().equals(older.view().nodes())
@@ -61,8 +63,9 @@ public final class NamedValues {
 
     /** All named values, in the order of their hashes. */
     public List<DurableValue> all() {
-        return byActor.values().stream()
-                .flatMap(List::stream)
+        return Stream.concat(
+                        byActor.values().stream().flatMap(List::stream),
+                        state.directory().snapshotFiles().values().stream())
                 .distinct()
                 .sorted(Comparator.comparing(DurableValue::sha256))
                 .toList();
@@ -71,6 +74,17 @@ public final class NamedValues {
     /** Whether the answer lets the node delete a copy. */
     public boolean allowsDeletion(ValueQuestion question) {
         return question.copies().stream().anyMatch(copy -> table.find(copy).isEmpty());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // most entries leave the persistent map as it is
+    private void snapshotsChanged(Map<ActorId, DurableValue> older, Map<ActorId, DurableValue> newer) {
+        if (older == newer) return;
+        newer.forEach((actor, file) -> {
+            if (!file.equals(older.get(actor))) table.add(file);
+        });
+        older.forEach((actor, file) -> {
+            if (!file.equals(newer.get(actor))) table.remove(file);
+        });
     }
 
     private void changed(ActorRecord actor) {

@@ -119,11 +119,11 @@ final class ActorSteps {
         return new Done();
     }
 
-    static DirectoryReply save(DirectoryUpdate update, DirectoryRequest.SaveSnapshot save) {
-        int bytes = save.state().bytes().length;
-        if (bytes > Directory.MAX_SNAPSHOT_BYTES)
-            return new Refused("the snapshot takes " + bytes + " bytes, and at most " + Directory.MAX_SNAPSHOT_BYTES
-                    + " are allowed; keep large parts elsewhere, and their names in the state");
+    static DirectoryReply save(DirectoryUpdate update, DirectoryRequest.SaveSnapshot save, ClusterInfo cluster) {
+        int bytes = save.state().inlineBytes();
+        if (bytes > cluster.maxInlineSnapshotBytes())
+            return new Refused("the snapshot takes " + bytes + " bytes, and at most " + cluster.maxInlineSnapshotBytes()
+                    + " are allowed while some nodes run an earlier release; upgrade all nodes");
         if (update.living(save.actor(), save.epoch()).isEmpty()) return new Outdated();
         if (save.number() > update.creation(save.actor()).snapshotNumber())
             update.saved(save.actor(), save.number(), save.state());

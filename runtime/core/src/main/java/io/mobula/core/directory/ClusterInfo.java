@@ -43,6 +43,11 @@ public interface ClusterInfo {
         return Compute.UNLIMITED;
     }
 
+    /** The size of the largest snapshot whose bytes the directory keeps itself. */
+    default int maxInlineSnapshotBytes() {
+        return Directory.MAX_INLINE_SNAPSHOT_BYTES;
+    }
+
     /** Whether the process has been started and is not dead. */
     boolean lives(ProcessId process);
 }

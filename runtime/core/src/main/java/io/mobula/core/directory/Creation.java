@@ -9,8 +9,8 @@ import io.mobula.core.message.Opaque;
  * @param snapshotNumber number of the last snapshot; 0 if there is none
  * @param queued position in the queue for a node; valid only while the actor waits for one
  */
-public record Creation(Opaque factory, long snapshotNumber, Opaque snapshot, long queued) {
-    Creation saved(long number, Opaque state) {
+public record Creation(Opaque factory, long snapshotNumber, SavedSnapshot snapshot, long queued) {
+    Creation saved(long number, SavedSnapshot state) {
         return new Creation(factory, number, state, queued);
     }
 

@@ -3,6 +3,7 @@ package io.mobula.core.directory;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,6 +17,7 @@ import org.pcollections.TreePMap;
  * <p>Source: the life cycle of an actor follows Ray (restarts, detached actors, one node for all calls).
  *
  * @param creations data of the living actors
+ * @param snapshotFiles the last snapshots of the living actors, if they are durable values
  * @param reservations bundles of the existing groups
  * @param names the living actors that have a name
  * @param waiting actors and groups that wait for a node, oldest first
@@ -25,6 +27,7 @@ import org.pcollections.TreePMap;
 public record Directory(
         DirectoryView view,
         TreePMap<ActorId, Creation> creations,
+        TreePMap<ActorId, DurableValue> snapshotFiles,
         TreePMap<GroupId, Reservation> reservations,
         TreePMap<ActorName, ActorId> names,
         TreePMap<Long, Subject> waiting,
@@ -36,7 +39,8 @@ public record Directory(
     /** Maximum size of a factory with its captured values; larger values are captured as refs. */
     public static final int MAX_FACTORY_BYTES = 1 << 20;
 
-    public static final int MAX_SNAPSHOT_BYTES = 1 << 20;
+    /** Maximum size of a snapshot in the control log; a larger one is saved as a durable value. */
+    public static final int MAX_INLINE_SNAPSHOT_BYTES = 1 << 20;
 
     /** Maximum size of a factory's encoded exception. A larger one is left out; its text is still in the detail. */
     public static final int MAX_FAILURE_BYTES = 64 << 10;
@@ -45,6 +49,7 @@ public record Directory(
 
     public static final Directory EMPTY = new Directory(
             DirectoryView.EMPTY,
+            TreePMap.empty(),
             TreePMap.empty(),
             TreePMap.empty(),
             TreePMap.empty(),
@@ -90,7 +95,7 @@ public record Directory(
             case DirectoryRequest.EndActor end -> ActorSteps.end(update, end);
             case DirectoryRequest.ActorStarted started -> ActorSteps.started(update, started);
             case DirectoryRequest.ActorEnded ended -> ActorSteps.ended(update, ended);
-            case DirectoryRequest.SaveSnapshot save -> ActorSteps.save(update, save);
+            case DirectoryRequest.SaveSnapshot save -> ActorSteps.save(update, save, cluster);
             case DirectoryRequest.CreateGroup create -> GroupSteps.create(update, create.spec(), cluster);
             case DirectoryRequest.BundleReserved reserved -> GroupSteps.reserved(update, reserved);
             case DirectoryRequest.BundleMoved moved -> GroupSteps.moved(update, moved, cluster);

@@ -4,6 +4,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.DurableValue;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -46,6 +47,11 @@ public final class DirectoryInvariants {
             if (group.state() instanceof GroupRecord.Waiting)
                 waiting.put(directory.reservations().get(group.id()).queued(), new Subject.OfGroup(group.id()));
         }
+        var snapshotFiles = new TreeMap<ActorId, DurableValue>();
+        directory.creations().forEach((actor, creation) -> {
+            if (creation.snapshot() instanceof SavedSnapshot.InFile(DurableValue file)) snapshotFiles.put(actor, file);
+        });
+        require(snapshotFiles.equals(directory.snapshotFiles()), "SNAP-8", directory.snapshotFiles());
         require(names.equals(directory.names()), "DIR-1", directory.names());
         require(waiting.equals(directory.waiting()), "DIR-5", directory.waiting());
         require(detached.equals(directory.detached()), "DIR-10", directory.detached());

@@ -16,7 +16,8 @@ public sealed interface DirectoryReply {
     record NoSuchActor() implements DirectoryReply {}
 
     /** Answers {@code FetchCreation}. {@code snapshotNumber} is 0 if there is no snapshot. */
-    record Creation(ActorId actor, Opaque creation, long snapshotNumber, Opaque snapshot) implements DirectoryReply {}
+    record Creation(ActorId actor, Opaque creation, long snapshotNumber, SavedSnapshot snapshot)
+            implements DirectoryReply {}
 
     /** The request was about an earlier life of the actor or placement of the group. */
     record Outdated() implements DirectoryReply {}

@@ -35,7 +35,7 @@ public sealed interface DirectoryRequest {
             implements DirectoryRequest {}
 
     /** The host sends a new snapshot, with the answers that callers have not acknowledged (CALL-7). */
-    record SaveSnapshot(ActorId actor, int epoch, long number, Opaque state) implements DirectoryRequest {}
+    record SaveSnapshot(ActorId actor, int epoch, long number, SavedSnapshot state) implements DirectoryRequest {}
 
     record CreateGroup(GroupSpec spec) implements DirectoryRequest {}
 

@@ -4,6 +4,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class DirectoryUpdate {
     private final Directory base;
     private DirectoryView view;
     private TreePMap<ActorId, Creation> creations;
+    private TreePMap<ActorId, DurableValue> snapshotFiles;
     private TreePMap<GroupId, Reservation> reservations;
     private TreePMap<ActorName, ActorId> names;
     private TreePMap<Long, Subject> waiting;
@@ -33,6 +35,7 @@ final class DirectoryUpdate {
         this.base = base;
         view = base.view();
         creations = base.creations();
+        snapshotFiles = base.snapshotFiles();
         reservations = base.reservations();
         names = base.names();
         waiting = base.waiting();
@@ -55,7 +58,17 @@ final class DirectoryUpdate {
                     Dependents.Needs.of(subject, base.view(), base.reservations()),
                     Dependents.Needs.of(subject, view, reservations));
         return new Directory(
-                view, creations, reservations, names, waiting, ledger, detached, lingering, refusals, dependents);
+                view,
+                creations,
+                snapshotFiles,
+                reservations,
+                names,
+                waiting,
+                ledger,
+                detached,
+                lingering,
+                refusals,
+                dependents);
     }
 
     /** The present records of the actors among these, unless they are forgotten. */
@@ -130,15 +143,18 @@ final class DirectoryUpdate {
         var record = new ActorRecord(spec, nextVersion(), 1, new ActorRecord.Waiting(WaitReason.other(why)));
         view = view.with(record);
         changed.add(new Subject.OfActor(spec.id()));
-        creations = creations.plus(spec.id(), new Creation(factory, 0, Opaque.EMPTY, record.version()));
+        creations = creations.plus(spec.id(), new Creation(factory, 0, SavedSnapshot.none(), record.version()));
         waiting = waiting.plus(record.version(), new Subject.OfActor(spec.id()));
         if (!spec.name().isEmpty()) names = names.plus(new ActorName(spec.namespace(), spec.name()), spec.id());
         if (spec.detached()) detached = detached.plus(spec.job(), detached.getOrDefault(spec.job(), 0) + 1);
         return record;
     }
 
-    void saved(ActorId id, long number, Opaque state) {
+    void saved(ActorId id, long number, SavedSnapshot state) {
         creations = creations.plus(id, creation(id).saved(number, state));
+        snapshotFiles = state instanceof SavedSnapshot.InFile(DurableValue file)
+                ? snapshotFiles.plus(id, file)
+                : snapshotFiles.minus(id);
     }
 
     void place(ActorRecord actor, ProcessId at) {
@@ -174,6 +190,7 @@ final class DirectoryUpdate {
         leave(actor);
         ActorSpec spec = actor.spec();
         creations = creations.minus(spec.id());
+        snapshotFiles = snapshotFiles.minus(spec.id());
         if (!spec.name().isEmpty()) names = names.minus(new ActorName(spec.namespace(), spec.name()));
         put(actor, actor.epoch(), new ActorRecord.Dead(cause, detail, Directory.bounded(failure)));
         spec.bundle().ifPresent(bundle -> endWithItsActor(bundle.group()));

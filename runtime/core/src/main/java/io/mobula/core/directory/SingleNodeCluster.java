@@ -26,6 +26,12 @@ public record SingleNodeCluster(Site site, JobShare jobShare) implements Cluster
         return id.equals(site.node()) ? Optional.of(site) : Optional.empty();
     }
 
+    /** This directory is not replicated, so a large snapshot delays nothing. */
+    @Override
+    public int maxInlineSnapshotBytes() {
+        return Integer.MAX_VALUE;
+    }
+
     @Override
     public boolean lives(ProcessId process) {
         return true;

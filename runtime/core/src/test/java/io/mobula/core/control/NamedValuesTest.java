@@ -9,6 +9,7 @@ import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
+import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
@@ -99,9 +100,12 @@ class NamedValuesTest {
         var named = new HashSet<DurableValue>();
         for (ActorRecord actor : livingActors()) {
             named.addAll(actor.spec().values());
+            if (state.directory().creations().get(actor.id()).snapshot() instanceof SavedSnapshot.InFile saved)
+                named.add(saved.file());
             for (Job.CodePart part : state.job(actor.spec().job()).orElseThrow().code())
                 named.add(new DurableValue(part.sha256(), part.sizeBytes()));
         }
+        assertEquals(named, Set.copyOf(values.all()));
         ClusterView view = state.published().view();
         List<String> staying = view.nodes().stream()
                 .filter(one -> !view.isToldToLeave(one.process()))
@@ -140,9 +144,16 @@ class NamedValuesTest {
                     new Draining(any(nodes, random), any(List.of(Draining.Aim.values()), random), 0)));
         else if (choice == 6) log(new ControlEntry.NodeUndrained(any(nodes, random)));
         else if (choice == 7 && random.nextInt(4) == 0) values = new NamedValues(state);
+        else if (choice == 8 && !actors.isEmpty()) save(any(actors, random), random);
         else if (actors.size() < 8)
             startDetached(any(jobs, random), List.of(value(random.nextInt(60)), value(random.nextInt(60))));
         else ask(new DirectoryRequest.EndActor(any(actors, random).id(), ActorEnd.KILLED, ""));
+    }
+
+    private void save(ActorRecord actor, Random random) {
+        SavedSnapshot snapshot =
+                random.nextInt(4) == 0 ? SavedSnapshot.none() : new SavedSnapshot.InFile(value(random.nextInt(60)));
+        ask(new DirectoryRequest.SaveSnapshot(actor.id(), actor.epoch(), ++ids, snapshot));
     }
 
     private static <T> T any(List<T> all, Random random) {

@@ -18,6 +18,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.WaitReason;
 import java.util.ArrayList;
@@ -103,7 +104,14 @@ class DirectoryPropertyTest {
                         random.nextBoolean() ? ActorEnd.NODE_DIED : ActorEnd.STOPPED,
                         "x",
                         new Opaque(new byte[random.nextInt(3)]));
-            case 6 -> new SaveSnapshot(actor, epoch, random.nextInt(4), Opaque.EMPTY);
+            case 6 ->
+                new SaveSnapshot(
+                        actor,
+                        epoch,
+                        random.nextInt(4),
+                        epoch % 2 == 0
+                                ? SavedSnapshot.none()
+                                : new SavedSnapshot.InFile(new DurableValue("ab".repeat(32), 1)));
             case 7 -> random.nextBoolean() ? new CreateGroup(groupSpec(group)) : new RemoveGroup(group, "x");
             default -> new BundleReserved(new BundleId(group, random.nextInt(3)), epoch);
         };

@@ -147,14 +147,14 @@ class DirectoryTest {
         ProcessId first = sample.joins(2, 4);
         sample.creates(Spec.of(1).restarting(-1));
         started(1);
-        var state = new Opaque(new byte[] {7});
+        var state = new SavedSnapshot.Inline(new Opaque(new byte[] {7}));
         assertEquals(new Done(), sample.asks(new SaveSnapshot(actor(1), 1, 2, state)));
-        assertEquals(new Done(), sample.asks(new SaveSnapshot(actor(1), 1, 1, Opaque.EMPTY)), "an older one");
+        assertEquals(new Done(), sample.asks(new SaveSnapshot(actor(1), 1, 1, SavedSnapshot.none())), "an older one");
         sample.dies(first);
-        assertEquals(new Outdated(), sample.asks(new SaveSnapshot(actor(1), 1, 3, Opaque.EMPTY)));
+        assertEquals(new Outdated(), sample.asks(new SaveSnapshot(actor(1), 1, 3, SavedSnapshot.none())));
         assertEquals(
                 new DirectoryReply.Creation(actor(1), FACTORY, 2, state), sample.asks(new FetchCreation(actor(1), 2)));
-        var huge = new Opaque(new byte[Directory.MAX_SNAPSHOT_BYTES + 1]);
+        var huge = new SavedSnapshot.Inline(new Opaque(new byte[Directory.MAX_INLINE_SNAPSHOT_BYTES + 1]));
         assertInstanceOf(Refused.class, sample.asks(new SaveSnapshot(actor(1), 2, 4, huge)));
     }
 

@@ -99,7 +99,8 @@ final class ActorInstance implements RunningTask.Actor {
         }
     }
 
-    private Snapshots restored(Restorable<?> actor, DirectoryReply.Creation creation, RunningTask running) {
+    private Snapshots restored(Restorable<?> actor, DirectoryReply.Creation creation, RunningTask running)
+            throws InterruptedException {
         var kept = new Snapshots(this, actor, running.runtime());
         if (creation.snapshotNumber() == 0) return kept;
         step = "restore";

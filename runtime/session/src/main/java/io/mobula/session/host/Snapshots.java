@@ -10,7 +10,7 @@ import io.mobula.core.actor.SavingEffects;
 import io.mobula.core.actor.SnapshotTracker;
 import io.mobula.core.actor.SnapshotTracker.Answering;
 import io.mobula.core.directory.DirectoryReply;
-import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class Snapshots {
     private final ActorInstance life;
     private final Restorable<?> actor;
     private final JobRuntime runtime;
+    private final SnapshotStorage storage;
     private final SnapshotGate gate = new SnapshotGate();
     private final SnapshotTracker<Call> saved;
     /** Decisions that are not carried out yet. Guarded by this, like {@code saved}. */
@@ -60,6 +62,7 @@ final class Snapshots {
         this.life = life;
         this.actor = actor;
         this.runtime = runtime;
+        this.storage = new SnapshotStorage(life.spec(), life.hosted().epoch, runtime);
         boolean later = life.spec().policy().snapshotNanos() > 0;
         this.saved = new SnapshotTracker<>(later ? Answering.AT_ONCE : Answering.WHEN_SAVED, new Orders());
     }
@@ -126,8 +129,8 @@ final class Snapshots {
     }
 
     @SuppressWarnings("unchecked") // the state was written by the same class
-    void restore(long number, Opaque snapshot, RunningTask running) {
-        @Nullable Object[] parts = runtime.payloads().load(snapshot, running.session());
+    void restore(long number, SavedSnapshot snapshot, RunningTask running) throws InterruptedException {
+        @Nullable Object[] parts = runtime.payloads().load(storage.load(snapshot), running.session());
         ((Restorable<Object>) actor).restore(Objects.requireNonNull(parts[0]));
         List<SavedAnswer> answers = SavedAnswerCodec.read((Object[]) Objects.requireNonNull(parts[1]));
         synchronized (this) {
@@ -213,7 +216,9 @@ final class Snapshots {
                 if (saved.isTaken(covering)) return covering;
                 answers = saved.beginSnapshot();
             }
-            @Nullable Object[] parts = {actor.snapshot(), SavedAnswerCodec.write(answers)};
+            // Equal states must not share a file, because each file is deleted when the next one is saved.
+            long salt = ThreadLocalRandom.current().nextLong();
+            @Nullable Object[] parts = {actor.snapshot(), SavedAnswerCodec.write(answers), salt};
             Opaque snapshot = runtime.payloads().save(parts);
             synchronized (this) {
                 saved.taken(snapshot);
@@ -233,10 +238,7 @@ final class Snapshots {
             happened(() -> saved.saved(number)); // an empty snapshot needs no saving
             return;
         }
-        var request = new DirectoryRequest.SaveSnapshot(life.spec().id(), life.hosted().epoch, number, snapshot);
-        var _ = runtime.process()
-                .directory()
-                .askForLong(request)
+        var _ = storage.save(number, snapshot)
                 .thenAccept(reply -> happened(() -> {
                     switch (reply) {
                         case DirectoryReply.Done _ -> saved.saved(number);

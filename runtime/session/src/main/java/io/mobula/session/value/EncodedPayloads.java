@@ -20,6 +20,7 @@ import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.process.Port;
+import io.mobula.durable.DurableValues;
 import io.mobula.process.Cell;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
@@ -389,6 +390,11 @@ public final class EncodedPayloads implements Payloads {
         ValueCodec codec = ValueCodec.forSavedValues(code.loader, _ -> Optional.empty());
         return (@Nullable Object[]) Objects.requireNonNull(
                 codec.decode(new Encoded(saved.bytes(), List.of()), new RefPorts.UserValue(session)));
+    }
+
+    @Override
+    public Optional<DurableValues> durableValues() {
+        return store.hasDurableStorage() ? Optional.of(store.durable()) : Optional.empty();
     }
 
     @Override
