@@ -8,28 +8,21 @@ import static io.mobula.serve.util.Arguments.positiveNanos;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.Secret;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.Split;
-import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.util.Arguments;
 import io.mobula.workflow.Mlflow;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,18 +36,11 @@ public final class Deployment<A> {
     /** Null while a file of deployments is only checked. */
     private final @Nullable Serving cluster;
 
-    private final String name;
-    private final Class<A> type;
-    private final Options options;
-    private final List<RouteDraft> routes;
+    private final DeploymentDraft draft;
 
-    private Deployment(
-            @Nullable Serving cluster, String name, Class<A> type, Options options, List<RouteDraft> routes) {
+    private Deployment(@Nullable Serving cluster, DeploymentDraft draft) {
         this.cluster = cluster;
-        this.name = name;
-        this.type = type;
-        this.options = options;
-        this.routes = List.copyOf(routes);
+        this.draft = draft;
     }
 
     static <A> Deployment<A> of(String name, Class<A> type) {
@@ -62,15 +48,15 @@ public final class Deployment<A> {
             throw new IllegalArgumentException(
                     "Deployment \"" + name + "\": a name may only contain letters, digits, '.', '_' and '-'");
         }
-        return new Deployment<>(null, name, type, new Options(), List.of());
+        return new Deployment<>(null, new DeploymentDraft(name, type, new Options(), List.of()));
     }
 
     Deployment<A> on(Serving serving) {
-        return new Deployment<>(serving, name, type, options, routes);
+        return new Deployment<>(serving, draft);
     }
 
     private Deployment<A> with(Consumer<Options> change) {
-        return new Deployment<>(cluster, name, type, options.with(change), routes);
+        return new Deployment<>(cluster, draft.with(change));
     }
 
     /** Sets a fixed number of replicas. Default 1. Replaces {@link #autoscale}. */
@@ -135,15 +121,7 @@ public final class Deployment<A> {
      * <p>Failure: {@code IllegalArgumentException} if the path does not exist, or if its last part equals that of another file.
      */
     public Deployment<A> file(Path path) {
-        Path absolute = path.toAbsolutePath().normalize();
-        if (!Files.exists(absolute) || absolute.getNameCount() == 0)
-            throw new IllegalArgumentException(
-                    "Deployment " + name + " cannot send " + absolute + ": there is no such file or folder");
-        if (options.files.stream().anyMatch(other -> other.endsWith(absolute.getFileName())))
-            throw new IllegalArgumentException("Deployment " + name + " already has a file named "
-                    + absolute.getFileName() + ". Rename one, or send their folders");
-        return with(o ->
-                o.files = Stream.concat(o.files.stream(), Stream.of(absolute)).toList());
+        return new Deployment<>(cluster, draft.withFile(path));
     }
 
     /**
@@ -174,7 +152,7 @@ public final class Deployment<A> {
      */
     public Deployment<A> environment(String variable, String value) {
         if (ProcessVariables.secretIn(value).isPresent()) ProcessVariables.checkPlain(variable, value);
-        return withVariable(variable, value);
+        return new Deployment<>(cluster, draft.withVariable(variable, value));
     }
 
     /**
@@ -183,16 +161,7 @@ public final class Deployment<A> {
      * <p>Failure: {@link #deploy} throws {@code ValueException} if there is no such secret.
      */
     public Deployment<A> environmentSecret(String variable, String secret) {
-        return withVariable(variable, ProcessVariables.ofSecret(secret));
-    }
-
-    private Deployment<A> withVariable(String variable, String value) {
-        if (variable.isBlank() || variable.indexOf('=') >= 0)
-            throw new IllegalArgumentException("'" + PrintableText.of(variable)
-                    + "' cannot be the name of an environment variable: it is blank or contains '='");
-        var all = new HashMap<>(options.environment);
-        all.put(variable, value);
-        return with(o -> o.environment = Map.copyOf(all));
+        return new Deployment<>(cluster, draft.withVariable(variable, ProcessVariables.ofSecret(secret)));
     }
 
     /** Sets the number of calls that a replica runs at the same time. A batch counts as one call. Default 16. */
@@ -276,7 +245,7 @@ public final class Deployment<A> {
      */
     public Deployment<A> token(String token) {
         if (!BearerToken.isWellFormed(token))
-            throw new IllegalArgumentException("The token of deployment " + name
+            throw new IllegalArgumentException("The token of deployment " + draft.name()
                     + " must have 16 to 512 characters of ASCII, without spaces. `openssl rand -hex 32` prints one");
         return with(o -> o.tokenHash = Optional.of(BearerToken.hash(token)));
     }
@@ -288,12 +257,12 @@ public final class Deployment<A> {
      * @param input the class that the JSON is converted to
      */
     public <I, O> Deployment<A> post(String path, Class<I> input, Route<? super A, I, O> route) {
-        return with(new RouteDraft.Single(postKey(path, input), input, route));
+        return with(new RouteDraft.Single(draft.postKey(path, input), input, route));
     }
 
     /** Adds an HTTP route like {@link #post}, but collects requests of all clients into batches. The route takes a list of inputs and must return a list with one result for each, in the same order. */
     public <I, O> Deployment<A> postBatched(String path, Class<I> input, Route<? super A, List<I>, List<O>> route) {
-        return with(new RouteDraft.Batched(postKey(path, input), input, route));
+        return with(new RouteDraft.Batched(draft.postKey(path, input), input, route));
     }
 
     /**
@@ -302,7 +271,7 @@ public final class Deployment<A> {
      * <p>The {@link #timeout} limits the wait for each element. Elements that are {@link Media} are sent unchanged, as the parts of one body. Once the first one was sent, the request is not repeated.
      */
     public <I, O> Deployment<A> postStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
-        return with(new RouteDraft.Streamed(postKey(path, input), input, route));
+        return with(new RouteDraft.Streamed(draft.postKey(path, input), input, route));
     }
 
     /**
@@ -311,12 +280,12 @@ public final class Deployment<A> {
      * @param input a record with a component for each parameter of the query, or {@code Map}. A component that is a list gets all values of its parameter
      */
     public <I, O> Deployment<A> get(String path, Class<I> input, Route<? super A, I, O> route) {
-        return with(new RouteDraft.Single(getKey(path, input), input, route));
+        return with(new RouteDraft.Single(draft.getKey(path, input), input, route));
     }
 
     /** Adds an HTTP route with the input of {@link #get} and the answer of {@link #postStream}, as a browser's {@code EventSource} needs it. */
     public <I, O> Deployment<A> getStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
-        return with(new RouteDraft.Streamed(getKey(path, input), input, route));
+        return with(new RouteDraft.Streamed(draft.getKey(path, input), input, route));
     }
 
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
@@ -339,29 +308,8 @@ public final class Deployment<A> {
         return inference(ModelSignature.none(), route);
     }
 
-    private String postKey(String path, Class<?> input) {
-        return RouteKey.post(checked(path), input).text();
-    }
-
-    private String getKey(String path, Class<?> input) {
-        return RouteKey.get(checked(path), input).text();
-    }
-
-    private String checked(String path) {
-        if (!path.startsWith("/") || path.startsWith("/-") || path.equals("/v2") || path.startsWith("/v2/")) {
-            throw new IllegalArgumentException("Route \"" + path + "\" of deployment " + name
-                    + ": a path must begin with '/'. /v2 and paths that begin with /v2/ or /- are reserved");
-        }
-        return path;
-    }
-
     private Deployment<A> with(RouteDraft route) {
-        var next = new ArrayList<>(routes);
-        if (next.stream().anyMatch(route::collidesWith)) {
-            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.key());
-        }
-        next.add(route);
-        return new Deployment<>(cluster, name, type, options, next);
+        return new Deployment<>(cluster, draft.with(route));
     }
 
     /**
@@ -373,23 +321,12 @@ public final class Deployment<A> {
      * {@link Serve} has deployed a different class under this name. In strict mode, {@code CaptureException} if the factory or a route uses a static field that the program changes.
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
-        Serving serving = Objects.requireNonNull(consistent().cluster);
-        DeployedModel.checkServer(options.model, options.mlflow);
-        if (options.model.isEmpty())
-            return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
-        try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get(), options.mlflow)) {
-            Optional<String> chosen = Optional.of(model.reference());
-            Deployment<A> whole = withReadyRoutes(model)
-                    .file(model.folder())
-                    .with(o -> o.model = chosen)
-                    .consistent();
-            return serving.pins().around(name, chosen, () -> whole.start(serving, factory));
-        }
+        return draft.deploy(Objects.requireNonNull(cluster), factory);
     }
 
     /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. */
     public Handle<A> deploy() {
-        return deployWith(NamedMethod.constructorOf(type));
+        return deployWith(NamedMethod.constructorOf(draft.type()));
     }
 
     @SuppressWarnings("unchecked") // the constructor is that of the deployed class
@@ -397,54 +334,13 @@ public final class Deployment<A> {
         return (Handle<A>) ((Deployment<Object>) this).deploy(constructor::create);
     }
 
-    /** Adds the routes of a {@link ModelServer}. Stored deployments refer to its two methods by their names. */
-    private Deployment<A> withReadyRoutes(DeployedModel model) {
-        if (type != ModelServer.class) return this;
-        Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
-        Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
-        return with(new RouteDraft.Batched(checked("/" + name), Map.class, rows))
-                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors, false));
-    }
-
     Options options() {
-        return options;
-    }
-
-    private Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
-        serving.check(options.choose(factory));
-        for (RouteDraft route : routes) serving.check(route.body());
-        List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path(name).stream()).toList();
-        List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
-        Optional<ModelSignature> model =
-                routes.stream().flatMap(route -> route.model().stream()).findFirst();
-        var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
-        try (var progress = new DeployLog(name)) {
-            progress.stage(() -> "reading its files");
-            var blueprints = new Blueprints(
-                    name,
-                    Blueprint.of(options.choose(factory)),
-                    specs,
-                    options.each,
-                    options.maxOngoing,
-                    serving.read(name, options.files),
-                    options.environment,
-                    options.drainTimeout,
-                    options.model);
-            return serving.deploy(facts, blueprints, progress);
-        }
+        return draft.options();
     }
 
     /** Returns this deployment, or throws {@code IllegalArgumentException} if its options contradict each other. */
     Deployment<A> consistent() {
-        if (type == ModelServer.class && options.model.isEmpty())
-            throw new IllegalArgumentException(
-                    "Deployment " + name + " has no model. Name one, such as delays@champion");
-        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
-            throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
-                    + ", which is less than the batch size of " + options.batchMax
-                    + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
-        }
+        draft.checkConsistent();
         return this;
     }
 }

@@ -6,7 +6,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +27,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,12 +38,10 @@ final class Serving implements Serve {
     /** How long Ctrl-C waits for {@link #close()}, beyond the longest timeout of a deployment. */
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(40);
 
-    /** Longer than any call to a listener takes. It ends the wait if the listener's node leaves during the call. */
-    private static final Duration FIXED_LISTENER_LIMIT = Duration.ofSeconds(40);
-
     private final Mobula mobula;
     private final Mobula namespace;
     private final ActorHandle<Controller> controller;
+    private final OwnListeners listeners;
     private final String id = UUID.randomUUID().toString();
 
     /** Completes with false when {@link #close()} has finished. */
@@ -58,19 +52,8 @@ final class Serving implements Serve {
     /** The names of the deployments of this object, by the number of their version. Failed deploys are removed. */
     private final Map<Long, String> deployed = new LinkedHashMap<>();
 
-    private final Map<String, ActorHandle<Ingress>> ingresses = new LinkedHashMap<>();
-
-    /** The node of each listener that was opened with one node's address, by the id of its actor. */
-    private final Map<String, String> fixedNodes = new HashMap<>();
-
     private HttpLimits limits = HttpLimits.defaults();
     private volatile ListenerSecurity security = ListenerSecurity.NONE;
-    /** The listener that this object opened last. */
-    private @Nullable Listener opened;
-
-    /** Whether that listener gets another address when it moves. */
-    private boolean moves;
-
     private boolean kept;
     private boolean closed;
 
@@ -78,6 +61,7 @@ final class Serving implements Serve {
         this.mobula = mobula;
         this.namespace = namespace;
         this.controller = controller;
+        this.listeners = new OwnListeners(mobula, controller);
         Router.enter(controller);
     }
 
@@ -94,9 +78,11 @@ final class Serving implements Serve {
 
     @Override
     public Serve limits(HttpLimits next) {
+        listeners
+                .last()
+                .ifPresent(open ->
+                        LOG.warn("The listener {} keeps its limits: call limits(…) before http(…)", open.uri()));
         synchronized (lock) {
-            if (opened != null)
-                LOG.warn("The listener {} keeps its limits: call limits(…) before http(…)", opened.uri());
             limits = next;
         }
         return this;
@@ -113,10 +99,8 @@ final class Serving implements Serve {
     }
 
     private Serve secure(ListenerSecurity next) {
-        synchronized (lock) {
-            if (opened != null) throw new IllegalStateException("Call tls(…) and cors(…) before http(…)");
-            security = next;
-        }
+        if (listeners.last().isPresent()) throw new IllegalStateException("Call tls(…) and cors(…) before http(…)");
+        security = next;
         return this;
     }
 
@@ -133,7 +117,7 @@ final class Serving implements Serve {
         }
         Mobula session = mobula;
         ActorHandle<Controller> to = controller;
-        namespace.find(Ingress.class, settings.actor()).ifPresent(this::endIfOutlived);
+        namespace.find(Ingress.class, settings.actor()).ifPresent(listeners::endIfOutlived);
         Optional<Cluster.Node> owner = ListenHosts.owner(host, mobula.cluster().nodes());
         ActorHandle<Ingress> ingress = ListenHosts.placed(namespace, host, owner)
                 .name(settings.actor())
@@ -150,33 +134,12 @@ final class Serving implements Serve {
                     settings.actor(), ingress.callAsync(Ingress::registered).get());
             listener.requireLimits(ingress, settings.limits());
             listener.requireSecurity(ingress, security);
-            synchronized (lock) {
-                opened = listener;
-                moves = ListenHosts.meansAnyNode(host)
-                        && ListenHosts.isNetwork(mobula.cluster().nodes());
-                ingresses.put(settings.actor(), ingress);
-                owner.ifPresent(node -> fixedNodes.put(ingress.id(), node.name()));
-            }
+            listeners.add(listener, ingress, host, owner);
             return this;
         } catch (WaitInterruptedException | ServeException e) {
             throw e;
         } catch (MobulaException e) {
             throw Listener.notStarted(settings, e);
-        }
-    }
-
-    /** Ends a listener that belongs to an earlier controller, which has ended. Such a listener also ends by itself, but may not have noticed yet. Its port is free when this method returns. */
-    private void endIfOutlived(ActorHandle<Ingress> ingress) {
-        String present = namespace
-                .find(Controller.class, Controller.NAME)
-                .orElse(controller)
-                .id();
-        try {
-            if (ingress.call(i -> i.follows(present)).get()) return;
-            ingress.run(Ingress::close).get();
-            ingress.stop().get();
-        } catch (ActorDiedException ended) {
-            LOG.debug("The listener had already ended: {}", ended.getMessage());
         }
     }
 
@@ -228,7 +191,7 @@ final class Serving implements Serve {
                 .map(state -> DeployLog.replicas(namespace, state))
                 .orElse("ending"));
         try {
-            reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
+            listeners.reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
         } catch (ServeException failed) {
             giveUp(facts.name(), version);
             throw failed;
@@ -276,35 +239,6 @@ final class Serving implements Serve {
         }
     }
 
-    /** Waits until all listeners of this object and the handles of this process use at least this version of the routing table. */
-    private void reach(long table) {
-        List<ActorHandle<Ingress>> all;
-        synchronized (lock) {
-            all = List.copyOf(ingresses.values());
-        }
-        for (ActorHandle<Ingress> ingress : all)
-            unlessAway(ingress, there -> RetriedCalls.get(() -> there.callAsync(i -> i.reached(table))));
-        Router.shared(controller).reached(table).join();
-    }
-
-    /** Makes a call to a listener, unless the listener waits for its own node, which may never return. */
-    private void unlessAway(ActorHandle<Ingress> ingress, Consumer<ActorHandle<Ingress>> call) {
-        String node;
-        synchronized (lock) {
-            node = fixedNodes.get(ingress.id());
-        }
-        if (node == null) {
-            call.accept(ingress);
-            return;
-        }
-        if (mobula.cluster().nodes().stream().noneMatch(up -> up.name().equals(node))) return;
-        try {
-            call.accept(ingress.withTimeout(FIXED_LISTENER_LIMIT));
-        } catch (TaskTimedOutException left) {
-            LOG.warn("The listener on node {} did not answer: {}", node, left.detail());
-        }
-    }
-
     @Override
     public <A> Handle<A> handle(String name, Class<A> type) {
         RoutedHandle.requireDeployed(status(), name, type);
@@ -313,12 +247,12 @@ final class Serving implements Serve {
 
     @Override
     public void promote(String name, int percent) {
-        reach(new VersionChanges(controller).promote(name, Arguments.percent(100, "The share", percent)));
+        listeners.reach(new VersionChanges(controller).promote(name, Arguments.percent(100, "The share", percent)));
     }
 
     @Override
     public void rollback(String name) {
-        reach(pins().around(name, Optional.empty(), () -> new VersionChanges(controller).rollBack(name)));
+        listeners.reach(pins().around(name, Optional.empty(), () -> new VersionChanges(controller).rollBack(name)));
     }
 
     @Override
@@ -344,13 +278,12 @@ final class Serving implements Serve {
 
     @Override
     public URI uri() {
-        Listener own;
-        boolean asks;
+        boolean isClosed;
         synchronized (lock) {
-            own = opened;
-            asks = moves && !closed;
+            isClosed = closed;
         }
-        if (own != null) return URI.create((asks ? own.current(controller) : own).uri());
+        Optional<Listener> own = isClosed ? listeners.last() : listeners.lastAfterMoves();
+        if (own.isPresent()) return URI.create(own.get().uri());
         List<URI> all = Listener.uris(mobula);
         if (all.isEmpty()) throw new IllegalStateException("The cluster has no listener: call http(port) first");
         return all.getLast();
@@ -419,7 +352,9 @@ final class Serving implements Serve {
 
     private void remove(Set<String> own) {
         for (String name : own) remove(name);
-        if (controllerEnds()) endListeners();
+        if (!controllerEnds()) return;
+        listeners.end();
+        controller.kill();
     }
 
     private boolean controllerEnds() {
@@ -428,23 +363,5 @@ final class Serving implements Serve {
         } catch (ActorDiedException already) {
             return true; // another program has ended it at the same time
         }
-    }
-
-    /** Ends the listeners of this object, and then the controller. */
-    private void endListeners() {
-        List<ActorHandle<Ingress>> all;
-        synchronized (lock) {
-            all = List.copyOf(ingresses.values());
-            ingresses.clear();
-        }
-        for (ActorHandle<Ingress> ingress : all) {
-            try {
-                unlessAway(ingress, there -> there.run(Ingress::close).get());
-                ingress.kill();
-            } catch (ActorDiedException ended) {
-                LOG.debug("The listener had already ended: {}", ended.getMessage());
-            }
-        }
-        controller.kill();
     }
 }

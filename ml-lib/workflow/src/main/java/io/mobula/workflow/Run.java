@@ -3,7 +3,6 @@ package io.mobula.workflow;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
-import io.mobula.run.RolloutNames;
 import io.mobula.run.RunClient;
 import io.mobula.run.RunClient.Change;
 import io.mobula.run.RunReplays;
@@ -20,20 +19,15 @@ import io.mobula.run.log.Values;
 import io.mobula.run.view.RunHints;
 import io.mobula.run.view.RunView;
 import io.mobula.run.view.StepView;
-import io.mobula.workflow.WorkflowException.Code;
 import io.mobula.workflow.artifact.ArtifactLineage;
-import io.mobula.workflow.internal.RunWaits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,26 +50,18 @@ public final class Run<O extends @Nullable Object> {
     private final RunStore store;
     private final String id;
     private final Values values;
-    /** This program's definition of the workflow, if the run was found with it. */
-    private final Optional<Supplier<RunCommand.Define>> code;
-    /** The program that has defined that code. */
-    private final String program;
-
-    private final RunWaits waits;
+    private final RunSteering steering;
 
     Run(RunClient client, String id, Values values, Optional<Supplier<RunCommand.Define>> code) {
-        this(client, id, values, code, client.storage().program());
+        this(new RunSteering(client, id, code, client.storage().program()), values);
     }
 
-    private Run(
-            RunClient client, String id, Values values, Optional<Supplier<RunCommand.Define>> code, String program) {
-        this.program = program;
-        this.client = client;
+    private Run(RunSteering steering, Values values) {
+        this.client = steering.client;
         this.store = client.store();
-        this.id = id;
+        this.id = steering.id;
         this.values = values;
-        this.code = code;
-        this.waits = new RunWaits(client, id);
+        this.steering = steering;
     }
 
     /** The name of the workflow and a number, for example {@code nightly-17}. */
@@ -84,17 +70,17 @@ public final class Run<O extends @Nullable Object> {
     }
 
     public RunStatus status() {
-        return RunStatus.of(stored().summary(), client);
+        return RunStatus.of(steering.stored().summary(), client);
     }
 
     /** The {@linkplain WorkflowVersions version} of the workflow that the run has now; empty if its code was not registered. */
     public Optional<Integer> version() {
-        return stored().summary().version();
+        return steering.stored().summary().version();
     }
 
     /** The steps that have begun, in the order of their starts. Reads the run's whole journal. */
     public List<StepStatus> steps() {
-        RunSummary summary = stored().summary();
+        RunSummary summary = steering.stored().summary();
         var run = new StepView.OfRun(
                 RunView.of(summary, client), store.commands(id).restarts().size());
         return store.stepsInOrder(id).stream()
@@ -108,7 +94,7 @@ public final class Run<O extends @Nullable Object> {
      * Reads the run's whole journal.
      */
     public List<ArtifactStatus> artifacts() {
-        stored();
+        steering.stored();
         return new ArtifactLineage(store).artifacts(id);
     }
 
@@ -122,7 +108,7 @@ public final class Run<O extends @Nullable Object> {
 
     /** The graph of the run's workflow; empty for plain code. */
     public Graph graph() {
-        if (AttachedRuns.isAttached(stored().summary())) return new Graph(List.of());
+        if (AttachedRuns.isAttached(steering.stored().summary())) return new Graph(List.of());
         return Graph.load(store.commands(id).definition().outline(), values);
     }
 
@@ -136,7 +122,7 @@ public final class Run<O extends @Nullable Object> {
     @CanIgnoreReturnValue
     @SuppressWarnings({"unchecked", "NullAway"}) // the result was saved with the workflow's type, which may allow null
     public O result(Duration atMost) {
-        return switch (awaitEnding(TimeUnit.NANOSECONDS.convert(atMost))) {
+        return switch (steering.awaitEnding(TimeUnit.NANOSECONDS.convert(atMost))) {
             case Ending.Succeeded(Value value) -> (O) values.load(value);
             case Ending.Failed(Failure failure, var _) -> throw WorkflowException.ofRun(id, failure, values);
         };
@@ -158,7 +144,7 @@ public final class Run<O extends @Nullable Object> {
         if (signal.id().length() > MOST_ID_CHARS)
             throw new IllegalArgumentException("The id of a signal has at most " + MOST_ID_CHARS + " characters");
         try {
-            command(signal, "get a signal");
+            steering.command(signal, "get a signal");
         } catch (WorkflowException ended) {
             if (!store.commands(id).hasSignal(signal.name(), signal.id())) throw ended;
         }
@@ -167,21 +153,21 @@ public final class Run<O extends @Nullable Object> {
     /** Starts no more tasks until {@link #resume}. Running tasks, sleeps and time limits continue. A detached sweep holds its trials. */
     public void pause() {
         requests().checkPausable();
-        command(RunCommand.Control.PAUSE, "be paused");
+        steering.command(RunCommand.Control.PAUSE, "be paused");
     }
 
     public void resume() {
-        command(RunCommand.Control.RESUME, "be resumed");
+        steering.command(RunCommand.Control.RESUME, "be resumed");
     }
 
     /** Interrupts the running tasks, and then runs the undo and {@code andFinally} steps. */
     public void cancel() {
-        command(RunCommand.Control.CANCEL, "be cancelled");
+        steering.command(RunCommand.Control.CANCEL, "be cancelled");
     }
 
     /** Interrupts the running tasks and ends the run at once, without any cleanup. */
     public void kill() {
-        command(RunCommand.Control.KILL, "be killed");
+        steering.command(RunCommand.Control.KILL, "be killed");
     }
 
     /**
@@ -190,7 +176,7 @@ public final class Run<O extends @Nullable Object> {
      * {@code STEP_CODE_CHANGED} if such a step has other captured values or dependencies now.
      */
     public void retry() {
-        restart(List.of(), List.of());
+        steering.restart(List.of(), List.of());
     }
 
     /**
@@ -201,7 +187,7 @@ public final class Run<O extends @Nullable Object> {
      */
     public void retryKeeping(String step) {
         requests().checkExists(step);
-        restart(List.of(), List.of(step));
+        steering.restart(List.of(), List.of(step));
     }
 
     /**
@@ -212,7 +198,7 @@ public final class Run<O extends @Nullable Object> {
      */
     public void retryFrom(String step) {
         requests().checkRepeatable(step);
-        restart(List.of(step), List.of());
+        steering.restart(List.of(step), List.of());
     }
 
     /**
@@ -222,20 +208,20 @@ public final class Run<O extends @Nullable Object> {
     @CanIgnoreReturnValue
     public Run<O> replayFrom(String step) {
         while (true) {
-            Stored run = stored();
+            Stored run = steering.stored();
             if (AttachedRuns.isAttached(run.summary())
                     || SavedName.isShared(run.summary().identity()))
-                throw refusal(run, "be replayed", ", and it is no run of a workflow. Start its program again");
-            Change retry = restart(run, "be replayed", List.of(step), List.of());
+                throw steering.refusal(run, "be replayed", ", and it is no run of a workflow. Start its program again");
+            Change retry = steering.restart(run, "be replayed", List.of(step), List.of());
             requests().checkRepeatable(step);
             Optional<String> started = new RunReplays(client).tryStart(run, step, retry);
-            if (started.isPresent()) return new Run<>(client, started.get(), values, code, program);
+            if (started.isPresent()) return new Run<>(steering.of(started.get()), values);
         }
     }
 
     /** The id of the run from which this one was {@linkplain #replayFrom replayed}. That run may be deleted. */
     public Optional<String> replayOf() {
-        stored();
+        steering.stored();
         return store.commands(id).origin().map(RunCommand.CopiedFrom::run);
     }
 
@@ -258,10 +244,10 @@ public final class Run<O extends @Nullable Object> {
     private void mark(String step, RunCommand.Mark.As as, String reason) {
         StepRequests.checkReason(reason);
         String action = "have a step marked";
-        change(run -> {
+        steering.change(run -> {
             if (run.summary().state() == RunSummary.State.SUCCEEDED)
-                throw refusal(run, action, ". Only a run that has failed or was cancelled takes a mark");
-            return requests().withMark(restart(run, action, List.of(), List.of()), step, as, reason);
+                throw steering.refusal(run, action, ". Only a run that has failed or was cancelled takes a mark");
+            return requests().withMark(steering.restart(run, action, List.of(), List.of()), step, as, reason);
         });
     }
 
@@ -274,20 +260,15 @@ public final class Run<O extends @Nullable Object> {
      * @param step a path, such as {@code fit[2]/train}, or one without the numbers of items
      */
     public void retryNow(String step) {
-        change(run -> {
-            if (run.summary().state().hasEnded()) throw refusal(run, "start an attempt", "");
+        steering.change(run -> {
+            if (run.summary().state().hasEnded()) throw steering.refusal(run, "start an attempt", "");
             return new Change(run.summary(), List.of(requests().skipPause(step)));
         });
     }
 
     /** Deletes a run that has ended, or whose embedded program has, with its results. Its key is free again. */
     public void delete() {
-        Stored run;
-        do {
-            run = stored();
-            if (!run.summary().state().hasEnded() && !client.isOrphaned(run.summary()))
-                throw refusal(run, "be deleted", ". Cancel it first");
-        } while (!store.delete(run));
+        steering.delete();
     }
 
     /**
@@ -313,18 +294,19 @@ public final class Run<O extends @Nullable Object> {
      */
     public Run<O> withRegisteredCode() {
         RegisteredWorkflows.Entry latest = new RegisteredWorkflows(client)
-                .latest(stored().summary().identity().workflow());
+                .latest(steering.stored().summary().identity().workflow());
         return new Run<>(
-                client,
-                id,
-                values,
-                Optional.of(latest::code),
-                latest.registration().program());
+                new RunSteering(
+                        client,
+                        id,
+                        Optional.of(latest::code),
+                        latest.registration().program()),
+                values);
     }
 
     /** Whether the workflow was registered after this run has started, with other code than the run has. */
     public boolean hasNewerCode() {
-        RunSummary.Identity run = stored().summary().identity();
+        RunSummary.Identity run = steering.stored().summary().identity();
         var registered = new RegisteredWorkflows(client);
         return registered
                         .find(run.workflow())
@@ -348,98 +330,13 @@ public final class Run<O extends @Nullable Object> {
     /** Lets this program execute the run, if the embedded program that had it has ended. */
     @CanIgnoreReturnValue
     Run<O> continued() {
-        for (Stored run = stored(); code.isPresent() && client.isOrphaned(run.summary()); run = stored())
-            if (client.tryChange(run, withOwnCode(run.summary(), List.of()))) break;
+        steering.takeOver();
         return this;
     }
 
-    private Ending awaitEnding(long limitNanos) {
-        long startNanos = System.nanoTime();
-        RunStore later = store.monotonic(); // its reads are at least as new as the first one
-        for (Stored run = stored(); ; run = later.find(id).orElseGet(this::stored)) {
-            Optional<Ending> ending = run.summary().state().hasEnded() ? later.ending(id) : Optional.empty();
-            if (ending.isPresent()) return waits.ended(ending.get());
-            if (code.isPresent() && client.isOrphaned(run.summary())) continued();
-            else waits.logNote(run.summary());
-            client.ensureDecider(run.summary());
-            if (!waits.awaitChange(run, limitNanos - (System.nanoTime() - startNanos)))
-                throw new WorkflowException(
-                        Code.RUN_NOT_ENDED,
-                        "Run " + id + " has not ended in time, and continues. " + hints().runs("show")
-                                + " says what it waits for");
-        }
-    }
-
-    private void command(RunCommand command, String action) {
-        // The write expects the summary, so an outdated one does no harm. Only a refusal needs the newest.
-        Optional<Stored> live = store.monotonic()
-                .find(id)
-                .filter(run -> !run.summary().state().hasEnded() && !AttachedRuns.isAttached(run.summary()));
-        if (live.isPresent()
-                && client.tryChange(live.get(), new Change(live.get().summary(), List.of(command)))) return;
-        change(run -> {
-            if (run.summary().state().hasEnded()) throw refusal(run, action, "");
-            return new Change(run.summary(), List.of(command));
-        });
-    }
-
-    private void restart(List<String> from, List<String> kept) {
-        change(run -> restart(run, "be retried", from, kept));
-    }
-
-    private Change restart(Stored run, String action, List<String> from, List<String> kept) {
-        if (RolloutNames.isRollout(run.summary().identity()))
-            throw refusal(run, action, ", and a rollout cannot be repeated. Deploy the version again");
-        if (client.isOrphaned(run.summary()))
-            throw new WorkflowException(
-                    Code.RUN_IN_OTHER_STATE,
-                    "Run " + id + " cannot " + action + ": its state is 'paused'. It continues when "
-                            + RunView.continuation(run.summary(), client));
-        Ending ending = store.ending(id).orElseThrow(() -> refusal(run, action, ". Wait for its end, or cancel it"));
-        if (from.isEmpty() && ending instanceof Ending.Succeeded)
-            throw refusal(run, action, ". To run a step again, name it with --from, or with retryFrom in Java");
-        List<RunCommand> restart = List.of(new RunCommand.Restart(
-                ending instanceof Ending.Failed failed ? failed.causes() : List.of(), from, kept));
-        RunSummary running = run.summary().in(RunSummary.State.RUNNING, client.now());
-        return code.isPresent() ? withOwnCode(running, restart) : new Change(running, restart);
-    }
-
-    private Change withOwnCode(RunSummary summary, List<RunCommand> commands) {
-        waits.noteNewCode();
-        var all = new ArrayList<>(commands);
-        RunCommand.Define own = code.orElseThrow().get();
-        all.add(commands.isEmpty() ? own.since(client.now()) : own);
-        return new Change(summary.ownedBy(program), all);
-    }
-
-    private void change(Function<Stored, Change> how) {
-        Stored run = stored();
-        while (!tryChange(run, how.apply(run))) run = stored();
-    }
-
-    private boolean tryChange(Stored run, Change change) {
-        if (!AttachedRuns.isAttached(change.summary())) return client.tryChange(run, change);
-        if (List.of(RunCommand.Control.CANCEL, RunCommand.Control.KILL).containsAll(change.commands()))
-            return client.attached().tryCancel(run);
-        throw new WorkflowException(Code.RUN_IN_OTHER_STATE, hints().steeringAttached(run.summary()));
-    }
-
     StepRequests requests() {
-        stored();
+        steering.stored();
         return new StepRequests(this, client);
-    }
-
-    @CanIgnoreReturnValue
-    private Stored stored() {
-        return store.find(id)
-                .orElseThrow(() -> new WorkflowException(
-                        Code.RUN_UNKNOWN, "Run " + id + " was deleted. `mobula runs` lists the runs that exist"));
-    }
-
-    private WorkflowException refusal(Stored run, String action, String remedy) {
-        String state = run.summary().state().name().toLowerCase(Locale.ROOT);
-        return new WorkflowException(
-                Code.RUN_IN_OTHER_STATE, "Run " + id + " cannot " + action + ": its state is '" + state + "'" + remedy);
     }
 
     @Override

@@ -1,0 +1,134 @@
+package io.mobula.serve;
+
+import io.mobula.api.ActorFactory;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.infer.InferRequest;
+import io.mobula.serve.infer.InferResponse;
+import io.mobula.serve.infer.ModelSignature;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The options and routes that a {@link Deployment} has collected. It checks them, and turns them into a deploy. */
+record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDraft> routes) {
+    DeploymentDraft {
+        routes = List.copyOf(routes);
+    }
+
+    DeploymentDraft with(Consumer<Options> change) {
+        return new DeploymentDraft(name, type, options.with(change), routes);
+    }
+
+    DeploymentDraft withFile(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        if (!Files.exists(absolute) || absolute.getNameCount() == 0)
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " cannot send " + absolute + ": there is no such file or folder");
+        if (options.files.stream().anyMatch(other -> other.endsWith(absolute.getFileName())))
+            throw new IllegalArgumentException("Deployment " + name + " already has a file named "
+                    + absolute.getFileName() + ". Rename one, or send their folders");
+        return with(o ->
+                o.files = Stream.concat(o.files.stream(), Stream.of(absolute)).toList());
+    }
+
+    DeploymentDraft withVariable(String variable, String value) {
+        if (variable.isBlank() || variable.indexOf('=') >= 0)
+            throw new IllegalArgumentException("'" + PrintableText.of(variable)
+                    + "' cannot be the name of an environment variable: it is blank or contains '='");
+        var all = new HashMap<>(options.environment);
+        all.put(variable, value);
+        return with(o -> o.environment = Map.copyOf(all));
+    }
+
+    String postKey(String path, Class<?> input) {
+        return RouteKey.post(checked(path), input).text();
+    }
+
+    String getKey(String path, Class<?> input) {
+        return RouteKey.get(checked(path), input).text();
+    }
+
+    private String checked(String path) {
+        if (!path.startsWith("/") || path.startsWith("/-") || path.equals("/v2") || path.startsWith("/v2/")) {
+            throw new IllegalArgumentException("Route \"" + path + "\" of deployment " + name
+                    + ": a path must begin with '/'. /v2 and paths that begin with /v2/ or /- are reserved");
+        }
+        return path;
+    }
+
+    DeploymentDraft with(RouteDraft route) {
+        var next = new ArrayList<>(routes);
+        if (next.stream().anyMatch(route::collidesWith)) {
+            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.key());
+        }
+        next.add(route);
+        return new DeploymentDraft(name, type, options, next);
+    }
+
+    /** Throws {@code IllegalArgumentException} if the options contradict each other. */
+    void checkConsistent() {
+        if (type == ModelServer.class && options.model.isEmpty())
+            throw new IllegalArgumentException(
+                    "Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
+            throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
+                    + ", which is less than the batch size of " + options.batchMax
+                    + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
+        }
+    }
+
+    <A> Handle<A> deploy(Serving serving, ActorFactory<? extends A> factory) {
+        checkConsistent();
+        DeployedModel.checkServer(options.model, options.mlflow);
+        if (options.model.isEmpty())
+            return serving.pins().around(name, Optional.empty(), () -> start(serving, factory));
+        try (var model = DeployedModel.fetch(serving.pins().mobula(), options.model.get(), options.mlflow)) {
+            Optional<String> chosen = Optional.of(model.reference());
+            DeploymentDraft whole =
+                    withReadyRoutes(model).withFile(model.folder()).with(o -> o.model = chosen);
+            whole.checkConsistent();
+            return serving.pins().around(name, chosen, () -> whole.start(serving, factory));
+        }
+    }
+
+    /** Adds the routes of a {@link ModelServer}. Stored deployments refer to its two methods by their names. */
+    private DeploymentDraft withReadyRoutes(DeployedModel model) {
+        if (type != ModelServer.class) return this;
+        Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
+        Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
+        return with(new RouteDraft.Batched(checked("/" + name), Map.class, rows))
+                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors, false));
+    }
+
+    private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
+        serving.check(options.choose(factory));
+        for (RouteDraft route : routes) serving.check(route.body());
+        List<Facts.Path> paths =
+                routes.stream().flatMap(route -> route.path(name).stream()).toList();
+        List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
+        Optional<ModelSignature> model =
+                routes.stream().flatMap(route -> route.model().stream()).findFirst();
+        var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
+        try (var progress = new DeployLog(name)) {
+            progress.stage(() -> "reading its files");
+            var blueprints = new Blueprints(
+                    name,
+                    Blueprint.of(options.choose(factory)),
+                    specs,
+                    options.each,
+                    options.maxOngoing,
+                    serving.read(name, options.files),
+                    options.environment,
+                    options.drainTimeout,
+                    options.model);
+            return serving.deploy(facts, blueprints, progress);
+        }
+    }
+}
