@@ -7,6 +7,7 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Digests;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.KeptArtifacts;
@@ -222,7 +223,7 @@ public abstract class ArtifactStore {
             store.renewArtifact(saved.sha256());
             return true;
         } catch (IOException | RuntimeException failure) {
-            LOG.warn("Could not check {}, so its step runs again: {}", saved.location(), failure.toString());
+            RunWarnings.warn(LOG, "Could not check " + saved.location() + ", so its step runs again: " + failure);
             return false;
         }
     }
@@ -233,7 +234,8 @@ public abstract class ArtifactStore {
             renewAge(key(sha256));
             renewAge(ProducerFile.key(sha256));
         } catch (IOException failure) {
-            LOG.warn("Could not renew the age of {}, which is in use: {}", location(key(sha256)), failure.toString());
+            RunWarnings.warn(
+                    LOG, "Could not renew the age of " + location(key(sha256)) + ", which is in use: " + failure);
         }
     }
 }

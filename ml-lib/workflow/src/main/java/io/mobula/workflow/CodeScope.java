@@ -10,6 +10,7 @@ import io.mobula.run.exec.StepSequence;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.host.CurrentRun;
 import io.mobula.run.log.Ending;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import java.util.List;
@@ -149,7 +150,7 @@ final class CodeScope implements CurrentRun {
     private Cancelled cancelled(String path, StepFailure failure) {
         if (++cancels > 1 && cancels <= MAX_LEFT_OUT) {
             LocalSteps.skip(scope, path, LocalSteps.AFTER_CANCEL);
-            LOG.warn("Run {} leaves out step {}: {}", scope.runId(), path, LocalSteps.AFTER_CANCEL);
+            RunWarnings.warn(LOG, "Run " + scope.runId() + " leaves out step " + path + ": " + LocalSteps.AFTER_CANCEL);
         }
         return new Cancelled(failure);
     }

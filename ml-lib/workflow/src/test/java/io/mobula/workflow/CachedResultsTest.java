@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,15 +105,53 @@ class CachedResultsTest {
                         letter -> w.task("fill").cache(DAY).run(() -> undeclared + letter.repeat(1 << 20))));
         assertEquals(2, run(mobula, workflow.catalog(sharingCatalog())).size());
 
-        var text = new StringWriter();
-        var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
-        assertEquals(0, new RunsCommand().run(List.of("logs", "large-1"), terminal), text::toString);
+        String text = logs(mobula, "large-1");
         List<String> warnings =
-                text.toString().lines().filter(line -> line.contains("Warning")).toList();
+                text.lines().filter(line -> line.contains("Warning")).toList();
 
-        assertEquals(2, warnings.size(), text::toString);
-        assertTrue(text.toString().contains("is cached and uses the path " + undeclared), text::toString);
-        assertTrue(text.toString().contains("does not share its result, because its result is larger"), text::toString);
+        assertEquals(2, warnings.size(), text);
+        assertTrue(text.contains("is cached and uses the path " + undeclared), text);
+        assertTrue(text.contains("does not share its result, because its result is larger"), text);
+    }
+
+    @Test
+    void aSharedCacheThatCannotBeReadIsNamedOnceInTheLogOfTheStep() throws IOException {
+        Workflow<Void, List<Integer>> workflow = Workflow.<Void, List<Integer>>durable(
+                        "shared",
+                        (w, _) -> w.map(
+                                "each",
+                                List.of(1, 2),
+                                item -> w.task("copy").cache(DAY).run(() -> item)))
+                .catalog(sharingCatalog());
+        assertEquals(List.of(1, 2), run(mobula, workflow));
+        try (Stream<Path> files = Files.walk(folder.resolve("store"))) {
+            for (Path entry : files.filter(Files::isRegularFile).toList()) {
+                if (!folder.relativize(entry).toString().contains("cache")) continue;
+                Files.delete(entry);
+                Files.createSymbolicLink(entry, entry);
+            }
+        }
+
+        try (Mobula other = connect("second")) {
+            assertEquals(List.of(1, 2), run(other, workflow));
+
+            String text = logs(other, "shared-1", "each/copy");
+            assertEquals(
+                    1,
+                    text.lines()
+                            .filter(line -> line.contains("could not read the shared cache"))
+                            .count(),
+                    text);
+        }
+    }
+
+    private static String logs(Mobula program, String... arguments) {
+        var text = new StringWriter();
+        var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), program);
+        List<String> words =
+                Stream.concat(Stream.of("logs"), Stream.of(arguments)).toList();
+        assertEquals(0, new RunsCommand().run(words, terminal), text::toString);
+        return text.toString();
     }
 
     @Test

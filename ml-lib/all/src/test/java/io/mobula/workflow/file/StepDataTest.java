@@ -6,9 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.Command;
@@ -28,7 +25,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Output, files and answers on their way to the next step and to the user. */
 class StepDataTest extends FileTests {
@@ -173,21 +169,22 @@ class StepDataTest extends FileTests {
     }
 
     @Test
-    void aRepeatedKeyBetweenStepsIsLogged() {
-        var logged = new ListAppender<ILoggingEvent>();
-        var log = (Logger) LoggerFactory.getLogger("io.mobula.workflow.file.expression");
-        logged.start();
-        log.addAppender(logged);
-        try {
-            assertEquals("true", result("""
-                    steps:
-                      a: {command: [echo, '{"id": 4, "id": 5}']}
-                    result: ${{ steps.a.json.id == 5 }}
-                    """));
-        } finally {
-            log.detachAppender(logged);
-        }
-        assertContains("has a key twice", logged.list.getFirst().getFormattedMessage());
+    void aRepeatedKeyBetweenStepsIsInTheLogOfTheRunOnceAlsoAfterARetry() {
+        Printed failed = run("""
+                steps:
+                  a: {command: [echo, '{"id": 4, "id": 5}']}
+                  b: {when: "${{ steps.a.json.id == 5 }}", command: ["false"]}
+                """);
+        Printed retried = command(() -> mobula, "run", folder.resolve("w.yaml"), "--retry", "data-1");
+
+        for (Printed printed : List.of(failed, retried))
+            assertEquals(
+                    1,
+                    printed.err()
+                            .lines()
+                            .filter(line -> line.matches(".*\\| Warning: .*has a key twice.*"))
+                            .count(),
+                    printed.err());
     }
 
     @Test

@@ -18,7 +18,7 @@ public record KeyDigests(String whole, String declared) {
         if (options.cache().isEmpty() && options.files().isEmpty()) return new KeyDigests("", "");
         try {
             var call = new CacheKey.Call(code.method(), code.arguments(), options.files());
-            var key = new CacheKey(call, scope.values(), scope.run.cache.digests);
+            var key = new CacheKey(call, scope.values(), scope.run.argumentDigests);
             List<String> texts = options.cache().map(TaskOptions.Caching::keys).orElse(List.of());
             return new KeyDigests(digest(key.hashes().getFirst(), texts), digest(key.filesHash(), texts));
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {

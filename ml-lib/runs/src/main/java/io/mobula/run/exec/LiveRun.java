@@ -1,6 +1,7 @@
 package io.mobula.run.exec;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Request;
 import io.mobula.run.host.Hosts;
@@ -17,6 +18,7 @@ import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -52,8 +54,9 @@ public final class LiveRun {
     final Optional<RunTrace> trace;
     final SignalInbox signals;
     final RunAssets assets;
+    final RunWarnings warnings;
     final LeftOutSteps leftOut = new LeftOutSteps();
-    final TaskCache.OfRun cache = new TaskCache.OfRun();
+    final ArgumentDigests argumentDigests = new ArgumentDigests();
     final RetryPauses retryPauses = new RetryPauses();
     /** Cancelled when the run ends here in any way. Only this cancels cleanup steps. */
     final Cancellation life = new Cancellation();
@@ -83,6 +86,7 @@ public final class LiveRun {
         this.id = identity.id();
         this.program = stored.summary().program();
         this.assets = new RunAssets(RecordJournal.of(services.storage()));
+        this.warnings = new RunWarnings(store, id);
         Commands commands = store.commands(id);
         if (commands.origin().isPresent() && !services.hooks().isDryRun())
             new CopiedEvents(store, services.storage()).finish(id);
@@ -254,7 +258,7 @@ public final class LiveRun {
         Threads.start(hooks().tracked(() -> {
             try {
                 checkAlive();
-                work.run();
+                RunWarnings.heardBy(this::warn).run(work);
             } catch (RuntimeException | Error thrown) {
                 if (!ending.get())
                     halt(new Values(services.storage(), getClass().getClassLoader()).failure("", thrown));
@@ -262,6 +266,10 @@ public final class LiveRun {
                 Reactions.done();
             }
         }));
+    }
+
+    private void warn(String text) {
+        if (!replay.isDry()) warnings.event("", text).ifPresent(writer::append);
     }
 
     /** Ends the run at once as failed. Returns the error that ends the calling thread. */

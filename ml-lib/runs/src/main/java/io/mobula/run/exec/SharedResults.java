@@ -3,6 +3,7 @@ package io.mobula.run.exec;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.ArtifactUse;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import java.io.IOException;
@@ -31,11 +32,9 @@ record SharedResults(Scope scope, TaskPlaces places) {
                     .filter(entry -> entry.versions().stream()
                             .allMatch(made -> !made.isTooOld(scope.run.now()) && isThere(made, entry.result())));
         } catch (IOException | RuntimeException failure) {
-            LOG.warn(
-                    "Step {} of {} could not read the shared cache: {}",
-                    scope.path(),
-                    scope.run.id,
-                    failure.toString());
+            RunWarnings.warn(
+                    LOG,
+                    "Step " + scope.path() + " of " + scope.run.id + " could not read the shared cache: " + failure);
             return Optional.empty();
         }
     }

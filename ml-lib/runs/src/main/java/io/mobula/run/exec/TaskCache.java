@@ -6,8 +6,8 @@ import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepCache;
-import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.io.IOException;
@@ -15,23 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds and stores the cached result of one task. Does nothing if the task has no cache. Confined to its thread. */
 final class TaskCache {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCache.class);
-
-    /** The state that the cached tasks of one run share. */
-    static final class OfRun {
-        final ArgumentDigests digests = new ArgumentDigests();
-        /** The names of the steps that have been warned. A map warns once for all its items. */
-        private final Set<String> warnedOfKey = ConcurrentHashMap.newKeySet();
-
-        private final Set<String> warnedOfSharing = ConcurrentHashMap.newKeySet();
-    }
 
     /** A result to reuse, and the events to write after the step's end. */
     record Hit(Value value, List<RunEvent> events) {}
@@ -41,7 +30,9 @@ final class TaskCache {
     private final AssetOutputs outputs;
     private final TaskPlaces places;
     private final StepCache store;
-    private final List<String> warnings = new ArrayList<>();
+    /** The warnings that wait for the beginning of the attempt, so that they become a part of its output. */
+    private final List<RunEvent> warnings = new ArrayList<>();
+
     private Optional<CacheKey> key = Optional.empty();
     private boolean isKeyMade;
 
@@ -60,31 +51,36 @@ final class TaskCache {
         if (scope.options.cache().isEmpty()) return;
         var call = new CacheKey.Call(code.method(), code.arguments(), scope.options.files());
         try {
-            key = Optional.of(new CacheKey(call, scope.values(), scope.run.cache.digests));
-            warnings.addAll(key.get().warnings());
+            key = Optional.of(new CacheKey(call, scope.values(), scope.run.argumentDigests));
+            key.get().warnings().forEach(this::warn);
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
-            warnings.add("runs without its cache, because a part of its key cannot be read: " + unreadable);
+            warn("runs without its cache, because a part of its key cannot be read: " + unreadable);
         }
     }
 
-    /** Logs the warnings about the key, and returns them as lines for the step's own log. */
+    /** The new lines for the step's log. */
     List<RunEvent> takeWarnings() {
-        if (warnings.isEmpty()) return List.of();
-        var lines = new ArrayList<RunEvent>();
-        if (scope.run.cache.warnedOfKey.add(StepPaths.label(scope.path())))
-            for (String warning : warnings) lines.add(warn(warning));
+        var lines = List.copyOf(warnings);
         warnings.clear();
         return lines;
     }
 
-    private RunEvent warn(String warning) {
-        LOG.warn("Step {} of {} {}", scope.path(), scope.run.id, warning);
-        return new RunEvent.Printed(scope.path(), "Warning: this step " + warning + "\n");
+    private void warn(String warning) {
+        scope.run.warnings.event(scope.path(), "this step " + warning).ifPresent(line -> {
+            LOG.warn("Step {} of {} {}", scope.path(), scope.run.id, warning);
+            warnings.add(line);
+        });
+    }
+
+    /** Keeps the warnings of a check for the step's log. */
+    private ScopedValue.Carrier listening() {
+        return RunWarnings.heardBy(
+                text -> scope.run.warnings.event(scope.path(), text).ifPresent(warnings::add));
     }
 
     Optional<Hit> find() {
         for (String hash : key.map(CacheKey::hashes).orElse(List.of())) {
-            Optional<Hit> hit = find(text(hash));
+            Optional<Hit> hit = listening().call(() -> find(text(hash)));
             if (hit.isPresent()) return hit;
         }
         return Optional.empty();
@@ -105,8 +101,10 @@ final class TaskCache {
         if (scope.places.isEmpty() || key.isEmpty() || outputs.isForced()) return Optional.empty();
         for (String hash : key.map(CacheKey::hashes).orElse(List.of())) {
             Duration age = scope.options.cache().orElseThrow().age();
-            Optional<SharedCache.Entry> entry =
-                    new SharedResults(scope, places).find(text(hash), age).filter(found -> isUsable(found.result()));
+            Optional<SharedCache.Entry> entry = listening()
+                    .call(() -> new SharedResults(scope, places)
+                            .find(text(hash), age)
+                            .filter(found -> isUsable(found.result())));
             if (entry.isEmpty()) continue;
             SharedCache.Entry own = entry.get().from(new ArtifactUse.Origin(scope.run.id, scope.path()));
             store.put(own.key(), own.result(), age, own.madeMillis());
@@ -143,10 +141,10 @@ final class TaskCache {
     void put(String key, StepCache.Entry entry) {
         Duration age = scope.options.cache().orElseThrow().age();
         store.put(key, entry, age, scope.run.now());
-        new SharedResults(scope, places).put(key, entry, age).ifPresent(why -> {
-            if (scope.run.cache.warnedOfSharing.add(StepPaths.label(scope.path())))
-                scope.run.writer.append(warn("does not share its result, because " + why));
-        });
+        new SharedResults(scope, places)
+                .put(key, entry, age)
+                .ifPresent(why -> warn("does not share its result, because " + why));
+        takeWarnings().forEach(scope.run.writer::append);
     }
 
     private String text(String hash) {

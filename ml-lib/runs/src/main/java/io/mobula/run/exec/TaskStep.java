@@ -183,6 +183,7 @@ public final class TaskStep {
     /** Ends the step with a result from another journal, and records its versions in this one. */
     private StepHistory reuse(StepHistory step, SharedCache.Entry entry) {
         run.writer.append(step.began());
+        cache.takeWarnings().forEach(run.writer::append);
         for (ArtifactUse use : entry.result().artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
         var reports = new HashMap<String, VersionReport>();
         entry.versions().forEach(made -> reports.put(made.asset(), made.report()));

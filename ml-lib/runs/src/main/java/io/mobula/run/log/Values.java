@@ -108,7 +108,9 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
                 return storage.load(value, classes);
             } catch (ObjectLostException missing) {
                 if (System.nanoTime() - startNanos >= patience.toNanos()) throw missing;
-                if (first) LOG.warn("Waiting up to {} s for a value: {}", patience.toSeconds(), missing.detail());
+                if (first)
+                    RunWarnings.warn(
+                            LOG, "Waiting up to " + patience.toSeconds() + " s for a value: " + missing.detail());
                 LockSupport.parkNanos(POLL.toNanos());
                 if (Thread.currentThread().isInterrupted()) throw missing;
             }

@@ -2,6 +2,7 @@ package io.mobula.workflow.container;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.ArtifactUse;
+import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.Value;
 import java.io.IOException;
 import java.util.Optional;
@@ -50,11 +51,13 @@ public record Image(String name, String sha256, long sizeBytes, String source) {
         if (!use.location().equals(LOCATION + use.name())) return false;
         if (!isFile(use.name()) && use.name().contains("@sha256:")) return false;
         try {
-            return !MovingTags.findCurrent(Engines.ofNode(), use.name(), run, LOG::warn)
+            return !MovingTags.findCurrent(Engines.ofNode(), use.name(), run, text -> RunWarnings.warn(LOG, text))
                     .map(Image::sha256)
                     .equals(Optional.of(use.sha256()));
         } catch (IOException unknown) {
-            LOG.warn("Could not check the image {}, so its step runs again: {}", use.name(), unknown.getMessage());
+            RunWarnings.warn(
+                    LOG,
+                    "Could not check the image " + use.name() + ", so its step runs again: " + unknown.getMessage());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
