@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -184,4 +185,13 @@ public interface RunStorage {
      * the journal still works. A node waits at most two seconds for the actions of a job.
      */
     void beforeClose(Runnable action);
+
+    /**
+     * Embedded only: adds work that would outlive the program on a cluster to the one warning at the program's end.
+     * It replaces earlier work of this kind and name.
+     *
+     * @param kind a plural with a capital letter, such as "Triggers"
+     * @param isActive is asked at the end, while the journal still works
+     */
+    default void nameAtEnd(String kind, String name, BooleanSupplier isActive) {}
 }

@@ -3,6 +3,7 @@ package io.mobula.errors;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,10 @@ final class LoggedMessages extends AppenderBase<ILoggingEvent> implements AutoCl
     @Override
     protected void append(ILoggingEvent event) {
         messages.add(event.getFormattedMessage());
+    }
+
+    List<String> containing(String text) {
+        return messages.stream().filter(message -> message.contains(text)).toList();
     }
 
     /** Waits for a message that contains the text, and returns it. */

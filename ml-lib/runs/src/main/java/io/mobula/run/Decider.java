@@ -93,6 +93,7 @@ public final class Decider implements AutoCloseable {
     /** @param exit called when the decider has ended itself */
     static Decider start(Setup setup, String program, Runnable exit) {
         var decider = new Decider(setup, program, exit);
+        if (setup.storage().isEmbedded()) setup.storage().beforeClose(decider::nameUnfinishedRuns);
         setup.storage().beforeClose(decider::close);
         Threads.start(decider::live);
         return decider;
@@ -267,6 +268,13 @@ public final class Decider implements AutoCloseable {
         return Objects.requireNonNull(runs);
     }
 
+    private void nameUnfinishedRuns() {
+        LiveRuns present = runs;
+        if (present == null || ended.isDone()) return;
+        for (String id : present.unfinished())
+            setup.storage().nameAtEnd("Runs, until Workflows.startOnce or find continues them", id, () -> true);
+    }
+
     /** Stops deciding. Running steps are not touched. */
     @Override
     public void close() {
@@ -274,12 +282,6 @@ public final class Decider implements AutoCloseable {
         ready.complete(true);
         LiveRuns present = runs;
         if (present == null) return;
-        List<String> unfinished = setup.storage().isEmbedded() ? present.unfinished() : List.of();
-        if (!unfinished.isEmpty())
-            LOG.warn(
-                    "Without a cluster, runs stop with their program: {}{}. Workflows.startOnce or find continues them",
-                    unfinished.getFirst(),
-                    unfinished.size() > 1 ? " and " + (unfinished.size() - 1) + " more" : "");
         present.abandon()
                 .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .join();

@@ -7,12 +7,14 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
 import io.mobula.serve.util.Waits;
+import io.mobula.workflow.StepContext;
 import java.io.Serializable;
 import java.net.URI;
 import java.nio.file.Path;
@@ -196,6 +198,7 @@ final class Serving implements Serve {
             giveUp(facts.name(), version);
             throw failed;
         }
+        nameKeptAtEnd();
         return new RoutedHandle<>(facts.name(), controller, mobula, Optional.empty());
     }
 
@@ -319,7 +322,24 @@ final class Serving implements Serve {
         synchronized (lock) {
             kept = true;
         }
+        nameKeptAtEnd();
         return this;
+    }
+
+    private void nameKeptAtEnd() {
+        List<String> names;
+        synchronized (lock) {
+            names = kept ? List.copyOf(deployed.values()) : List.of();
+        }
+        // A step keeps a deployment for the later steps of the same program.
+        if (names.isEmpty() || StepContext.find().isPresent() || !FunctionCheck.isEmbedded(mobula)) return;
+        for (String name : names) RunStorage.of(namespace).nameAtEnd("Kept deployments", name, () -> has(name));
+    }
+
+    private boolean has(String deployment) {
+        synchronized (lock) {
+            return deployed.containsValue(deployment);
+        }
     }
 
     @Override
@@ -337,10 +357,7 @@ final class Serving implements Serve {
         try {
             if (!stays) remove(own);
             // The runs of finished rollouts would stay paused if they did not end before an embedded session.
-            else if (FunctionCheck.isEmbedded(mobula)) {
-                own.forEach(this::awaitGone);
-                KeptWithoutCluster.warnOf(own);
-            }
+            else if (FunctionCheck.isEmbedded(mobula)) own.forEach(this::awaitGone);
         } catch (MobulaException e) {
             LOG.warn("Could not remove all deployments when closing Serve: {}", e.getMessage());
         } finally {

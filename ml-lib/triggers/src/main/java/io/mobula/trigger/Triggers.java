@@ -179,8 +179,18 @@ public final class Triggers {
                 }
             }
         workflows.register(workflow);
-        if (client.storage().isEmbedded()) TriggersWithoutCluster.warnAtEnd(client, trigger.name());
+        if (client.storage().isEmbedded()) nameAtEnd(trigger.name());
         return registered.requireStartable(workflow.name());
+    }
+
+    private void nameAtEnd(String trigger) {
+        client.storage()
+                .nameAtEnd(
+                        "Triggers, until the program's next start",
+                        trigger,
+                        () -> store.find(trigger)
+                                .filter(found -> !found.state().paused())
+                                .isPresent());
     }
 
     private static List<String> secrets(Source source) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +152,11 @@ abstract class JobRunStorage implements RunStorage {
     public final Optional<String> projectLimit() {
         return Optional.ofNullable(
                 runtime.process().reports().resourceUsers().limited().get(runtime.job()));
+    }
+
+    @Override
+    public final void nameAtEnd(String kind, String name, BooleanSupplier isActive) {
+        runtime.stoppedWork().add(kind, name, isActive);
     }
 
     @Override

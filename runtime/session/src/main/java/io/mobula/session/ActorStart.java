@@ -19,9 +19,13 @@ import java.lang.ref.Reference;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Starts one actor: prepares its factory and registers it in the directory. */
 final class ActorStart {
+    /** The namespace of the actors that serve. The warning at the end of a program names their deployments instead. */
+    private static final String SERVING = "serve";
+
     private final MobulaSession session;
     private final JobRuntime runtime;
     private final ActorSettings settings;
@@ -55,7 +59,7 @@ final class ActorStart {
         CompletableFuture<DirectoryReply> answer = entry.register();
         if (settings.name().isEmpty()) return entry.handle();
         if (answered(answer, entry.spec) instanceof DirectoryReply.NameTaken(ActorRecord by)) throw taken(by);
-        return entry.handle();
+        return entry.started();
     }
 
     <A> ActorHandle<A> getOrStart(Class<A> type) {
@@ -65,7 +69,7 @@ final class ActorStart {
         Entry entry = entry(type.getName());
         return answered(entry.register(), entry.spec) instanceof DirectoryReply.NameTaken(ActorRecord by)
                 ? finding.handle(type, by) // another process has registered the name meanwhile
-                : entry.handle();
+                : entry.started();
     }
 
     private DirectoryReply answered(CompletableFuture<DirectoryReply> answer, ActorSpec spec) {
@@ -154,6 +158,17 @@ final class ActorStart {
             return answer.whenComplete((reply, _) -> {
                 if (!(reply instanceof DirectoryReply.Found)) OwnProcessRequest.end(process);
             });
+        }
+
+        /** The handle of an actor with a name, once the directory has accepted it. */
+        <A> ActorHandle<A> started() {
+            String namespace = ProjectNamespace.parse(spec.namespace()).name();
+            if (spec.detached() && runtime.isEmbedded() && !namespace.equals(SERVING)) {
+                var isAlive = new AtomicBoolean(true);
+                runtime.process().actors().callsTo(spec.id()).whenDead(() -> isAlive.set(false));
+                runtime.stoppedWork().add("Detached actors", spec.name(), isAlive::get);
+            }
+            return handle();
         }
 
         <A> ActorHandle<A> handle() {

@@ -38,6 +38,7 @@ public final class JobRuntime {
     private final Surroundings surroundings;
     private final Share share;
     private final MobulaSession root;
+    private final StoppedWork stoppedWork = new StoppedWork();
     private final JobEndActions beforeEnd = new JobEndActions();
     private final JobEndActions afterEnd = new JobEndActions();
 
@@ -238,6 +239,10 @@ public final class JobRuntime {
 
     public synchronized boolean recordsUnsavedRuns() {
         return runStorageFactory != null && (!isEmbedded() || hasDashboard);
+    }
+
+    public StoppedWork stoppedWork() {
+        return stoppedWork;
     }
 
     /** Actions that run when the job ends here, while its sessions still work. */

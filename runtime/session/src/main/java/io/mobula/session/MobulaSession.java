@@ -397,6 +397,8 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
     public void close() {
         if (RunningTask.current() != null || this != runtime().root()) return;
         runtime().warnings().await();
+        // The other actions come first, because they may add work.
+        runtime().beforeEnd().add(runtime().stoppedWork()::warn);
         runtime().beforeEnd().run();
         try {
             scope.closing().close();
