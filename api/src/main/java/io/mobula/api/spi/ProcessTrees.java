@@ -3,10 +3,17 @@ package io.mobula.api.spi;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists the processes that must end with a JVM. */
+/** Lists the processes that must end with a JVM, and lets others leave its session. */
 public final class ProcessTrees {
     /** An argument of each process that outlives its JVM in order to kill the programs of a command. */
     public static final String WATCHDOG = "mobula-watchdog";
+
+    /**
+     * For {@code perl -e}: becomes the program in its arguments, as the leader of a new session. macOS has Perl, but no
+     * {@code setsid}. The compiler copies a constant, so the libraries can use it on nodes of an earlier release.
+     */
+    public static final String PERL_SETSID =
+            "use POSIX (); POSIX::setsid(); exec {$ARGV[0]} @ARGV; print STDERR \"$ARGV[0]: $!\\n\"; exit 127";
 
     private ProcessTrees() {}
 

@@ -207,10 +207,10 @@ public final class RunClient {
 
     /** Stores a change. Returns false if the run or its decider has changed since the run was read. */
     public boolean tryChange(Stored run, Change wanted) {
-        List<RunCommand.Define> code = new Commands(wanted.commands()).ofType(RunCommand.Define.class);
-        RunSummary next = code.isEmpty()
-                ? wanted.summary()
-                : wanted.summary().withVersion(code.getLast().version());
+        RunSummary next = new Commands(wanted.commands())
+                .findDefinition()
+                .map(code -> wanted.summary().withVersion(code.version()))
+                .orElse(wanted.summary());
         Transaction change = run.ifUnchanged();
         // The decider of a live run cannot retire, so the command need not wait for it, even while it restarts.
         boolean keepsDecider = !storage.isEmbedded() && next.equals(run.summary());
@@ -243,8 +243,9 @@ public final class RunClient {
     }
 
     private RunCommand.Define definition(Change wanted) {
-        List<RunCommand.Define> given = new Commands(wanted.commands()).ofType(RunCommand.Define.class);
-        return given.isEmpty() ? store.commands(wanted.summary().id()).definition() : given.getLast();
+        return new Commands(wanted.commands())
+                .findDefinition()
+                .orElseGet(() -> store.commands(wanted.summary().id()).definition());
     }
 
     /** Why the run has failed or does not move; may be empty. */

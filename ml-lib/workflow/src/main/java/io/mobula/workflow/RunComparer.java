@@ -9,7 +9,6 @@ import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunSummary;
@@ -24,7 +23,7 @@ import java.util.Optional;
 record RunComparer(RunCopy run, DryRun.Outcome outcome, Values values) {
     static Comparison compare(RunClient client, Workflow<?, ?> workflow, RunCopy run, Values values) {
         if (!run.summary().identity().workflow().equals(workflow.name())
-                || run.commands().ofType(RunCommand.Define.class).isEmpty())
+                || run.commands().findDefinition().isEmpty())
             throw new WorkflowException(
                     WorkflowException.Code.RUN_UNKNOWN,
                     "Run " + PrintableText.of(run.summary().id()) + " is not a run of " + workflow);

@@ -9,6 +9,7 @@ import io.mobula.report.ClusterMemory;
 import io.mobula.report.ClusterMemory.Held;
 import io.mobula.report.ClusterMemory.Node;
 import io.mobula.report.ClusterMemory.Sum;
+import io.mobula.report.Counts;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -97,12 +98,11 @@ final class MemoryReport {
         if (node.lost() > 0)
             remark(
                     console,
-                    "%s: %s could not be read back from disk"
-                            .formatted(node.name(), Figures.count(node.lost(), "object")));
+                    "%s: %s could not be read back from disk".formatted(node.name(), Counts.of(node.lost(), "object")));
     }
 
     private static String waiting(long count) {
-        return count == 1 ? "1 put or fetch waits" : count + " puts and fetches wait";
+        return Counts.of(count, "put or fetch waits", "puts and fetches wait");
     }
 
     private static void remark(Console console, String text) {

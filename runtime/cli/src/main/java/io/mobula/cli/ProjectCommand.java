@@ -17,6 +17,7 @@ import io.mobula.cli.job.TokenSource;
 import io.mobula.cli.text.Figures;
 import io.mobula.report.ClusterStatus;
 import io.mobula.report.ClusterUse;
+import io.mobula.report.Counts;
 import io.mobula.report.Job;
 import java.util.List;
 import java.util.Optional;
@@ -236,7 +237,7 @@ final class ProjectCommand extends Subcommand implements Runnable {
             long actors = livingActors(project);
             if (storedBytes > 0 || actors > 0)
                 throw new CommandFailed("Project %s has %s of stored data and %s. Add --force to delete them for good."
-                        .formatted(name, Figures.bytes(storedBytes), Figures.count(actors, "living actor")));
+                        .formatted(name, Figures.bytes(storedBytes), Counts.of(actors, "living actor")));
         }
     }
 }

@@ -7,6 +7,7 @@ import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import io.mobula.report.ClusterStatus;
+import io.mobula.report.Counts;
 import io.mobula.report.GpuUse;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +31,7 @@ final class StatusReport {
         console.line("  %s  %s, %s of %s CPUs in use"
                 .formatted(
                         console.styled(Style.STRONG, "Cluster " + status.clusterId()),
-                        Figures.count(status.nodes().size(), "node"),
+                        Counts.of(status.nodes().size(), "node"),
                         Figures.amount(used),
                         Figures.amount(total)));
         console.line("");

@@ -1,11 +1,11 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.FileErrors;
 import io.mobula.cli.watch.TraceFile;
 import io.mobula.cli.watch.WatchSource.NodeSpans;
 import io.mobula.cli.watch.WatchSource.Trace;
+import io.mobula.report.Counts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -78,8 +78,6 @@ final class TimelineCommand extends ProjectTargetedCommand {
         int spans = trace.nodes().stream().mapToInt(node -> node.spans().size()).sum();
         console.line("%s: %s of %s. Open it in https://ui.perfetto.dev"
                 .formatted(
-                        path,
-                        Figures.count(spans, "span"),
-                        Figures.count(trace.nodes().size(), "node")));
+                        path, Counts.of(spans, "span"), Counts.of(trace.nodes().size(), "node")));
     }
 }

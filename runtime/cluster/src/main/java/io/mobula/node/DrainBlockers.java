@@ -3,6 +3,7 @@ package io.mobula.node;
 import io.mobula.core.host.HostCensus;
 import io.mobula.core.id.ActorId;
 import io.mobula.process.LocalProcess;
+import io.mobula.report.Counts;
 import io.mobula.session.error.ActorNames;
 import io.mobula.store.ObjectStore;
 import io.mobula.wire.EncodedWork;
@@ -45,17 +46,16 @@ final class DrainBlockers {
     static Optional<String> describe(Remaining left) {
         List<String> parts = new ArrayList<>();
         if (left.open() > 0)
-            parts.add(count(left.open(), "task or call", "tasks and calls") + " under way" + named(left.running()));
-        if (!left.actors().isEmpty()) parts.add(count(left.actors().size(), "actor", "actors") + named(left.actors()));
-        if (left.owned() > 0) parts.add(count(left.owned(), "task", "tasks") + " submitted by its tasks");
+            parts.add(Counts.of(left.open(), "task or call", "tasks and calls") + " under way" + named(left.running()));
+        if (!left.actors().isEmpty()) parts.add(Counts.of(left.actors().size(), "actor") + named(left.actors()));
+        if (left.owned() > 0) parts.add(Counts.of(left.owned(), "task") + " submitted by its tasks");
         if (left.stored().count() > 0)
-            parts.add(count(left.stored().count(), "object", "objects") + " of "
+            parts.add(Counts.of(left.stored().count(), "object") + " of "
                     + left.stored().bytes() + " bytes that others hold");
-        if (!left.jobs().isEmpty())
-            parts.add(count(left.jobs().size(), "submitted job", "submitted jobs") + named(left.jobs()));
+        if (!left.jobs().isEmpty()) parts.add(Counts.of(left.jobs().size(), "submitted job") + named(left.jobs()));
         if (left.durable() > 0)
-            parts.add(count(left.durable(), "durable value", "durable values") + " that too few other nodes have");
-        if (left.executors() > 0) parts.add(count(left.executors(), "process", "processes") + " of jobs");
+            parts.add(Counts.of(left.durable(), "durable value") + " that too few other nodes have");
+        if (left.executors() > 0) parts.add(Counts.of(left.executors(), "process", "processes") + " of jobs");
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", parts));
     }
 
@@ -80,9 +80,5 @@ final class DrainBlockers {
         if (names.isEmpty()) return "";
         String first = names.stream().limit(NAMED).collect(Collectors.joining(", "));
         return " (" + first + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "") + ")";
-    }
-
-    private static String count(long count, String one, String many) {
-        return count + " " + (count == 1 ? one : many);
     }
 }

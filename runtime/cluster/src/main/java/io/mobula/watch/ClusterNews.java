@@ -13,6 +13,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.owner.InternalCalls;
+import io.mobula.report.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -178,10 +179,6 @@ public final class ClusterNews {
         return "actor " + type + (spec.name().isEmpty() ? "" : " " + spec.name());
     }
 
-    private static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     private void group(GroupRecord group, List<Notice> news) {
         String state = group.epoch() + " " + group.state().getClass().getSimpleName();
         boolean over = group.isRemoved();
@@ -203,8 +200,12 @@ public final class ClusterNews {
                         "%s is ready: %s on %s"
                                 .formatted(
                                         title,
-                                        count(ready.nodes().size(), "bundle"),
-                                        count(ready.nodes().stream().distinct().count(), "node"))));
+                                        Counts.of(ready.nodes().size(), "bundle"),
+                                        Counts.of(
+                                                ready.nodes().stream()
+                                                        .distinct()
+                                                        .count(),
+                                                "node"))));
             case GroupRecord.Removed removed ->
                 news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + removed.why()));
         }

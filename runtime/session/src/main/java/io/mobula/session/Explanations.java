@@ -18,6 +18,7 @@ import io.mobula.core.waiting.WaitExplainer;
 import io.mobula.core.waiting.Waiters;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalProcess;
+import io.mobula.report.Counts;
 import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.session.error.ActorNames;
 import io.mobula.session.error.DeadActorMessages;
@@ -111,8 +112,8 @@ record Explanations(JobShare jobShare) {
             reasons.addAll(process.reports().waitReasons(queued));
             int before = accepted(queued, process);
             if (before > 0)
-                return cell.name() + " is queued behind " + before + (before == 1 ? " task" : " tasks")
-                        + " of its own program: it takes " + queued.demand();
+                return cell.name() + " is queued behind " + Counts.of(before, "task") + " of its own program: it takes "
+                        + queued.demand();
             var alone = new QueuedTasks(
                     queued.number(),
                     session.runtime().job(),

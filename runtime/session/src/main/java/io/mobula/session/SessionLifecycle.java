@@ -4,6 +4,7 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.process.LocalProcess;
+import io.mobula.report.Counts;
 import io.mobula.system.LazyLogger;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public final class SessionLifecycle {
     }
 
     static String warning(long unended, String cluster) {
-        return (unended == 1 ? "1 task" : unended + " tasks") + " had not ended when the session (" + cluster
+        return Counts.of(unended, "task") + " had not ended when the session (" + cluster
                 + ") was closed, and " + (unended == 1 ? "is" : "are")
                 + " cancelled. Unless the program has failed, call get() or await() for what you need before close()";
     }

@@ -11,6 +11,7 @@ import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Tokens;
 import io.mobula.cli.text.Figures;
 import io.mobula.journal.JournalExport;
+import io.mobula.report.Counts;
 import io.mobula.run.cli.Console;
 import io.mobula.trigger.core.Cron;
 import java.io.IOException;
@@ -107,7 +108,7 @@ record BackupActions(Console console) {
         try (BackupArchive archive = place.openArchive()) {
             BackupManifest backup = archive.manifest();
             console.print("The backup of cluster %s from %s is undamaged. It has %s."
-                    .formatted(backup.cluster(), time(backup.time()), Figures.count(backup.values(), "value")));
+                    .formatted(backup.cluster(), time(backup.time()), Counts.of(backup.values(), "value")));
             warnOfLosses(backup.lostValues());
         } catch (IOException failure) {
             throw BackupFailures.of("Cannot verify " + location, failure);
@@ -282,8 +283,8 @@ record BackupActions(Console console) {
 
     private void warnOfLosses(int values) {
         if (values > 0)
-            console.warn("Warning: the backup lacks %s that no node had any more."
-                    .formatted(Figures.count(values, "value")));
+            console.warn(
+                    "Warning: the backup lacks %s that no node had any more.".formatted(Counts.of(values, "value")));
     }
 
     private static Instant time(Instant exact) {

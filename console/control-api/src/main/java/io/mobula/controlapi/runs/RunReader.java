@@ -9,7 +9,6 @@ import io.mobula.run.RunClient;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.FileStep;
-import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
@@ -202,8 +201,11 @@ final class RunReader {
     }
 
     private Map<String, FileStep> readFileSteps(String id) {
-        List<RunCommand.Define> code = client.store().commands(id).ofType(RunCommand.Define.class);
-        return code.isEmpty() ? Map.of() : StoredFileSteps.of(code.getLast(), client.storage());
+        return client.store()
+                .commands(id)
+                .findDefinition()
+                .map(code -> StoredFileSteps.of(code, client.storage()))
+                .orElse(Map.of());
     }
 
     StepSnapshot steps(RunView run) {

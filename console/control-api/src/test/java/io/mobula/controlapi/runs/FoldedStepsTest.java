@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.ApiFixture;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.WorkflowFile;
 import java.io.IOException;
@@ -42,16 +45,19 @@ class FoldedStepsTest {
         return api.get("/api/v1/" + path).ok();
     }
 
-    private static JsonNode await(String path, Predicate<JsonNode> isReady) throws InterruptedException {
+    /** Asks again whenever the run has a new event. */
+    private static JsonNode await(String run, String part, Predicate<JsonNode> isReady) {
+        RecordJournal journal = RecordJournal.of(RunStorage.of(api.session()));
         while (true) {
-            JsonNode answer = get(path);
+            long version = journal.version(Streams.EVENTS.of(run));
+            JsonNode answer = get("runs/" + run + part);
             if (isReady.test(answer)) return answer;
-            Thread.sleep(20);
+            journal.changed(Streams.EVENTS.of(run), version).join();
         }
     }
 
-    private static JsonNode awaitState(String run, String state) throws InterruptedException {
-        return await("runs/" + run, now -> now.at("/run/state").asString().equals(state));
+    private static JsonNode awaitState(String run, String state) {
+        return await(run, "", now -> now.at("/run/state").asString().equals(state));
     }
 
     private static List<String> texts(JsonNode items, String pointer) {
@@ -81,7 +87,8 @@ class FoldedStepsTest {
     void allRoundsOfAWaitAreOneStepThatNamesTheOtherWorkflow() throws Exception {
         run("report", "w: {wait-for: {workflow: extract, every: 100ms}}");
         JsonNode progress = await(
-                "runs/report-1/progress?fold=true",
+                "report-1",
+                "/progress?fold=true",
                 now -> now.at("/waits/0/poll/checks").asInt(0) > 3);
 
         assertEquals(1, progress.get("steps").asInt());

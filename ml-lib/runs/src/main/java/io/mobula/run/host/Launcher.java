@@ -2,6 +2,7 @@ package io.mobula.run.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.ShellWords;
 import java.io.File;
 import java.io.IOException;
@@ -36,10 +37,8 @@ record Launcher(List<String> prefix) {
                     .or(Launcher::withPerl)
                     .orElse(new Launcher(List.of()));
 
-    /** macOS has Perl, but no {@code setsid}. */
     static Optional<Launcher> withPerl() {
-        String script = "POSIX::setsid(); exec {$ARGV[0]} @ARGV; print STDERR \"$ARGV[0]: $!\\n\"; exit 127";
-        return find("perl").map(perl -> new Launcher(List.of(perl, "-MPOSIX ()", "-e", script, "--")));
+        return find("perl").map(perl -> new Launcher(List.of(perl, "-e", ProcessTrees.PERL_SETSID, "--")));
     }
 
     /** Finds a program on the PATH of this process. */

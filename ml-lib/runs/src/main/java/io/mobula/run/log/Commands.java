@@ -10,7 +10,12 @@ public record Commands(List<RunCommand> all) {
     }
 
     public RunCommand.Define definition() {
-        return ofType(RunCommand.Define.class).getLast();
+        return findDefinition().orElseThrow();
+    }
+
+    /** The newest code. A run that exists only within its program has none. */
+    public Optional<RunCommand.Define> findDefinition() {
+        return ofType(RunCommand.Define.class).reversed().stream().findFirst();
     }
 
     /** The version of the workflow with which an attempt has begun. */

@@ -75,13 +75,10 @@ public record RunHints(RunClient client, String id) {
 
     /** The checks that are stored with the run's code; none if they cannot be read, because a hint must not fail. */
     JsonChecks checks() {
-        List<RunCommand.Define> code = client.store().commands(id).ofType(RunCommand.Define.class);
+        Optional<RunCommand.Define> code = client.store().commands(id).findDefinition();
+        var values = new Values(client.storage(), ClassLoader.getPlatformClassLoader());
         try {
-            return code.isEmpty()
-                    ? JsonChecks.NONE
-                    : JsonChecks.load(
-                            code.getLast().checks(),
-                            new Values(client.storage(), ClassLoader.getPlatformClassLoader()));
+            return code.map(newest -> JsonChecks.load(newest.checks(), values)).orElse(JsonChecks.NONE);
         } catch (MobulaException unreadable) {
             return JsonChecks.NONE;
         }

@@ -4,6 +4,7 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.Values;
+import io.mobula.run.view.Words;
 import io.mobula.trigger.Overlap;
 import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.files.Listing;
@@ -54,12 +55,13 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
 
     private List<String> describe(long queued, Optional<Source> next) {
         var items = new ArrayList<String>();
-        addCount(items, queued, "queued cause", "queued causes");
+        if (queued > 0) items.add(Words.count(queued, "queued cause"));
         Source source = trigger.definition().source();
         boolean holdsBack =
                 trigger.state().paused() || !trigger.state().problem().isEmpty();
         if (!holdsBack || next.map(Source::subject).equals(Optional.of(source.subject()))) return items;
-        if (source instanceof Source.RunEnds ends) addCount(items, count(ends), "end of a run", "ends of runs");
+        long endedRuns = source instanceof Source.RunEnds ends ? count(ends) : 0;
+        if (endedRuns > 0) items.add(Words.count(endedRuns, "end of a run", "ends of runs"));
         if (source instanceof Source.NewFiles files) addFiles(items, files, next);
         return items;
     }
@@ -91,7 +93,7 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
                     .map(ListedFile::fingerprint)
                     .filter(file -> !safe.contains(file) && !known.contains(file))
                     .count();
-            addCount(items, count, "new file", "new files");
+            if (count > 0) items.add(Words.count(count, "new file"));
         } catch (IOException | ConnectionException hidden) {
             if (mayBeElsewhere) items.add(UNKNOWN_FILES);
         }
@@ -99,9 +101,5 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
 
     private Listing list(Source.NewFiles source, OptionalLong movedBeforeMillis) throws IOException {
         return ChangedFiles.list(source, client.storage().secrets(), movedBeforeMillis);
-    }
-
-    private static void addCount(List<String> items, long count, String one, String several) {
-        if (count > 0) items.add(count + " " + (count == 1 ? one : several));
     }
 }

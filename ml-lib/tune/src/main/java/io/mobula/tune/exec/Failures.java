@@ -1,5 +1,6 @@
 package io.mobula.tune.exec;
 
+import io.mobula.run.view.Words;
 import io.mobula.tune.Result;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.TrialStatus;
@@ -56,7 +57,7 @@ public final class Failures {
     }
 
     private static String trials(long count) {
-        return count == 1 ? " (1 trial)" : " (%,d trials)".formatted(count);
+        return " (" + Words.count(count, "trial") + ")";
     }
 
     /** The first line of the trial's cause. */

@@ -4,6 +4,7 @@ import io.mobula.run.progress.PlainValues;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressSource;
 import io.mobula.run.progress.Series;
+import io.mobula.run.view.Words;
 import io.mobula.tune.Result;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.core.Phase;
@@ -18,7 +19,6 @@ import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.SweepDefinition;
 import io.mobula.tune.state.TrialRecords;
-import io.mobula.tune.view.Text;
 import io.mobula.workflow.StepContext;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -170,7 +170,7 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
     }
 
     private static String waiting(long trials) {
-        return trials == 1 ? "1 trial waits" : Text.format("%,d trials wait", trials);
+        return Words.count(trials, "trial waits", "trials wait");
     }
 
     private String resources() {

@@ -2,6 +2,7 @@ package io.mobula.workflow.cli;
 
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
+import io.mobula.run.view.Words;
 import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.FolderSnapshot;
@@ -89,8 +90,7 @@ public interface FolderActions {
         if (file.isEmpty()) files.copyTo(Path.of(target));
         else if (Files.notExists(Path.of(target))) files.copyFile(file.get(), Path.of(target));
         else throw new IllegalArgumentException(target + " exists already. Give the name of a new file");
-        console()
-                .print("Copied " + file.orElse(FolderReports.count(files.fileCount(), "file")) + " to " + target + ".");
+        console().print("Copied " + file.orElse(Words.count(files.fileCount(), "file")) + " to " + target + ".");
     }
 
     @Command(name = "history", description = "List the commits of a versioned folder.")

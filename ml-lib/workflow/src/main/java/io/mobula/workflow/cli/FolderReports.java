@@ -18,7 +18,6 @@ import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ record FolderReports(Console console) {
         console.print("Version %s has %s: %s."
                 .formatted(
                         digits(after.id()),
-                        count(after.fileCount(), "file"),
+                        Words.count(after.fileCount(), "file"),
                         changes.isEmpty() ? "none has changed" : changes));
     }
 
@@ -103,14 +102,10 @@ record FolderReports(Console console) {
         console.print("%s %s and %s, with %s. Versions, runs, caches and the grace period keep %s."
                 .formatted(
                         verb,
-                        count(result.snapshots(), "snapshot"),
-                        count(result.files(), "file"),
+                        Words.count(result.snapshots(), "snapshot"),
+                        Words.count(result.files(), "file"),
                         ArtifactReports.size(result.sizeBytes()),
-                        count(result.keptSnapshots(), "snapshot")));
-    }
-
-    static String count(long number, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+                        Words.count(result.keptSnapshots(), "snapshot")));
     }
 
     private Stream<String> row(AssetVersion commit) {

@@ -1,12 +1,13 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.api.spi.ProcessTrees;
+import io.mobula.api.spi.SearchPath;
 import io.mobula.cli.cluster.SupervisorState.Phase;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,6 @@ import java.util.Optional;
 /** Starts a cluster in the background: starts the supervisor as a separate process, detached from the terminal, and waits until the cluster is up. */
 public final class BackgroundUp {
     private static final long POLL_EVERY_MILLIS = 50;
-
-    /** The ways to start a program in a session of its own. macOS has Perl, but no {@code setsid}. */
-    private static final List<List<String>> NEW_SESSION = List.of(
-            List.of("/usr/bin/setsid"),
-            List.of("/bin/setsid"),
-            List.of("/usr/bin/perl", "-MPOSIX ()", "-e", "POSIX::setsid(); exec {$ARGV[0]} @ARGV; exit 127", "--"));
 
     private BackgroundUp() {}
 
@@ -66,12 +61,8 @@ public final class BackgroundUp {
     }
 
     private static Process launch(ClusterFolder folder, String mainClass, List<String> arguments) {
-        List<String> command = new ArrayList<>();
         // A session of its own, so that closing the terminal does not end the cluster.
-        NEW_SESSION.stream()
-                .filter(words -> Files.isExecutable(Path.of(words.getFirst())))
-                .findFirst()
-                .ifPresent(command::addAll);
+        var command = new ArrayList<>(newSession("/usr/bin:/bin"));
         command.addAll(JvmCommand.small().running(mainClass, arguments));
         try {
             ClusterFolder.createPrivateFolder(folder.logs());
@@ -84,6 +75,15 @@ public final class BackgroundUp {
         } catch (IOException failed) {
             throw CommandFailed.of("Cannot start the cluster's supervisor process", failed);
         }
+    }
+
+    /** The words that start a program in a session of its own, with a tool from these folders; none without a tool. */
+    static List<String> newSession(String folders) {
+        return SearchPath.find("setsid", folders)
+                .map(setsid -> List.of(setsid.toString()))
+                .or(() -> SearchPath.find("perl", folders)
+                        .map(perl -> List.of(perl.toString(), "-e", ProcessTrees.PERL_SETSID, "--")))
+                .orElse(List.of());
     }
 
     /** Shows the whole log of a supervisor that has reported no failure, such as one whose JVM could not start. */

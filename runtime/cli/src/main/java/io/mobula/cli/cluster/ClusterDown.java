@@ -1,7 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.cli.text.Console;
-import io.mobula.cli.text.Figures;
+import io.mobula.report.Counts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +23,7 @@ public final class ClusterDown {
         Optional<ProcessHandle> supervisor = ProcessHandle.of(state.get().pid());
         if (supervisor.isPresent()) stop(supervisor.get());
         console.line("The cluster has stopped (%s)."
-                .formatted(Figures.count(state.get().nodes().size(), "node")));
+                .formatted(Counts.of(state.get().nodes().size(), "node")));
     }
 
     private static void stop(ProcessHandle supervisor) throws InterruptedException {

@@ -7,6 +7,7 @@ import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import io.mobula.config.ApiConfig;
+import io.mobula.report.Counts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class ClusterReport {
                 state.nodes().stream().mapToDouble(SupervisorState.Node::cpus).sum();
         console.line("");
         console.line("  " + console.styled(Style.STRONG, missing.isEmpty() ? "Mobula is up" : "The nodes run") + ": "
-                + Figures.count(state.nodes().size(), "node") + ", " + Figures.amount(cpus) + " CPUs");
+                + Counts.of(state.nodes().size(), "node") + ", " + Figures.amount(cpus) + " CPUs");
         missing.ifPresent(part -> {
             console.line("  Still waiting for " + part + ".");
             console.line(

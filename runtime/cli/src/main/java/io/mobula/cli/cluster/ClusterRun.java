@@ -3,11 +3,11 @@ package io.mobula.cli.cluster;
 import io.mobula.api.error.CodedException;
 import io.mobula.cli.cluster.SupervisorState.Phase;
 import io.mobula.cli.text.Console;
-import io.mobula.cli.text.Figures;
 import io.mobula.config.ConfigInvalidException;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.JobProcesses;
+import io.mobula.report.Counts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -204,7 +204,7 @@ public final class ClusterRun {
             case WAIT_AND_TELL -> {
                 String line = StartProgress.WAITING
                         + "%d of %s to join the cluster, for %d s so far"
-                                .formatted(all - seen, Figures.count(all, "node"), seconds);
+                                .formatted(all - seen, Counts.of(all, "node"), seconds);
                 progress.show(line);
                 save(report.withProgress(line));
             }
@@ -222,7 +222,7 @@ public final class ClusterRun {
     private static CommandFailed tooSlow(int seen, int all, long seconds, String others, ClusterFolder folder) {
         return new CommandFailed(
                 "The cluster did not start: after %d s only %d of %s had joined it, and the others %s. Read their logs in %s."
-                        .formatted(seconds, seen, Figures.count(all, "node"), others, folder.logs()));
+                        .formatted(seconds, seen, Counts.of(all, "node"), others, folder.logs()));
     }
 
     private void refuseEnded(Supervisor supervisor) {

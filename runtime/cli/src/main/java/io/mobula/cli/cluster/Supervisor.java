@@ -2,9 +2,9 @@ package io.mobula.cli.cluster;
 
 import io.mobula.api.resource.Resources;
 import io.mobula.cli.cluster.RestartBudget.Decision;
-import io.mobula.cli.text.Figures;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.ExitCode;
+import io.mobula.report.Counts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -231,7 +231,7 @@ final class Supervisor {
                             .formatted(
                                     node,
                                     ExitCode.describe(exitCode),
-                                    Figures.count(restarts, "restart"),
+                                    Counts.of(restarts, "restart"),
                                     budget.window().toSeconds(),
                                     launches.get(node).log().file()));
             }

@@ -4,6 +4,7 @@ import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
+import io.mobula.report.Counts;
 import java.time.Duration;
 
 /** Prints the nodes that keep the control log as a table. */
@@ -34,7 +35,7 @@ final class ControlTable {
                 .formatted(
                         report.term(),
                         answering,
-                        Figures.count(report.keepers().size(), "replica"),
+                        Counts.of(report.keepers().size(), "replica"),
                         spare > 0
                                 ? "The log keeps working if " + spare + " more of them "
                                         + (spare == 1 ? "fails" : "fail")

@@ -4,9 +4,9 @@ import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorSource.State;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Console.Style;
-import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
+import io.mobula.report.Counts;
 import java.util.List;
 
 /** Prints actors as a table. */
@@ -34,7 +34,7 @@ public final class ActorsReport {
             console.line("");
             console.line(console.styled(
                     Style.FAINT,
-                    "  " + Figures.count(dead, "actor") + " died earlier. To see them, run: mobula actors --all"));
+                    "  " + Counts.of(dead, "actor") + " died earlier. To see them, run: mobula actors --all"));
         }
         console.line("");
     }

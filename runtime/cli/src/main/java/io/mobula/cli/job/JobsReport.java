@@ -6,6 +6,7 @@ import io.mobula.cli.text.Console.Style;
 import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
+import io.mobula.report.Counts;
 import io.mobula.report.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class JobsReport {
             console.line("");
             console.line(console.styled(
                     Style.FAINT,
-                    "  " + Figures.count(hidden, "job") + " ended earlier. To see them, run: mobula jobs --all"));
+                    "  " + Counts.of(hidden, "job") + " ended earlier. To see them, run: mobula jobs --all"));
         }
         console.line("");
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Formats sizes, numbers, durations, counts and paths for people. */
+/** Formats sizes, numbers, durations and paths for people. */
 public final class Figures {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB"};
 
@@ -33,11 +33,6 @@ public final class Figures {
         if (time.toHours() > 0) return time.toHours() + "h " + time.toMinutesPart() + "m";
         if (time.toMinutes() > 0) return time.toMinutes() + "m " + time.toSecondsPart() + "s";
         return time.toSeconds() + "s";
-    }
-
-    /** A number with its noun, such as {@code 1 node} or {@code 3 nodes}. */
-    public static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** A path with the user's home written as {@code ~}. */
