@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Calls every command that talks to a cluster as each role of the project ads, and aims it at the project sales. The
- * commands and their arguments come from picocli's help, so a new command is included by itself.
+ * commands and their arguments come from picocli's help, and the hidden ones from the manual's table of earlier
+ * spellings. So a new command is included by itself.
  */
 class CommandRolesClusterIT {
     /** Is part of each name in the project sales, and of no argument. */
@@ -47,6 +48,7 @@ class CommandRolesClusterIT {
     private static final Pattern ONE_LIST = Pattern.compile("(?s)\n(?:Commands|Actions):\n(.*?)(\n\n|$)");
     private static final Pattern ALL_GROUPS = Pattern.compile("(?s)\nEvery day:\n(.*?)\nStart a first cluster");
     private static final Pattern SUBCOMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*)\\b");
+    private static final Pattern EARLIER_COMMAND = Pattern.compile("`([a-z]+ [a-z]+) [A-Z]");
     private static final Pattern OPTIONAL = Pattern.compile("\\[[^\\[\\]]*]");
     private static final Pattern VALUE = Pattern.compile("[A-Z<][^ ]*");
 
@@ -131,7 +133,8 @@ class CommandRolesClusterIT {
                 "submit",
                 "--main Main " + jarWithMain());
         // The autoscaler would start nodes, and never ends.
-        commands = below("")
+        commands = Stream.concat(Stream.of(""), earlierCommands())
+                .flatMap(CommandRolesClusterIT::below)
                 .filter(command -> command.has("--address") && !command.words.equals("autoscale"))
                 .toList();
     }
@@ -155,6 +158,16 @@ class CommandRolesClusterIT {
         mlflow.close();
         sales.close();
         teams.close();
+    }
+
+    private static Stream<String> earlierCommands() throws IOException {
+        return Files.readAllLines(Path.of("../../docs/compatibility.md")).stream()
+                .dropWhile(line -> !line.equals("## Earlier spellings"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.startsWith("| "))
+                .flatMap(row -> EARLIER_COMMAND.matcher(row.split("\\|", 3)[1]).results())
+                .map(found -> found.group(1));
     }
 
     private static Stream<Command> below(String words) {
@@ -188,6 +201,8 @@ class CommandRolesClusterIT {
         assertTrue(teams.run(TwoTeams.TOKEN, "actors").ok().contains(HIDDEN));
         assertEquals(OF_NO_PROJECT, notDenied.keySet(), notDenied::toString);
         assertTrue(commands.size() >= 120);
+        assertTrue(
+                commands.stream().map(Command::words).toList().containsAll(List.of("workflow apply", "workflow plan")));
     }
 
     @Test
