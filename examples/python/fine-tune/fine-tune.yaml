@@ -10,7 +10,7 @@ steps:
       python: reviews:train
       with: {model_name: "${{ vars.model }}", epochs: "${{ input.epochs }}"}
       workers: 2
-      restarts: 1
+      retry: 1
   classify:
     python: reviews:classify
     with:

@@ -71,7 +71,7 @@ def test_a_called_workflow_adds_its_steps_to_the_run(java, run):
 
 def test_options_add_up_and_leave_the_earlier_steps_object_alone(java, run):
     run(
-        "slow = w.options(retries=5, timeout=timedelta(hours=1), retry_delay=0.25, where='zone=a')\n"
+        "slow = w.options(retry=5, timeout=timedelta(hours=1), retry_delay=0.25, where='zone=a')\n"
         "large = slow.options(retries=0, cpus=2, gpus=0.5, memory_bytes=9, resources={'x': 1}, concurrency=3)\n"
         "large.map('a', [], add)\n"
         "slow.task('b', add)\n"
@@ -127,6 +127,7 @@ def test_a_failed_step_that_is_not_caught_ends_the_run_with_the_exception_of_jav
     ("body", "message"),
     [
         ("w.options(concurrency=2).task('a', add)", "concurrency, which only a map can use"),
+        ("w.options(retry=1, retries=2)", "Give only retry"),
         ("w.options(retries=1).sleep('a', 1)", "The sleep a has options"),
         ("w.map('a', {1, 2}, add)", "are a set, whose order differs"),
         ("w.task('a', inner, 1)", "Call it with `w` as its first argument"),

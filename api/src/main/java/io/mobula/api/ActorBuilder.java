@@ -23,6 +23,15 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
      * How often a call is repeated after a restart, if it may have run before. Default 0: such a call fails with
      * {@code ActorUnavailableException}.
      */
+    default ActorBuilder maxRetries(int count) {
+        return maxTaskRetries(count);
+    }
+
+    /**
+     * An earlier spelling of {@link #maxRetries}.
+     *
+     * @hidden
+     */
     ActorBuilder maxTaskRetries(int count);
 
     /** How many calls may run at the same time in the default group. Default 1, so that the actor needs no locks. */

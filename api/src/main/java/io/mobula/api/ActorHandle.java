@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A body may capture a handle. The actor ends when the last handle in the cluster has been garbage collected, unless
  * the actor is {@linkplain ActorBuilder#detached() detached}.
  *
- * <p>Delivery: each call runs at most once, unless the actor has {@code maxTaskRetries}. The calls of one process start
+ * <p>Delivery: each call runs at most once, unless the actor has {@code maxRetries}. The calls of one process start
  * in the order in which they were made, separately for each concurrency group. A broken connection neither loses nor
  * repeats a call. A call that captures a ref waits for its value, and later calls of the same process wait behind it.
  *

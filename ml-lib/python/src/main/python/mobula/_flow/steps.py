@@ -36,7 +36,7 @@ class Steps:
     def options(
         self,
         *,
-        retries: int | None = None,
+        retry: int | None = None,
         retry_delay: Seconds | None = None,
         timeout: Seconds | None = None,
         cpus: float | None = None,
@@ -45,14 +45,17 @@ class Steps:
         resources: Mapping[str, float] | None = None,
         where: str | None = None,
         concurrency: int | None = None,
+        retries: int | None = None,  # an earlier spelling of retry
     ) -> "Steps":
         """Returns steps with these options for each task: `w.options(gpus=1).task("fit", fit)`.
 
         By default a task has 3 retries, 1 CPU and no timeout, and a map runs up to 1,024 items at once.
         """
         self._check_thread()
+        if retry is not None and retries is not None:
+            raise ValueError("The option retries is an earlier spelling of retry. Give only retry")
         given = (
-            retries,
+            retries if retry is None else retry,
             _millis(retry_delay),
             _millis(timeout),
             cpus,

@@ -102,7 +102,7 @@ final class ActorCases {
 
     private static void restarts(Mobula mobula) {
         ActorHandle<Counter> counter =
-                mobula.actor().maxRestarts(3).maxTaskRetries(3).start(Counter::new);
+                mobula.actor().maxRestarts(3).maxRetries(3).start(Counter::new);
         counter.stop().get();
     }
 

@@ -183,8 +183,17 @@ public final class Deployment<A> {
      *
      * <p>With the default a request can run more than once, which does no harm to inference. Set 0 for requests that must not run twice.
      */
+    public Deployment<A> maxRetries(int count) {
+        return with(o -> o.retries = atLeast(0, "maxRetries", count));
+    }
+
+    /**
+     * An earlier spelling of {@link #maxRetries}.
+     *
+     * @hidden
+     */
     public Deployment<A> retries(int times) {
-        return with(o -> o.retries = atLeast(0, "retries", times));
+        return maxRetries(times);
     }
 
     /**
@@ -229,7 +238,7 @@ public final class Deployment<A> {
     /**
      * Limits the time that a replica of this version gets for its open requests when an update, scaling or a removal ends it. Set it if streams may be endless. Default: the replica runs as long as a client waits for it; only a removal ends streams, after {@link #timeout} and half a minute.
      *
-     * <p>Failure: after this time its requests count as lost, so {@link #retries} applies, and its streams end with an error.
+     * <p>Failure: after this time its requests count as lost, so {@link #maxRetries} applies, and its streams end with an error.
      */
     public Deployment<A> drainTimeout(Duration longest) {
         return with(

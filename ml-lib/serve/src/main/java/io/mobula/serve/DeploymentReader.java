@@ -56,7 +56,7 @@ final class DeploymentReader {
         options.put("resources", (d, value) -> d.resources(value.resources()));
         options.put("max-ongoing", (d, value) -> d.maxOngoing(value.whole()));
         options.put("max-queued", (d, value) -> d.maxQueued(value.whole()));
-        options.put("retries", (d, value) -> d.retries(value.whole()));
+        options.put("max-retries", (d, value) -> d.maxRetries(value.whole()));
         options.put("batch", (d, value) -> d.batch(value.whole()));
         options.put("timeout", (d, value) -> d.timeout(value.duration()));
         options.put("drain-timeout", (d, value) -> d.drainTimeout(value.duration()));
@@ -82,16 +82,19 @@ final class DeploymentReader {
     }
 
     Deployment<?> read(YamlNode name, YamlNode entry) {
-        entry.allow(options.keySet());
+        var keys = new LinkedHashMap<>(options);
+        // An earlier spelling, which the message about an unknown key must not offer.
+        if (entry.has("retries")) keys.put("retries", Objects.requireNonNull(options.get("max-retries")));
+        entry.allow(keys.keySet());
+        entry.exclude("max-retries", "retries");
         entry.exclude("replicas", "autoscale");
         entry.exclude("canary", "shadow");
         Deployment<?> deployment = name.checked(() -> Deployment.of(name.text(), type));
         for (YamlNode.Field field : entry.fields()) {
             Deployment<?> before = deployment;
             deployment = field.value()
-                    .checked(
-                            () -> Objects.requireNonNull(options.get(field.key().text()))
-                                    .apply(before, field.value()));
+                    .checked(() ->
+                            Objects.requireNonNull(keys.get(field.key().text())).apply(before, field.value()));
         }
         return name.checked(deployment::consistent);
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Label gathered = digits.callBatched(Predictor::labels, image).get(); // shares a batch with calls of other threads
  * }
  *
- * <p>Delivery: each call goes to one replica. If that replica is lost, the call goes to another one. The deployment's {@code retries} limits how often this happens to a call that may already have run; so a call can run
- * more than once unless {@code retries} is 0. Calls have no order among each other.
+ * <p>Delivery: each call goes to one replica. If that replica is lost, the call goes to another one. The deployment's {@code maxRetries} limits how often this happens to a call that may already have run; so a call can run
+ * more than once unless {@code maxRetries} is 0. Calls have no order among each other.
  *
  * <p>Failure: {@code call} and {@code callBatched} throw {@code ActorQueueFullException} if {@code maxQueued} requests of this process are already waiting. A call waits for replicas that are starting. After the timeout of this handle or of the deployment,
  * the returned ref fails with {@code ActorUnavailableException} if no replica is ready, otherwise with {@code TaskTimedOutException}. It fails with {@code TaskFailedException} if the called method throws; its exception is the cause.
@@ -36,7 +36,7 @@ public interface Handle<A> {
     /**
      * Calls a method that takes a list of items. The item shares the list with items of other threads that call the same method. {@link Deployment#batch} sets the largest batch and how long its first item waits.
      *
-     * <p>Failure: {@code IllegalArgumentException} if the method captures values. If the method throws for a batch, it runs again with smaller parts, so that only the items that cause the exception fail. If {@code retries} is 0, nothing runs again and all items of the batch fail.
+     * <p>Failure: {@code IllegalArgumentException} if the method captures values. If the method throws for a batch, it runs again with smaller parts, so that only the items that cause the exception fail. If {@code maxRetries} is 0, nothing runs again and all items of the batch fail.
      */
     @CanIgnoreReturnValue
     <I, O> ObjectRef<O> callBatched(Route<? super A, List<I>, List<O>> method, I item);

@@ -46,7 +46,7 @@
  *
  * <ul>
  *   <li><b>The class must be thread safe</b>, because a replica runs up to {@code maxOngoing} calls at the same time.
- *   <li><b>A request runs at least once</b>: if its replica is lost, another one gets it. {@code retries(0)} prevents
+ *   <li><b>A request runs at least once</b>: if its replica is lost, another one gets it. {@code maxRetries(0)} prevents
  *       that.
  *   <li><b>Closing a {@link io.mobula.serve.Serve} removes its deployments</b>, unless you have called
  *       {@link io.mobula.serve.Serve#keep}.

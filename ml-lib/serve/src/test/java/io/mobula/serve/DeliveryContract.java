@@ -40,7 +40,7 @@ abstract class DeliveryContract extends ServeFixture {
 
     @Test
     void withoutRetriesALostRequestIsReportedAsLost() throws Exception {
-        adder().retries(0).deploy(() -> new Adder(1));
+        adder().maxRetries(0).deploy(() -> new Adder(1));
         var lost = sendAsync("/gated", "{\"x\":1,\"y\":2}");
         until(() -> Adder.ENTERED.get() == 1);
         killFirstReplica();

@@ -88,7 +88,7 @@ record ActorSettings(RemoteSettings remote, ActorSpec.Policy policy, int maxConc
 
         @Override
         public ActorBuilder maxTaskRetries(int count) {
-            int checked = atLeast(0, "maxTaskRetries", count);
+            int checked = atLeast(0, "maxRetries", count);
             return with(draft -> draft.maxTaskRetries = checked);
         }
 

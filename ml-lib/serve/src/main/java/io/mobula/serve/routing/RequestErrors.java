@@ -66,7 +66,7 @@ public record RequestErrors(String deployment, int maxQueued) {
         return new ActorUnavailableException(
                 ErrorCode.ACTOR_UNAVAILABLE,
                 "A request of deployment " + deployment
-                        + " failed: every replica that it was sent to was lost, and no retries are left. Raise retries"
+                        + " failed: every replica that it was sent to was lost, and no retries are left. Raise maxRetries"
                         + " if the request may run more than once.",
                 context,
                 last);

@@ -61,6 +61,7 @@ final class FileSchema {
         if (!earlier.contains(setting.description))
             own.put("description", (earlier + " " + setting.description).strip());
         setting.example.ifPresent(yaml -> own.putArray("examples").add(example(setting.key, yaml)));
+        if (!setting.presence.isOffered()) own.put("deprecated", true);
         own.setAll(form(setting));
     }
 

@@ -33,7 +33,11 @@ record FormCheck(Problems problems) {
             }
             case SettingForm.Group group -> {
                 requireKeys(setting, node);
-                problems.allow(node, group.keys());
+                problems.allow(
+                        node,
+                        group.keys().stream()
+                                .filter(key -> group.part(key).presence.isOffered() || node.has(key))
+                                .toList());
                 checkParts(group, field);
             }
         }

@@ -41,8 +41,9 @@ public final class StepSetting {
      * The rules that tie a key to its neighbours in a group.
      *
      * @param replaced the keys that cannot be given together with this one
+     * @param isOffered whether messages and editors suggest the key
      */
-    record Presence(boolean isRequired, List<String> replaced, List<String> needed) {}
+    record Presence(boolean isRequired, List<String> replaced, List<String> needed, boolean isOffered) {}
 
     final String key;
     final String description;
@@ -57,7 +58,7 @@ public final class StepSetting {
         this.key = key;
         this.description = description;
         this.form = form;
-        this.presence = new Presence(true, List.of(), List.of());
+        this.presence = new Presence(true, List.of(), List.of(), true);
         this.isFixed = false;
         this.example = Optional.empty();
     }
@@ -99,7 +100,7 @@ public final class StepSetting {
     }
 
     public StepSetting optional() {
-        return with(new Presence(false, presence.replaced, presence.needed));
+        return with(new Presence(false, presence.replaced, presence.needed, presence.isOffered));
     }
 
     /** The value must not depend on the run. Use it for a server that gets secrets, so that no input can choose that server. */
@@ -122,12 +123,17 @@ public final class StepSetting {
 
     /** This key is optional, and excludes another key of its group. If it is given, the other one is not required. */
     public StepSetting insteadOf(String other) {
-        return with(new Presence(false, plus(presence.replaced, other), presence.needed));
+        return with(new Presence(false, plus(presence.replaced, other), presence.needed, presence.isOffered));
+    }
+
+    /** Like {@link #insteadOf}, for a key that was renamed. Files may still have it, but no message suggests it. */
+    public StepSetting renamedTo(String other) {
+        return with(new Presence(false, plus(presence.replaced, other), presence.needed, false));
     }
 
     /** This key is optional, and allowed only together with another key of its group. */
     public StepSetting needs(String other) {
-        return with(new Presence(false, presence.replaced, plus(presence.needed, other)));
+        return with(new Presence(false, presence.replaced, plus(presence.needed, other), presence.isOffered));
     }
 
     /** This group needs exactly one of these keys, also if their settings are not marked as optional. */

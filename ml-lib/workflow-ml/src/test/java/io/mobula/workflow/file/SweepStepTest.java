@@ -99,7 +99,7 @@ class SweepStepTest extends FileTests {
     @Test
     void aRetryWithOtherCodeStopsUntilTheFileChooses() {
         String file =
-                "{name: job, steps: {t: {train: {python: 'model:fit', workers: 1, restarts: 0%s}}}, result: '${{ steps.t.value }}'}";
+                "{name: job, steps: {t: {train: {python: 'model:fit', workers: 1, retry: 0%s}}}, result: '${{ steps.t.value }}'}";
         String code = """
                 def fit(worker):
                     if worker.checkpoint is None:

@@ -122,7 +122,7 @@ public final class FailureMessages {
                         ErrorCode.ACTOR_UNAVAILABLE,
                         name + " was at " + actor + " on " + last
                                 + " when that process died; it may have run, and the actor is being restarted."
-                                + " Check its effects and call again, or allow repeats with maxTaskRetries(…)",
+                                + " Check its effects and call again, or allow repeats with maxRetries(…)",
                         null);
             case Failure.GroupGone(GroupId group, String why) ->
                 new PlacementException(

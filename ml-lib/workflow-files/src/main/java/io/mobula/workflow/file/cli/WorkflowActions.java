@@ -125,19 +125,19 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                             arity = "0..1",
                             description = "The input of the run; - reads it from standard input.")
                     Optional<String> input,
-            @Option(
-                            names = "--key",
-                            paramLabel = "KEY",
-                            description = "Start only one run for this key, or continue that run.")
+            @Option(names = "--key", paramLabel = "KEY", description = "Start only one run for this key.")
                     Optional<String> key,
             @Option(
                             names = "--scheduled-for",
                             paramLabel = "TIME",
                             description = "The value of run.scheduled. Default: now.")
                     Optional<String> scheduledFor,
-            @Option(names = "--continue", paramLabel = "RUN", description = "Take up a run that was interrupted.")
+            @Option(
+                            names = "--continue",
+                            paramLabel = "RUN",
+                            description = "Continue an interrupted run. It never repeats an ended one.")
                     Optional<String> continued,
-            @Option(names = "--retry", paramLabel = "RUN", description = "Continue an ended run with this file.")
+            @Option(names = "--retry", paramLabel = "RUN", description = "Retry an ended run with this file.")
                     Optional<String> retried,
             @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
                     List<String> upTo,

@@ -55,9 +55,12 @@ public final class TrainStep implements RecipeKind {
                     .or(INTEGER),
             StepSetting.choice("strategy", YamlNode.words(Strategy.class), "How the ranks are placed. Default: pack.")
                     .optional(),
-            StepSetting.of("restarts", INTEGER, "How often the group starts again after a failure. Default: 3.")
+            StepSetting.of("retry", INTEGER, "How often the group starts again after a failure. Default: 3.")
                     .literal()
                     .optional(),
+            StepSetting.of("restarts", INTEGER, "An earlier spelling of retry.")
+                    .literal()
+                    .renamedTo("retry"),
             ChangeKey.SETTING,
             StepSetting.of("timeout", DURATION, "How long ranks wait for each other at a report.")
                     .optional(),
@@ -126,7 +129,8 @@ public final class TrainStep implements RecipeKind {
     }
 
     private static TrainRecipe.Limits limits(YamlNode node) {
-        Retry restarts = node.find("restarts")
+        Retry restarts = node.find("retry")
+                .or(() -> node.find("restarts"))
                 .map(times -> times.checked(() -> Retry.times(times.whole())))
                 .orElse(Retry.times(DEFAULT_RESTARTS));
         Optional<Duration> hang = node.find("timeout").map(YamlNode::duration);
