@@ -265,6 +265,15 @@ final class Attempt<R extends @Nullable Object> {
                 step, reports.values().stream().map(RankReport::metrics).toList());
     }
 
+    /** The rows that each rank's current report stands for. Empty unless all ranks read data sets. */
+    List<Long> rows() {
+        return reports.values().stream().allMatch(report -> report.rows().isPresent())
+                ? reports.values().stream()
+                        .map(report -> report.rows().getAsLong())
+                        .toList()
+                : List.of();
+    }
+
     /** How each rank has spent its time before the current report. */
     Stream<TimeShares> times() {
         return reports.values().stream().map(RankReport::time);

@@ -9,7 +9,10 @@ import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Collective;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Membership;
+import io.mobula.train.data.Batches;
+import io.mobula.train.data.Dataset;
 import io.mobula.train.progress.TimeShares;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,6 +35,10 @@ final class RankWorker implements Worker {
     private boolean hasRead;
     /** The number of the report that the loop waits in; 0 if it does not wait. Other threads read it. */
     private volatile long waiting;
+    /** The rows that the loop has read since its last report. A step that reads none keeps the earlier number. */
+    private OptionalLong rows = OptionalLong.empty();
+
+    private boolean hasReportedRows;
 
     RankWorker(Assignment assignment, Membership member, Mobula mobula) {
         this.assignment = assignment;
@@ -89,6 +96,23 @@ final class RankWorker implements Worker {
                 .map(value -> timeCheckpoint(() -> assignment.format().read(type, value.get())));
     }
 
+    @Override
+    public <T> Batches<T> batches(Dataset<T> data, int batchRows) {
+        return Worker.super.batches(data, batchRows).counting(this::countRows);
+    }
+
+    @Override
+    public <T> List<T> share(Dataset<T> data) {
+        List<T> share = Worker.super.share(data);
+        countRows(share.size());
+        return share;
+    }
+
+    private void countRows(int more) {
+        rows = OptionalLong.of((hasReportedRows ? 0 : rows.orElse(0)) + more);
+        hasReportedRows = false;
+    }
+
     private <T> T timeCheckpoint(Supplier<T> work) {
         long beforeNanos = System.nanoTime();
         T result = work.get();
@@ -130,7 +154,8 @@ final class RankWorker implements Worker {
         long computeNanos = Math.max(0, nowNanos - startNanos - collectiveNanos - checkpointNanos - reportNanos);
         var time = new TimeShares(computeNanos, collectiveNanos, checkpointNanos, reportNanos);
         var report = new RankReport(
-                rank(), step, Objects.requireNonNull(metrics, "The metrics of a report are null"), value, time);
+                rank(), step, Objects.requireNonNull(metrics, "The metrics of a report are null"), value, time, rows);
+        hasReportedRows = true;
         waiting = step;
         try {
             assignment.mailbox().callAsync(mailbox -> mailbox.report(report)).get();

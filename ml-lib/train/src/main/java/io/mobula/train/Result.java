@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param reports one report for each step, in order. If a restart repeated a step, only its last report is here
  * @param restarts how often the whole group was started again
  * @param best the checkpoint with the best metric, or the newest one if no metric was set. Empty if the run has no
- *     folder, no committed checkpoint, or none whose metric is a finite number
+ *     folder, no committed checkpoint, or none whose metric is a finite number. Also empty if the ranks disagree about
+ *     the best, and their numbers of rows are unknown
  * @param newest the newest checkpoint. Empty if the run has no folder, or no committed checkpoint
  */
 public record Result<R extends @Nullable Object>(

@@ -185,10 +185,16 @@ final class SavedTraining<R extends @Nullable Object> {
                             progress -> TrainRun.tell(name, settings, display, progress),
                             reason -> display.ifPresent(shown -> shown.resizing(reason))),
                     () -> TrainException.stopped(name, "was deleted", log.restarts()));
-            return log.<R>result().orElseThrow(() -> TrainException.stopped(name, how(stopped), log.restarts()));
+            return log.<R>result().orElseThrow(() -> withoutResult(name, stopped, log.restarts()));
         } finally {
             display.ifPresent(ProgressDisplay::close);
         }
+    }
+
+    private static TrainException withoutResult(String name, RunSummary stopped, int restarts) {
+        return stopped.state() == State.CANCELLED
+                ? TrainException.cancelled(name, restarts)
+                : TrainException.stopped(name, how(stopped), restarts);
     }
 
     private static String how(RunSummary stopped) {

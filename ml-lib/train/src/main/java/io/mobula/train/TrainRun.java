@@ -131,8 +131,7 @@ final class TrainRun<R extends @Nullable Object> {
             TrainState state = perform(machine.begin(checkpoints.newest().step(), System.nanoTime()));
             while (result == null) {
                 if (cancelled)
-                    throw TrainException.stopped(
-                            name, "was cancelled", state.history().restarts());
+                    throw TrainException.cancelled(name, state.history().restarts());
                 state = perform(machine.next(state, next(state), System.nanoTime()));
             }
             return result;
@@ -228,7 +227,8 @@ final class TrainRun<R extends @Nullable Object> {
             return;
         }
         Report report = current().report(step);
-        Optional<CheckpointException> refusal = checkpoints.commit(step, report.metrics(), parts);
+        Optional<CheckpointException> refusal =
+                checkpoints.commit(step, report.metrics(), current().rows(), parts);
         if (journal != null) journal.committed(report, checkpoints.newest());
         commitNanos = System.nanoTime() - startNanos;
         recording.add(new TrainUpdate.Committed(

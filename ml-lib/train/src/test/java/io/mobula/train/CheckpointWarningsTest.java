@@ -61,10 +61,9 @@ class CheckpointWarningsTest {
     }
 
     @Test
-    void aMeanOfDifferentMetricsIsNotTakenForThatOfAllRows() {
-        assertEquals(List.of(), logged(RunCheckpoints.class, worker -> reportTwice(worker, 1)));
-        assertOne(
-                "report different values", logged(RunCheckpoints.class, worker -> reportTwice(worker, worker.rank())));
+    void aMetricThatIsNoNumberIsNamedOnce() {
+        assertEquals(List.of(), logged(RunCheckpoints.class, worker -> reportTwice(worker, worker.rank())));
+        assertOne("cannot be the best", logged(RunCheckpoints.class, worker -> reportTwice(worker, Double.NaN)));
     }
 
     @Test

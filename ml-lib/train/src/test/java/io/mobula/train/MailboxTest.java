@@ -10,6 +10,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ObjectReleasedException;
 import io.mobula.train.progress.TimeShares;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,8 +23,8 @@ class MailboxTest {
         try (var mobula = Mobula.connect(ConnectOptions.embedded())) {
             var mailbox = new Mailbox();
             ObjectRef<byte[]> value = mobula.put(new byte[] {1});
-            var waits = mailbox.report(
-                            new RankReport(0, 1, new Epoch(1), Optional.of(value), new TimeShares(0, 0, 0, 0)))
+            var waits = mailbox.report(new RankReport(
+                            0, 1, new Epoch(1), Optional.of(value), new TimeShares(0, 0, 0, 0), OptionalLong.empty()))
                     .toCompletableFuture();
             assertEquals(1, value.get().length);
             mailbox.release(1);

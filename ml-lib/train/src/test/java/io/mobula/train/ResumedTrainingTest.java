@@ -16,6 +16,7 @@ import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Trace;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,6 +166,22 @@ class ResumedTrainingTest {
         assertEquals(RunStatus.State.FAILED, run().status().state());
         assertComplete(PLAIN.resume().fit(mobula, "t", loop(trace)));
         assertEquals(8, trace.count("epoch"));
+    }
+
+    @Test
+    void theRetriesOfAStepDoNotUndoTheCancelOfItsTraining() throws Exception {
+        Workflow<Trace, Result<Double>> workflow = Workflow.durable(
+                "job", (w, notes) -> w.task("train").run(() -> PLAIN.resume().fit(Mobula.current(), "t", loop(notes))));
+        Run<Result<Double>> job = Workflows.on(mobula).start(workflow, trace);
+        trace.await("held");
+
+        run().cancel();
+
+        assertThrows(WorkflowException.class, job::result);
+        assertEquals(RunStatus.State.CANCELLED, run().status().state());
+        assertEquals(4, trace.count("epoch"));
+        job.retry();
+        assertComplete(job.result());
     }
 
     @Test

@@ -70,6 +70,10 @@ public final class Checkpoint {
         return manifest.metric();
     }
 
+    Retention.Entry entry() {
+        return new Retention.Entry(step(), metric(), manifest.metricOfRanks());
+    }
+
     /** The ranks that have a value in this checkpoint, in ascending order. Rank 0 always has one. */
     public List<Integer> ranks() {
         return manifest.parts().stream().map(Manifest.Part::rank).toList();

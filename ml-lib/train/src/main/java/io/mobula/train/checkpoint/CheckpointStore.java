@@ -182,19 +182,19 @@ public final class CheckpointStore implements AutoCloseable {
         return String.format(Locale.ROOT, "%s%012d", STEP, step);
     }
 
-    /** Returns the checkpoint with the best metric; empty if none has a metric. */
+    /** Returns the checkpoint with the best metric; empty if none has a metric, or if the ranks disagree about the best. */
     public Optional<Checkpoint> best() {
         List<Checkpoint> all = committed();
-        return policy.retention()
-                .ranked(all.stream().map(CheckpointStore::entry).toList())
-                .findFirst()
-                .flatMap(entry -> all.stream()
-                        .filter(checkpoint -> checkpoint.step() == entry.step())
-                        .findFirst());
-    }
-
-    private static Retention.Entry entry(Checkpoint checkpoint) {
-        return new Retention.Entry(checkpoint.step(), checkpoint.metric());
+        List<Long> steps = policy.retention()
+                .candidates(all.stream().map(Checkpoint::entry).toList(), 1);
+        if (steps.size() <= 1)
+            return all.stream().filter(one -> steps.contains(one.step())).findFirst();
+        LOG.warn(
+                "Run {} has no best checkpoint: its ranks disagree about the steps {}, and their numbers of rows are unknown. These checkpoints are in {}. Combine the metric with collective() before the report, or read the rows from a Dataset",
+                run,
+                steps,
+                folder);
+        return Optional.empty();
     }
 
     /**
@@ -204,6 +204,15 @@ public final class CheckpointStore implements AutoCloseable {
      * @param parts the encoded values by rank
      */
     public Checkpoint commit(long step, OptionalDouble metric, SortedMap<Integer, byte[]> parts) {
+        return commit(step, metric, List.of(), parts);
+    }
+
+    /**
+     * Like {@link #commit(long, OptionalDouble, SortedMap)}, for a metric that is the plain mean of values whose weights
+     * are unknown. Another checkpoint counts as better only if it is better with any weights.
+     */
+    public Checkpoint commit(
+            long step, OptionalDouble metric, List<Double> metricOfRanks, SortedMap<Integer, byte[]> parts) {
         Path partial = folder.resolve(PARTIAL + step);
         Path whole = folder.resolve(name(step));
         try {
@@ -214,7 +223,8 @@ public final class CheckpointStore implements AutoCloseable {
                 disk.write(partial.resolve(entry.file()), part.getValue());
                 entries.add(entry);
             }
-            var manifest = new Manifest(run, step, metric, policy.format().id(), entries);
+            var manifest = new Manifest(
+                    run, step, metric, metricOfRanks, policy.format().id(), entries);
             disk.write(partial.resolve(Manifest.FILE), manifest.encoded());
             disk.force(partial);
             remove(whole);
@@ -241,7 +251,7 @@ public final class CheckpointStore implements AutoCloseable {
     private void retain() {
         List<Checkpoint> all = committed();
         Set<Long> kept =
-                policy.retention().kept(all.stream().map(CheckpointStore::entry).toList());
+                policy.retention().kept(all.stream().map(Checkpoint::entry).toList());
         for (Checkpoint checkpoint : all) {
             if (kept.contains(checkpoint.step())) continue;
             try {

@@ -90,12 +90,15 @@ public final class Checkpoints {
                 folder, new Retention(count, retention.best(), retention.goal()), metric, start, scope, format);
     }
 
-    /** Also keeps the checkpoints with the highest values of this metric, averaged over the ranks. */
+    /**
+     * Also keeps the checkpoints with the highest values of this metric. Each rank's value counts with the rows that it
+     * has read from data sets. In a loop without a data set, a checkpoint is better only if all ranks agree.
+     */
     public <M> Checkpoints keepHighest(int count, Class<M> metrics, ToDoubleFunction<? super M> value) {
         return ranked(count, Retention.Goal.HIGHEST, new Metric<M>(metrics, value));
     }
 
-    /** Also keeps the checkpoints with the lowest values of this metric, averaged over the ranks. */
+    /** Like {@link #keepHighest}, with the lowest values. */
     public <M> Checkpoints keepLowest(int count, Class<M> metrics, ToDoubleFunction<? super M> value) {
         return ranked(count, Retention.Goal.LOWEST, new Metric<M>(metrics, value));
     }
@@ -150,7 +153,7 @@ public final class Checkpoints {
     }
 
     /**
-     * Calculates the metric of a checkpoint: the mean over all ranks, added in their order. Empty if no metric was set.
+     * Calculates the plain mean of the metric over all ranks, added in their order. Empty if no metric was set.
      *
      * <p>Failure: {@code IllegalArgumentException} for metrics of another type, or if they are {@link NamedMetrics} and
      * the worst values would be kept.

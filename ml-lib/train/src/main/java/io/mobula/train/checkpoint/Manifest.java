@@ -15,9 +15,11 @@ import java.util.zip.CRC32C;
  * <p>The first word of a line names its field. A reader skips the lines that it does not know. A field that a reader must
  * not miss needs another number in the title.
  *
+ * @param metricOfRanks the value of each rank, if the values differ and their weights are unknown; otherwise empty
  * @param parts in the order of their ranks
  */
-record Manifest(String run, long step, OptionalDouble metric, String format, List<Part> parts) {
+record Manifest(
+        String run, long step, OptionalDouble metric, List<Double> metricOfRanks, String format, List<Part> parts) {
     static final String FILE = "manifest";
 
     private static final String TITLE = "mobula-checkpoint 1";
@@ -43,6 +45,7 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
     }
 
     Manifest {
+        metricOfRanks = List.copyOf(metricOfRanks);
         parts = List.copyOf(parts);
     }
 
@@ -57,6 +60,8 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
         text.append("run ").append(run).append('\n');
         text.append("step ").append(step).append('\n');
         metric.ifPresent(value -> text.append("metric ").append(value).append('\n'));
+        for (double value : metricOfRanks)
+            text.append("metric-of-rank ").append(value).append('\n');
         text.append("format ").append(format).append('\n');
         for (Part part : parts) {
             text.append("part ")
@@ -87,6 +92,7 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
         String run = "";
         long step = 0;
         OptionalDouble metric = OptionalDouble.empty();
+        var metricOfRanks = new ArrayList<Double>();
         String format = "";
         var parts = new ArrayList<Part>();
         for (String line : body.lines().skip(1).toList()) {
@@ -95,12 +101,13 @@ record Manifest(String run, long step, OptionalDouble metric, String format, Lis
                 case "run" -> run = words[1];
                 case "step" -> step = Long.parseLong(words[1]);
                 case "metric" -> metric = OptionalDouble.of(Double.parseDouble(words[1]));
+                case "metric-of-rank" -> metricOfRanks.add(Double.parseDouble(words[1]));
                 case "format" -> format = line.substring("format ".length());
                 case "part" ->
                     parts.add(new Part(Integer.parseInt(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
                 default -> {} // a field of a later release
             }
         }
-        return new Manifest(run, step, metric, format, parts);
+        return new Manifest(run, step, metric, metricOfRanks, format, parts);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.OptionalInt;
+import java.util.function.IntConsumer;
 
 /**
  * The batches that one rank reads from a data set: those of the first epoch, unless options say otherwise. All ranks
@@ -31,17 +32,25 @@ public final class Batches<T> implements Iterable<Batch<T>> {
     private final int batchRows;
     private final DataPosition start;
     private final OptionalInt end;
+    private final IntConsumer counter;
 
     Batches(Dataset<T> data, Collective group, int batchRows) {
-        this(data, group, batchRows, DataPosition.START, OptionalInt.empty());
+        this(data, group, batchRows, DataPosition.START, OptionalInt.empty(), _ -> {});
     }
 
-    private Batches(Dataset<T> data, Collective group, int batchRows, DataPosition start, OptionalInt end) {
+    private Batches(
+            Dataset<T> data,
+            Collective group,
+            int batchRows,
+            DataPosition start,
+            OptionalInt end,
+            IntConsumer counter) {
         this.data = data;
         this.group = group;
         this.batchRows = batchRows;
         this.start = start;
         this.end = end;
+        this.counter = counter;
     }
 
     /** Begins with this epoch, which is counted from 0. */
@@ -63,7 +72,7 @@ public final class Batches<T> implements Iterable<Batch<T>> {
                             + " seed. Use the data set of the checkpoint, or repeat the epoch with DataPosition.startOf("
                             + position.epoch() + ")",
                     null);
-        return new Batches<>(data, group, batchRows, position, end);
+        return new Batches<>(data, group, batchRows, position, end, counter);
     }
 
     /** An epoch that an earlier release has begun ends in the order of that release. */
@@ -74,7 +83,12 @@ public final class Batches<T> implements Iterable<Batch<T>> {
 
     /** Goes on through the following epochs, and ends before this one. Prefetching then spans epochs, too. */
     public Batches<T> untilEpoch(int epoch) {
-        return new Batches<>(data, group, batchRows, start, OptionalInt.of(epoch));
+        return new Batches<>(data, group, batchRows, start, OptionalInt.of(epoch), counter);
+    }
+
+    /** Also tells the listener how many rows this rank gets with each batch. */
+    public Batches<T> counting(IntConsumer listener) {
+        return new Batches<>(data, group, batchRows, start, end, counter.andThen(listener));
     }
 
     @Override
@@ -118,6 +132,7 @@ public final class Batches<T> implements Iterable<Batch<T>> {
                     prefetcher.take(plan.rows(step, group.rank())),
                     group,
                     new Batch.Place(epoch, index, hash, plan, step));
+            counter.accept(batch.rows().size());
             if (++step == plan.steps()) {
                 epoch++;
                 plan = whole;

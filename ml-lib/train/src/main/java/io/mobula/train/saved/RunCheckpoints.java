@@ -90,39 +90,51 @@ public final class RunCheckpoints implements AutoCloseable {
         return newest;
     }
 
-    /** Keeps a checkpoint in memory and writes it to the folder. Returns the error if the folder does not accept it. */
-    public Optional<CheckpointException> commit(long step, List<Record> metrics, SortedMap<Integer, byte[]> parts) {
+    /**
+     * Keeps a checkpoint in memory and writes it to the folder. Returns the error if the folder does not accept it.
+     *
+     * @param rows the weight of each rank's metrics; empty if the weights are unknown
+     */
+    public Optional<CheckpointException> commit(
+            long step, List<Record> metrics, List<Long> rows, SortedMap<Integer, byte[]> parts) {
         OptionalDouble metric =
                 policy.isEmpty() ? OptionalDouble.empty() : policy.get().rank(metrics);
-        if (metric.isPresent()) warnOnce(step, metrics, metric.getAsDouble());
+        List<Double> values = metric.isEmpty() ? List.of() : differentValues(metrics);
+        if (!values.isEmpty() && rows.stream().distinct().count() > 1) metric = OptionalDouble.of(mean(values, rows));
+        metric.ifPresent(mean -> warnOnce(step, mean));
         newest = new Saved(step, parts);
         if (store == null) return Optional.empty();
         try {
-            store.commit(step, metric, parts);
+            store.commit(step, metric, rows.isEmpty() ? values : List.of(), parts);
             return Optional.empty();
         } catch (CheckpointException e) {
             return Optional.of(e);
         }
     }
 
-    private void warnOnce(long step, List<Record> metrics, double mean) {
-        if (hasWarned) return;
-        if (!Double.isFinite(mean)) {
-            hasWarned = true;
-            LOG.warn(
-                    "The checkpoint of step {} cannot be the best: the mean of its metric over the ranks is {}. Let each rank report a finite value, also if it has no rows",
-                    step,
-                    mean);
-        } else if (metrics.stream()
-                        .map(own -> policy.orElseThrow().rank(List.of(own)))
-                        .distinct()
-                        .count()
-                > 1) {
-            hasWarned = true;
-            LOG.warn(
-                    "The ranks report different values in step {}, and their plain mean decides which checkpoint is best. It is not the metric of all rows if the ranks have different numbers of rows, or for a metric such as AUC or F1. Combine the values with collective() before the report",
-                    step);
-        }
+    /** The metric of each rank. Empty if all have the same. */
+    private List<Double> differentValues(List<Record> metrics) {
+        List<Double> values = metrics.stream()
+                .map(own -> policy.orElseThrow().rank(List.of(own)).orElseThrow())
+                .toList();
+        return values.stream().distinct().count() > 1 ? values : List.of();
+    }
+
+    /** Ignores a rank without rows, whose value is often NaN. */
+    private static double mean(List<Double> values, List<Long> rows) {
+        double sum = 0;
+        for (int rank = 0; rank < values.size(); rank++)
+            if (rows.get(rank) > 0) sum += values.get(rank) * rows.get(rank);
+        return sum / rows.stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void warnOnce(long step, double mean) {
+        if (hasWarned || Double.isFinite(mean)) return;
+        hasWarned = true;
+        LOG.warn(
+                "The checkpoint of step {} cannot be the best: the mean of its metric over the ranks is {}. Let each rank report a finite value, also if it has no rows",
+                step,
+                mean);
     }
 
     public Optional<Checkpoint> newestInFolder() {
