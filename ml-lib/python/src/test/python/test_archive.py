@@ -22,7 +22,7 @@ def packed(folder, extra=None):
 
 
 def names(folder):
-    return [name for name, _ in packed(folder)]
+    return [name for name, _ in packed(folder) if not name.startswith(".mobula/upload/")]
 
 
 @pytest.fixture(scope="module")

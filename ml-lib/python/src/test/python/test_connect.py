@@ -16,6 +16,7 @@ from control_api import ControlApi, Raw, problem
 
 import mobula
 from mobula._client import cluster
+from mobula._client.variables import refuse_misspelt
 
 
 @pytest.fixture
@@ -199,3 +200,20 @@ def test_the_command_of_an_installed_package_runs_the_launcher_with_this_python_
 
     assert ended.returncode == status
     assert printed.format(python=os.path.dirname(sys.executable)) in ended.stderr
+
+
+@pytest.mark.parametrize("name", ["PROJEKT", "PROJCET", "PROJECTS", "PROJCT"])
+def test_a_misspelt_variable_is_refused_unless_the_right_one_is_set(server, monkeypatch, name):
+    monkeypatch.setenv(f"MOBULA_{name}", "shop")
+    with pytest.raises(
+        mobula.MobulaError, match=f"MOBULA_{name} is no variable of Mobula. Did you mean MOBULA_PROJECT"
+    ):
+        mobula.connect()
+    assert server.requests == []
+    refuse_misspelt({f"MOBULA_{name}": "shop", "MOBULA_PROJECT": "shop"})
+
+
+def test_other_variables_with_the_prefix_are_the_users_own(server, monkeypatch):
+    for name, value in {"DIRS": "a", "PROJECT_ID": "7", "TOKENS": "tcp://tokens:80"}.items():
+        monkeypatch.setenv(f"MOBULA_{name}", value)
+    assert mobula.connect().url == server.url

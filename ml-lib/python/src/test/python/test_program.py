@@ -151,15 +151,16 @@ def test_settings_that_could_have_no_effect_are_refused(server, project):
         mobula.connect(env={"N": "1"}).start_file(project({"a.yaml": ""}) / "a.yaml")
 
 
-def test_files_and_requirements_that_stay_behind_are_named(start, project, capsys):
+def test_an_upload_describes_the_files_and_requirements_that_stay_behind(start, server, project, capsys):
     ignores = {".gitignore": "data/\n*.log\n__pycache__", ".mobulaignore": "*.log", "data/a.csv": "", "a.log": ""}
     project(ignores | {"../.git/HEAD": "", "../requirements.txt": "numpy"})
 
     start()
 
-    first, second = capsys.readouterr().err.splitlines()
-    assert "requirements.txt is outside the uploaded folder" in first
-    assert "does not get data/, which .gitignore names" in second
+    files = server.to("/definitions")[-1].files()
+    assert (files[".mobula/upload/ignored"], files[".mobula/upload/requirements.txt"]) == (b"data/", b"numpy")
+    [note] = capsys.readouterr().err.splitlines()
+    assert "does not get data/, which .gitignore names" in note
 
 
 def test_a_workflow_from_a_notebook_is_refused_with_the_remedy(server, monkeypatch):

@@ -5,6 +5,7 @@ import pytest
 from java_side import Blob, Failure, PythonValue, stored
 
 from mobula._worker.metrics import plain_metrics
+from mobula.tuning import Trial
 
 
 @pytest.fixture
@@ -117,3 +118,8 @@ def test_metrics_become_plain_values_with_dotted_names():
 def test_a_metric_that_is_not_one_value_with_one_name_is_refused(metrics, message):
     with pytest.raises((TypeError, ValueError), match=message):
         plain_metrics(metrics)
+
+
+def test_a_metric_in_the_dict_and_in_a_keyword_is_refused():
+    with pytest.raises(ValueError, match="has the metric 'a' twice"):
+        Trial("trial-00", 1, 0, 0).report({"a": 1}, a=2)

@@ -41,6 +41,8 @@ class Trial:
         """Reports one iteration, with its checkpoint if there is one. Raises `TrialStopped` if the trial must end."""
         if metrics is not None and not isinstance(metrics, Mapping):
             raise TypeError("Metrics need names, as in trial.report(accuracy=0.9)")
+        for twice in more.keys() & (metrics or {}).keys():
+            raise ValueError(f"The report has the metric {twice!r} twice")
         state = [] if checkpoint is None else [_saved(checkpoint)]
         reason = ask("report", plain_metrics({**(metrics or {}), **more}), *state)
         self._iteration += 1

@@ -21,6 +21,8 @@ _NEVER = (
     " .ipynb_checkpoints node_modules .idea .vscode .DS_Store"
 )
 _ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml")
+_SURROUNDINGS = ".mobula/upload"
+"""The folder of an upload that describes what has stayed behind. `Surroundings` reads it in Java."""
 _MARKS_OF_ENVIRONMENTS = ("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG")
 _GLOB_PARTS = re.compile(r"(?<![^/])\*\*(?:/|$)|\[(?:\[:\w+:]|.)(?:\[:\w+:]|[^]])*]|\\?.", re.DOTALL)
 _WILDCARDS = {"**/": "(?:.*/)?", "**": ".+", "*": "[^/]*", "?": "[^/]"}
@@ -64,8 +66,11 @@ def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
             f"{name} ({sizes[name] >> 20:,} MiB)" for name in sorted(sizes, key=lambda name: -sizes[name])[:5]
         )
         raise _refusal(folder, f"it has more than {_MAX_BYTES >> 20} MiB. Its largest files are {largest}")
+    extra = {**extra, **_requirements_above(folder)}
     if ignored := sorted(set(ignored) - files, key=lambda path: (len(path.parts), path)):
-        names = listed([path.relative_to(folder).as_posix() + "/" * path.is_dir() for path in ignored])
+        paths = [path.relative_to(folder).as_posix() + "/" * path.is_dir() for path in ignored]
+        extra[f"{_SURROUNDINGS}/ignored"] = os.fsencode("\0".join(paths))
+        names = listed(paths)
         print(
             f"mobula: Python code does not get {names}, which .gitignore names. In .mobulaignore, a line !NAME sends"
             " a file or folder, and a line NAME leaves it out without this note",
@@ -84,17 +89,17 @@ def listed(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_NAMED]) + f" and {len(names) - _MAX_NAMED} more" * (len(names) > _MAX_NAMED)
 
 
-def requirements_above(folder: Path) -> Path | None:
-    """The nearest file of requirements in the Git repository around a folder that declares no packages itself."""
-    chain = [folder.resolve(), *folder.resolve().parents]
+def _requirements_above(folder: Path) -> dict[str, bytes]:
+    """The nearest requirements in the Git repository around a folder. They count if the folder names no packages."""
+    chain = [folder, *folder.parents]
     top = next((index for index, one in enumerate(chain) if (one / ".git").exists()), 0)
-    if _has(folder / "pyproject.toml", r"^\s*\[project]") or (folder / "requirements.txt").is_file():
-        return None
     for above in chain[1 : top + 1]:
-        for name, sign in (("pyproject.toml", r"^\s*dependencies\s*=\s*\[\s*[^]\s]"), ("requirements.txt", "")):
-            if _has(above / name, sign):
-                return None if any(_has(file, "^# /// script") for file in folder.glob("*.py")) else above / name
-    return None
+        if _has(above / "pyproject.toml", r"^\s*dependencies\s*=\s*\[\s*[^]\s]") or _has(
+            above / "requirements.txt", ""
+        ):
+            files = [above / name for name in _ALWAYS]
+            return {f"{_SURROUNDINGS}/{file.name}": file.read_bytes() for file in files if file.is_file()}
+    return {}
 
 
 def _has(file: Path, pattern: str) -> bool:

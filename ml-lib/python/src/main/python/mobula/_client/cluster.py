@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from mobula._client import starter
 from mobula._client.api import Api, path_of
+from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
 
 
@@ -24,6 +25,7 @@ class _Answer(NamedTuple):
 
 
 def find(address: str | None, token: str | None, project: str | None) -> Api:
+    refuse_misspelt(os.environ)
     folder = _folder()
     address = address or os.environ.get("MOBULA_ADDRESS")
     token = token or os.environ.get("MOBULA_TOKEN")

@@ -8,7 +8,7 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula._client.archive import listed, requirements_above
+from mobula._client.archive import listed
 from mobula._client.reads import Reads, reads_of
 from mobula._client.starter import Starter, is_setting
 
@@ -53,11 +53,6 @@ class Program(NamedTuple):
                 settings["interpreter"] = sys.executable
         if target is not None and logging.root.level < logging.WARNING:
             settings["logLevel"] = max(1, logging.root.level)
-        if (unused := requirements_above(folder)) is not None:
-            note(
-                f"{unused} is outside the uploaded folder {folder}, so its packages are not installed."
-                " To use them, put a link to it into that folder"
-            )
         settings = {key: value for key, value in settings.items() if value}
         return {_FILE: json.dumps(settings, sort_keys=True).encode()} if settings else {}
 

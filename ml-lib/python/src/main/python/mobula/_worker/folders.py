@@ -14,7 +14,7 @@ import time
 import zlib
 from pathlib import Path
 
-from mobula._worker import ask, targets
+from mobula._worker import ask, ignored, targets
 
 _MIN_IDLE_SECONDS = 60
 _MAX_IDLE_SECONDS = 7 * 24 * 3600
@@ -42,6 +42,7 @@ def use(folder: str, original: str) -> None:
     if "PYTHONPATH" in os.environ:
         os.environ["PYTHONPATH"] = os.pathsep.join(map(moved, os.environ["PYTHONPATH"].split(os.pathsep)))
     targets.set_folder(folder)
+    ignored.guard(folder)
 
 
 def enter(folder: str, original: str) -> None:

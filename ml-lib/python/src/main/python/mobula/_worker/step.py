@@ -4,12 +4,13 @@ import inspect
 import os
 from typing import Any
 
-from mobula._worker import resolve
+from mobula._worker import ignored, resolve
 
 
 def run(target: str, folder: str, arguments: dict[str, Any]) -> Any:
     """Calls the function in the step's own copy of the project's folder."""
     os.chdir(folder)
+    ignored.guard(folder)
     result = resolve(target)(**arguments)
     if inspect.iscoroutine(result):
         import asyncio

@@ -59,19 +59,23 @@ public record PackedProject(String code, Environment environment, List<String> p
         if (interpreter.filter(String::isBlank).isPresent())
             throw new IllegalArgumentException("The interpreter must be a name such as python3, or a path");
         try {
-            SortedMap<String, Archive.File> files = ProjectFiles.read(project, leftOut, System.err::println);
+            Surroundings around = Surroundings.of(project, variables);
+            SortedMap<String, Archive.File> files =
+                    ProjectFiles.read(project, leftOut, around.ignored(), System.err::println);
             files.remove(Environment.LOCK);
             Optional<Requirements> wanted =
                     interpreter.isEmpty() ? Requirements.find(project, files) : Optional.empty();
+            Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty() ? around.requirements() : Optional.empty();
+            if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), files, variables, System.err::println);
             if (wanted.isEmpty()) {
                 Archive archive = Archive.of(files);
                 Optional<String> named =
                         interpreter.or(ProgramSettings.read(files.get(ProgramSettings.FILE))::interpreter);
-                if (named.isEmpty()) Requirements.unusedAbove(project).ifPresent(System.err::println);
                 var own = new Environment(named.orElse("python3"), Optional.empty());
                 return new PackedProject(archive.sha256(), own, List.of(), archive);
             }
-            String file = wanted.get().name() + (Files.isDirectory(project) ? " in " + project : "");
+            String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + project : "";
+            String file = wanted.get().name() + place;
             System.err.println("Resolving the packages of " + file + " with uv");
             var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
             Requirements.Lock lock = wanted.get().resolve(files, uv);
@@ -98,7 +102,8 @@ public record PackedProject(String code, Environment environment, List<String> p
         var versions = new TreeMap<String, String>();
         files().forEach((name, bytes) -> {
             String label = name.equals(Environment.LOCK) ? "the lock of the Python packages" : "the file " + name;
-            if (!name.endsWith(".java")) versions.put(label, Digests.hex(Digests.sha256(bytes)));
+            if (!name.endsWith(".java") && !name.equals(IgnoredPaths.FILE))
+                versions.put(label, Digests.hex(Digests.sha256(bytes)));
         });
         return versions;
     }

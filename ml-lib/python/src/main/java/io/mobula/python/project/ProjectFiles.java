@@ -39,15 +39,16 @@ final class ProjectFiles {
     }
 
     static SortedMap<String, Archive.File> read(Path project, Set<Path> leftOut) throws IOException {
-        return read(project, leftOut, _ -> {});
+        return read(project, leftOut, List.of(), _ -> {});
     }
 
     /**
      * @param leftOut absolute paths of files and folders
+     * @param notUploaded the paths that {@code .gitignore} has left out before the folder came here
      * @param notes gets a line about the files that {@code .gitignore} leaves out
      */
-    static SortedMap<String, Archive.File> read(Path project, Set<Path> leftOut, Consumer<String> notes)
-            throws IOException {
+    static SortedMap<String, Archive.File> read(
+            Path project, Set<Path> leftOut, List<String> notUploaded, Consumer<String> notes) throws IOException {
         var found = new ProjectFiles(project);
         if (Files.isDirectory(project)) {
             found.addFolder(project, IgnoreRules.above(project));
@@ -68,7 +69,14 @@ final class ProjectFiles {
             Path path = file.getValue();
             contents.put(file.getKey(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
         }
+        var ignored = new ArrayList<>(notUploaded);
+        found.ignoredByGit.forEach(path -> ignored.add(found.relative(path)));
+        IgnoredPaths.list(contents, ignored).ifPresent(list -> contents.put(IgnoredPaths.FILE, list));
         return contents;
+    }
+
+    private String relative(Path path) {
+        return root.relativize(path) + (Files.isDirectory(path) ? "/" : "");
     }
 
     private void addEvenIfIgnored(Path file) {
@@ -99,7 +107,7 @@ final class ProjectFiles {
         String names = ignoredByGit.stream()
                 .sorted(Comparator.comparingInt(Path::getNameCount))
                 .limit(MAX_NAMED)
-                .map(path -> root.relativize(path) + (Files.isDirectory(path) ? "/" : ""))
+                .map(this::relative)
                 .collect(Collectors.joining(", "));
         int more = ignoredByGit.size() - MAX_NAMED;
         return PrintableText.of("Python code does not get " + names + (more > 0 ? " and " + more + " more" : "")

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +35,11 @@ record Requirements(String name) {
     private static final Pattern DEPENDENCIES = Pattern.compile("(?m)^\\s*dependencies\\s*=\\s*\\[\\s*[^]\\s]");
     private static final Pattern INCLUDE =
             Pattern.compile("(?m)^\\s*(?:-r|-c|--requirement|--constraint)[\\s=]*([^\\s#]+)");
+    private static final Pattern NEIGHBOURS_OF_LIST = Pattern.compile(
+            "(?m)^\\s*(?:(?:-[rcef]|--requirement|--constraint"
+                    + "|--editable|--find-links)[\\s=]*+(?![\\w+]+://|/)|\\.|[\\w.-]+/|[^#\\n]*@\\s*(?:\\.|file:(?!/)))");
+    private static final Pattern NEIGHBOURS_OF_PYPROJECT =
+            Pattern.compile("\\b(?:path|workspace|dynamic|find-links)\\s*=|\\[tool\\.uv\\.workspace]");
     private static final int MIN_MINOR_VERSION = 10;
 
     /** The version of Python, and the exact packages in the format of PEP 751. */
@@ -66,23 +73,39 @@ record Requirements(String name) {
         return scripts.values().stream().findFirst().map(Requirements::new);
     }
 
-    /** Names a file of requirements that lies above a project without packages, in the same Git repository. */
-    static Optional<String> unusedAbove(Path project) throws IOException {
-        Optional<Path> nearest = Optional.empty();
-        for (Path folder = project; folder != null; folder = folder.getParent()) {
-            Path pyproject = folder.resolve(PYPROJECT);
-            if (nearest.isEmpty() && !folder.equals(project)) {
-                if (Files.isRegularFile(pyproject)
-                        && DEPENDENCIES
-                                .matcher(new String(Files.readAllBytes(pyproject), UTF_8))
-                                .find()) nearest = Optional.of(pyproject);
-                else nearest = Optional.of(folder.resolve(LIST)).filter(Files::isRegularFile);
-            }
-            if (Files.exists(folder.resolve(".git")))
-                return nearest.map(
-                        file -> file + " is outside the Python project " + project
-                                + ", so its packages are not installed. To use them, put a link to it into the project's folder");
+    /** The file that names packages in a folder which is not the project. */
+    static Optional<Path> fileIn(Path folder) throws IOException {
+        Path pyproject = folder.resolve(PYPROJECT);
+        String text = Files.isRegularFile(pyproject) ? new String(Files.readAllBytes(pyproject), UTF_8) : "";
+        return PROJECT_TABLE.matcher(text).find() && DEPENDENCIES.matcher(text).find()
+                ? Optional.of(pyproject)
+                : Optional.of(folder.resolve(LIST)).filter(Files::isRegularFile);
+    }
+
+    /**
+     * Gives a project without packages those of an outer file, by adding that file and its companions to the project's.
+     * If that cannot work, the project keeps the packages of its interpreter, and a note says why.
+     */
+    static Optional<Requirements> adopt(
+            Path outer, SortedMap<String, Archive.File> files, Map<String, String> variables, Consumer<String> notes)
+            throws IOException {
+        String name = outer.getFileName().toString();
+        var added = new TreeMap<String, Archive.File>();
+        for (String file : name.equals(LIST) ? List.of(LIST, VERSION, "uv.toml") : FILES)
+            if (Files.isRegularFile(outer.resolveSibling(file)) && !files.containsKey(file))
+                added.put(file, new Archive.File(Files.readAllBytes(outer.resolveSibling(file)), false));
+        Pattern neighbours = name.equals(LIST) ? NEIGHBOURS_OF_LIST : NEIGHBOURS_OF_PYPROJECT;
+        String obstacle;
+        if (Uv.onPath("uv", variables).isEmpty()) obstacle = "uv is not on the PATH. Install it";
+        else if (!added.containsKey(name)) obstacle = "the Python project has its own. Name the packages there";
+        else if (neighbours.matcher(text(added, name)).find())
+            obstacle = "it needs other files of its folder. Make that folder the Python project";
+        else {
+            files.putAll(added);
+            return Optional.of(new Requirements(name));
         }
+        notes.accept(
+                "The packages of the " + name + " above the Python project are not installed, because " + obstacle);
         return Optional.empty();
     }
 

@@ -135,6 +135,25 @@ class EnvironmentsTest extends ProjectFolders {
     }
 
     @Test
+    void aScriptInASubfolderGetsThePackagesOfItsRepository() throws Exception {
+        variables.put("UV_FIND_LINKS", folder.resolve("ml/wheels").toString());
+        write("repo/requirements.txt", "--no-index\ngreet");
+        write("repo/scripts/job.py", "");
+        assertEquals(Optional.empty(), pack("repo/scripts").lock());
+
+        write("repo/.git/HEAD", "");
+        assertEquals("1.0", installed(pack("repo/scripts")));
+        assertEquals("1.0", installed(pack("repo/scripts/job.py")));
+
+        variables.put("MOBULA_UPLOAD", "true");
+        assertEquals(Optional.empty(), pack("repo/scripts").lock());
+        write(
+                "repo/scripts/.mobula/upload/pyproject.toml",
+                PYPROJECT.formatted("\"greet\"").replaceAll("find-links.*", ""));
+        assertEquals("1.0", installed(pack("repo/scripts")));
+    }
+
+    @Test
     void aVersionFileMayHaveComments() throws Exception {
         write("ml/requirements.txt", LOCAL + "greet");
         PackedProject plain = pack("ml");

@@ -1,18 +1,29 @@
 package io.mobula.python.project;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.python.Python;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The notes about files that do not travel. */
+/** The files that do not travel. */
 class LeftOutTest extends ProjectFolders {
+    private static final String SEARCH = """
+            from pathlib import Path
+            def count(): return len(list(Path("data").glob("*.csv")))
+            """;
+
     @Test
     void theNoteNamesOnlyWhatGitAloneLeavesOut() throws IOException {
         write(".gitignore", "data/\n*.pkl\n*.log\n__pycache__\nenv/\nuv.lock");
@@ -22,19 +33,76 @@ class LeftOutTest extends ProjectFolders {
             write(name, "");
         var notes = new ArrayList<String>();
 
-        var _ = ProjectFiles.read(folder, Set.of(), notes::add);
+        var _ = ProjectFiles.read(folder, Set.of(), List.of(), notes::add);
 
         assertEquals(1, notes.size());
         assertTrue(notes.getFirst().contains("does not get data/, lib/big.pkl, which .gitignore"), notes.getFirst());
     }
 
-    @Test
-    void theRequirementsOfTheRepositoryAroundAProjectAreNamed() throws IOException {
-        Path list = write("repo/requirements.txt", "numpy");
-        Path scripts = write("repo/scripts/job.py", "").getParent();
-        assertEquals(Optional.empty(), Requirements.unusedAbove(folder.resolve("repo")));
+    private Object count() {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            var code = Python.project(folder, "python3");
+            return mobula.submit(code.function("job:count").task(Long.class)).get();
+        }
+    }
 
-        write("repo/.git/HEAD", "");
-        assertTrue(Requirements.unusedAbove(scripts).orElseThrow().startsWith(list + " is outside"));
+    @Test
+    void aGlobInAnIgnoredFolderFailsUntilTheUserHasChosen() throws IOException {
+        write("job.py", SEARCH);
+        write(".gitignore", "data/");
+        write("data/a.csv", "");
+        String message = assertThrows(TaskFailedException.class, this::count).getMessage();
+        assertTrue(message.contains("looks for data/, which was not sent"), message);
+
+        write(".mobulaignore", "!/data/");
+        assertEquals(1L, count());
+        write(".mobulaignore", "/data/");
+        assertEquals(0L, count());
+    }
+
+    private String listed(String project) {
+        byte[] list = Python.project(folder.resolve(project), "python3")
+                .source()
+                .files()
+                .get(IgnoredPaths.FILE);
+        return list == null ? "" : new String(list, UTF_8).replace('\0', ' ');
+    }
+
+    @Test
+    void ignoredFilesThatNoSearchNamesLeaveTheHashAlone() throws IOException {
+        write("job.py", SEARCH);
+        write("report.py", "open('results/a.txt', 'w')");
+        write(".gitignore", "*.csv\n*.log\nresults/");
+        for (String name : List.of("a.log", "results/a.txt")) write(name, "");
+        assertEquals("", listed("."));
+
+        for (String name : List.of("data/a.csv", "data/b.csv", "data/a.log", "top.csv")) write(name, "");
+        assertEquals("data/a.csv data/a.log top.csv", listed("."));
+    }
+
+    @Test
+    void anUploadTellsWhatHasStayedBehind() throws IOException {
+        write("ml/job.py", SEARCH);
+        write(".mobula/upload/ignored", "other/data/\0ml/data/\0ml/a.log");
+        assertEquals("data/", listed("ml"));
+    }
+
+    private String adoption(String name, String text, String path) throws IOException {
+        var notes = new ArrayList<String>();
+        var files = new TreeMap<String, Archive.File>();
+        var _ = Requirements.adopt(write(name, text), files, Map.of("PATH", path), notes::add);
+        return notes + " " + files.keySet();
+    }
+
+    @Test
+    void outerRequirementsThatCannotBeInstalledAreNamed() throws IOException {
+        assertTrue(write("bin/uv", "").toFile().setExecutable(true));
+        String path = folder.resolve("bin").toString();
+        String plain = "numpy\n# see ./docs\n--extra-index-url https://a.example/b\n-e git+https://a.example/c";
+        assertEquals("[] [requirements.txt]", adoption("requirements.txt", plain, path));
+        assertTrue(adoption("requirements.txt", plain, "").endsWith("uv is not on the PATH. Install it] []"));
+        for (String line : List.of("-e .", ".", "-r base.txt", "libs/a", "a @ ./a", "--find-links wheels"))
+            assertTrue(adoption("requirements.txt", "numpy\n" + line, path).contains("needs other files"), line);
+        assertTrue(adoption("pyproject.toml", "a = {path = 'a'}", path).contains("needs other files"));
     }
 }

@@ -1,0 +1,57 @@
+package io.mobula.python.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The folders around a project, up to the top of its Git repository or of its upload. An upload lacks the repository, so
+ * {@code mobula._client.archive} describes it in a folder that is not part of the project.
+ *
+ * @param folders the nearest first; an upload ends with that description
+ * @param ignored what {@code .gitignore} has kept out of the upload, as in {@link IgnoredPaths}
+ */
+record Surroundings(List<Path> folders, List<String> ignored) {
+    private static final String OF_UPLOAD = ".mobula/upload";
+
+    static Surroundings of(Path project, Map<String, String> variables) throws IOException {
+        // A repository around the folder of a node has nothing to do with the code that the node gets.
+        boolean isUpload = variables.containsKey("MOBULA_UPLOAD");
+        var folders = new ArrayList<Path>();
+        for (Path folder = project; folder != null; folder = folder.getParent()) {
+            if (!folder.equals(project)) folders.add(folder);
+            Path description = folder.resolve(OF_UPLOAD);
+            if (Files.isDirectory(description)) {
+                folders.add(description);
+                return new Surroundings(folders, ignoredIn(project, folder, description.resolve("ignored")));
+            }
+            if (!isUpload && Files.exists(folder.resolve(".git"))) return new Surroundings(folders, List.of());
+        }
+        return new Surroundings(List.of(), List.of());
+    }
+
+    private static List<String> ignoredIn(Path project, Path upload, Path list) throws IOException {
+        if (!Files.exists(list)) return List.of();
+        String prefix = project.equals(upload) ? "" : upload.relativize(project) + "/";
+        return Stream.of(new String(Files.readAllBytes(list), UTF_8).split("\0", -1))
+                .filter(path -> path.startsWith(prefix) && path.length() > prefix.length())
+                .map(path -> path.substring(prefix.length()))
+                .toList();
+    }
+
+    /** The nearest file that names packages. */
+    Optional<Path> requirements() throws IOException {
+        for (Path folder : folders) {
+            Optional<Path> file = Requirements.fileIn(folder);
+            if (file.isPresent()) return file;
+        }
+        return Optional.empty();
+    }
+}

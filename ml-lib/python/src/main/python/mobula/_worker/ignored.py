@@ -1,0 +1,94 @@
+"""Stops code that looks for files which `.gitignore` has kept out of the project. It would silently find nothing.
+
+`IgnoredPaths` lists them in Java. A project without that list pays nothing.
+"""
+
+import os
+import sys
+from collections.abc import Iterator, Sequence
+from fnmatch import fnmatchcase
+from types import FrameType
+from typing import Any
+
+_FILE = ".mobula-ignored"
+_LISTINGS = ("os.listdir", "os.scandir")
+_EVENTS = frozenset((*_LISTINGS, "open", "glob.glob/2", "pathlib.Path.glob", "pathlib.Path.rglob"))
+
+_paths: dict[str, list[str]] = {}
+"""The ignored paths for each copy of the project. That of a folder ends with a slash."""
+
+
+class IgnoredFileError(RuntimeError):
+    """Not an `OSError`, because `glob` and `os.walk` swallow those."""
+
+
+def guard(folder: str) -> None:
+    """Watches a copy of the project for the rest of this process."""
+    try:
+        with open(os.path.join(folder, _FILE), "rb") as file:
+            paths = os.fsdecode(file.read()).split("\0")
+    except FileNotFoundError:
+        return
+    if not _paths:
+        sys.addaudithook(_check)
+    for spelling in (folder, os.path.realpath(folder)):
+        _paths[spelling + os.sep] = paths
+
+
+def _check(event: str, arguments: tuple[Any, ...]) -> None:
+    if event not in _EVENTS or isinstance(arguments[0], int):
+        return
+    if event == "open" and arguments[2] & (os.O_CREAT | os.O_WRONLY):
+        return
+    try:
+        wanted = os.path.abspath(_wanted(event, arguments))
+    except OSError:
+        return  # the working folder is gone
+    for parts, path, folder in _candidates(wanted):
+        names = path.rstrip("/").split("/")
+        if event == "open" or event in _LISTINGS:
+            is_beside = event != "open" and parts == names[:-1] and _is_called_by_project(sys._getframe(1))
+            is_reached = is_beside or parts[: len(names)] == names
+        else:
+            is_reached = _reaches(parts, names, path.endswith("/"))
+        if is_reached and not os.path.lexists(folder + path):  # the run may have made it anew
+            raise IgnoredFileError(
+                f"The code looks for {path}, which was not sent because .gitignore names it. In .mobulaignore,"
+                f" the line !/{path} sends it, and the line /{path} lets the code run without it"
+            )
+
+
+def _wanted(event: str, arguments: tuple[Any, ...]) -> str:
+    """The path or the pattern of an audit event."""
+    first = os.fsdecode(arguments[0] or ".")
+    if event == "glob.glob/2":
+        return os.path.join(os.fsdecode(arguments[2] or "."), first if arguments[1] else first.replace("**", "*"))
+    if event.startswith("pathlib"):
+        return os.path.join(first, *["**"] * event.endswith("rglob"), arguments[1])
+    return first
+
+
+def _candidates(wanted: str) -> Iterator[tuple[list[str], str, str]]:
+    """The names of the wanted path within its copy of the project, each ignored path, and that copy."""
+    for folder, paths in _paths.items():
+        if (wanted + os.sep).startswith(folder):
+            parts = [part for part in wanted[len(folder) :].split(os.sep) if part]
+            yield from ((parts, path, folder) for path in paths)
+
+
+def _reaches(pattern: Sequence[str], names: Sequence[str], is_folder: bool) -> bool:
+    """Whether the pattern matches the path, or may match something in that folder."""
+    if not names or not pattern:
+        return not names and (is_folder or not pattern)
+    if pattern[0] == "**":
+        return _reaches(pattern[1:], names, is_folder) or _reaches(pattern, names[1:], is_folder)
+    return fnmatchcase(names[0], pattern[0]) and _reaches(pattern[1:], names[1:], is_folder)
+
+
+def _is_called_by_project(frame: FrameType | None) -> bool:
+    """Imports, globs and libraries also list folders, but look for something else there."""
+    while frame is not None and frame.f_globals.get("__name__", "").partition(".")[0] in ("os", "pathlib"):
+        if frame.f_code.co_name not in ("walk", "_walk", "iterdir", "_scandir"):
+            return False
+        frame = frame.f_back
+    return frame is not None and frame.f_code.co_filename.startswith(tuple(_paths))

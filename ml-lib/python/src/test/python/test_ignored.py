@@ -1,0 +1,57 @@
+"""Code that looks for a file which `.gitignore` has left out. An audit hook stays, so each case has its own process."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+
+
+@pytest.fixture
+def run(project):
+    def run(code):
+        imports = "import glob, os, shutil\nfrom pathlib import Path\nimport lib.tools\n"
+        files = {".mobula-ignored": "data/\0lib/a.csv", "lib/tools.py": "", "texts/a.txt": "", "job.py": imports + code}
+        start = "import os; from mobula._worker import ignored; ignored.guard(os.getcwd()); import job"
+        variables = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
+        return subprocess.run(
+            [sys.executable, "-c", start], cwd=project(files), env=variables, capture_output=True, text=True
+        )
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("code", "path"),
+    [
+        ("list(Path('data').glob('*.csv'))", "data/"),
+        ("list((Path(__file__).parent / 'data/2024').rglob('*'))", "data/"),
+        ("glob.glob('d*/*.csv')", "data/"),
+        ("list(os.walk('data'))", "data/"),
+        ("try: open('data/a.csv')\nexcept FileNotFoundError: pass", "data/"),
+        ("glob.glob('*.csv', root_dir='lib')", "lib/a.csv"),
+        ("glob.glob(b'lib/**/*.csv', recursive=True)", "lib/a.csv"),
+        ("os.listdir('lib')", "lib/a.csv"),
+        ("list(Path('lib').iterdir())", "lib/a.csv"),
+        ("list(os.walk('lib'))", "lib/a.csv"),
+    ],
+)
+def test_a_search_for_an_ignored_path_fails_with_the_remedy(run, code, path):
+    last = run(code).stderr.splitlines()[-1]
+    assert f"looks for {path}, which was not sent" in last
+    assert f"!/{path} sends it" in last
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "assert glob.glob('lib/*.py') and list(Path('lib').glob('*.py')) and list(Path('lib').rglob('*.py'))",
+        "assert os.listdir('texts') and not glob.glob('texts/*.csv')",
+        "os.makedirs('data'); Path('data/new').write_text('1'); assert os.listdir('data') == ['new']",
+        "Path('lib/a.csv').write_text('1'); assert glob.glob('lib/*.csv') and open('lib/a.csv').read()",
+        "shutil.rmtree('data', ignore_errors=True); shutil.copytree('lib', 'copy'); os.listdir(os.open('texts', 0))",
+    ],
+)
+def test_other_searches_and_the_files_that_a_run_makes_are_left_alone(run, code):
+    ended = run(code)
+    assert (ended.returncode, ended.stderr) == (0, "")
