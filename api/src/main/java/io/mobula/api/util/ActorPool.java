@@ -71,7 +71,12 @@ public final class ActorPool<A> implements AutoCloseable {
             Mobula mobula, ActorBuilder options, int actors, ActorFactory<? extends A> factory) {
         if (actors < 1) throw new IllegalArgumentException("A pool needs at least one actor, not " + actors);
         var members = new ArrayList<Member<A>>(actors);
-        for (int i = 0; i < actors; i++) members.add(new Member<>(options.start(factory)));
+        try {
+            for (int i = 0; i < actors; i++) members.add(new Member<>(options.start(factory)));
+        } catch (RuntimeException refused) {
+            members.forEach(member -> member.handle.kill());
+            throw refused;
+        }
         return new ActorPool<>(mobula, options, factory, DEFAULT_IN_FLIGHT, members);
     }
 

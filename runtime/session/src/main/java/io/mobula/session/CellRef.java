@@ -45,6 +45,9 @@ public final class CellRef<T extends @Nullable Object>
     private transient RefRegistry.@Nullable Hold hold;
     private volatile boolean released;
 
+    /** The task that has released a shared handle; null for the program. It is written before {@link #released}. */
+    private transient @Nullable RunningTask releaser;
+
     /** The unfinished tasks and calls that have captured this handle. */
     private transient int openTasks;
 
@@ -73,11 +76,21 @@ public final class CellRef<T extends @Nullable Object>
     }
 
     public void checkOpen() {
-        if (released)
+        if (released && isReleasedHere())
             throw new ObjectReleasedException(
                     ErrorCode.OBJECT_RELEASED,
                     cell.name() + " was released here. Keep the ref for as long as you use it",
                     null);
+    }
+
+    /** On a cluster each task has a handle of its own, so a shared handle stays open for the other tasks. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isReleasedHere() {
+        return !isShared() || releaser == RunningTask.current();
+    }
+
+    private boolean isShared() {
+        return session.runtime().payloads().sharesHandles();
     }
 
     @Override
@@ -88,6 +101,7 @@ public final class CellRef<T extends @Nullable Object>
 
     @Override
     public void release() {
+        if (isShared()) releaser = RunningTask.current();
         released = true;
         endHoldIfUnused();
     }

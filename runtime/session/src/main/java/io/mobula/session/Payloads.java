@@ -130,4 +130,9 @@ public interface Payloads {
 
     /** Called when the task's record is removed. */
     void ended(HostedTask task);
+
+    /** Whether a task gets the same ref objects as the code that has submitted it. */
+    default boolean sharesHandles() {
+        return false;
+    }
 }

@@ -10,6 +10,7 @@ import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.util.ActorPool;
@@ -62,6 +63,13 @@ interface HelpersContract extends ContractBase {
             List<Integer> items = IntStream.range(0, 100).boxed().toList();
             assertEquals(items.stream().map(i -> 2 * i).toList(), list(pool.map(items, Doubler::of)));
         }
+    }
+
+    @Test
+    default void aPoolThatCannotStartLeavesNoActor() {
+        var named = small().name("doubler of a pool");
+        assertThrows(MobulaException.class, () -> ActorPool.start(mobula(), named, 2, Doubler::new));
+        while (mobula().find(Doubler.class, "doubler of a pool").isPresent()) LockSupport.parkNanos(1_000_000);
     }
 
     @Test

@@ -236,6 +236,23 @@ interface ResultsContract extends ContractBase {
     }
 
     @Test
+    default void aReleaseLeavesTheRefToATaskThatHasCapturedIt() throws Exception {
+        Gate gate = gate();
+        ObjectRef<Void> first = mobula().submit(() -> gate.pass());
+        ObjectRef<String> direct = mobula().put("a");
+        List<ObjectRef<String>> nested = List.of(mobula().put("b"));
+        ObjectRef<String> both = mobula().task()
+                .after(first)
+                .submit(() -> direct.get() + nested.getFirst().get());
+
+        direct.release();
+        nested.getFirst().release();
+        gate.open();
+
+        assertEquals("ab", both.get());
+    }
+
+    @Test
     default void aReleasedRefIsRefusedAsACapture() {
         ObjectRef<String> ref = mobula().put("x");
         ref.release();

@@ -95,6 +95,11 @@ public final class SharedPayloads implements Payloads {
     public void track(CellRef<?> ref) {}
 
     @Override
+    public boolean sharesHandles() {
+        return true;
+    }
+
+    @Override
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
         try {
             checkCaptured(body);
