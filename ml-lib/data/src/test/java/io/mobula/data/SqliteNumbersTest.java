@@ -77,6 +77,17 @@ class SqliteNumbersTest extends SqliteFixture {
     }
 
     @Test
+    void aDecimalBesideTheTextOfAFunctionChangesNothing() throws Exception {
+        prepare("CREATE TABLE t (s TEXT)", "INSERT INTO t VALUES (' 1.5'), ('2.5')");
+        for (String condition : List.of("trim(s) <> :v", ":v < LOWER(trim(s))", "replace(s, ' ', '') NOT IN (0, :v)"))
+            assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.5}", "smaller than every text");
+
+        var _ = result("run: DELETE FROM t WHERE CAST(trim(s) AS REAL) > :v AND 1 * trim(s) > :v AND :v < trim(s) + 0"
+                + "\nwith: {v: 1.5}");
+        assertEquals(" 1.5", content("SELECT s FROM t"));
+    }
+
+    @Test
     void onlyATextColumnGetsTheDigitsOfAnInsertedDecimal() throws Exception {
         prepare("CREATE TABLE \"a t\" (n, twice AS (n * 2), \"the s\" VARCHAR(9))");
         List<String> inserts = List.of(

@@ -86,7 +86,10 @@ public final class Catalog {
 
     /** Adds or replaces many entries. */
     public Catalog with(Map<String, AssetLocation> more) {
-        more.forEach((name, location) -> new NamePattern(name).checkPath(location.path()));
+        more.forEach((name, location) -> {
+            new NamePattern(name).checkPath(location.path());
+            CatalogPaths.checkEnd(location.path());
+        });
         var all = new TreeMap<>(entries);
         all.putAll(more);
         return new Catalog(root, all, store, sharesCache);

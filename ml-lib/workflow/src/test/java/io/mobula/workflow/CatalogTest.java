@@ -366,4 +366,10 @@ class CatalogTest {
         assertEquals("A", run(CACHED));
         assertEquals("A", Files.readString(folder.resolve("out/upper.txt")));
     }
+
+    @Test
+    void aPatternForFoldersIsNotTakenForTheFilesBesideThem() {
+        var refusal = assertThrows(IllegalArgumentException.class, () -> catalog.with("raw", AssetLocation.of("g/*/")));
+        assertTrue(refusal.getMessage().contains("Add **"), refusal::getMessage);
+    }
 }

@@ -38,8 +38,8 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
         @Override
         public void checkInput(@Nullable Object input) {
             InputCheck check = inputCheck();
-            // The run of a file without inputs does not look at its input.
-            if (!check.fields().isEmpty()) {
+            // A file without inputs takes a placeholder such as a text, but no named values, which it would ignore.
+            if (!check.fields().isEmpty() || input instanceof Map) {
                 var _ = check.apply(input);
             }
         }

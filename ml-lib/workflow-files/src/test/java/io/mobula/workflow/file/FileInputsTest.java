@@ -114,6 +114,15 @@ class FileInputsTest extends FileTests {
     }
 
     @Test
+    void aFileWithoutInputsDoesNotIgnoreNamedValues() {
+        var workflow = load("name: job\nsteps: {a: {value: 1}}\n");
+        Workflows workflows = Workflows.on(mobula);
+        assertRefused("\"day\" is unknown", () -> workflows.start(workflow, Map.of("day", "monday")));
+        assertEquals(
+                "1", String.valueOf(result(workflows.start(workflow, Map.of()).id())));
+    }
+
+    @Test
     void theCommandRefusesARepeatedKey() {
         var file = write("w.yaml", "name: job\ninputs: {n: integer}\nsteps: {a: {value: 1}}\n");
         assertRefused("The input has a key twice", () -> command(() -> mobula, "run", file, "{\"n\": 1, \"n\": 2}"));

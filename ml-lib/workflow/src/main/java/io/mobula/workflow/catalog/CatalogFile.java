@@ -109,6 +109,7 @@ public record CatalogFile(Path folder, Consumer<Mistake> mistakes) {
         AssetLocation plain = path.checked(() -> {
             AssetLocation location = AssetLocation.of(text(path));
             name.checkPath(location.path());
+            CatalogPaths.checkEnd(location.path());
             return location;
         });
         if (!node.isMapping()) return plain;

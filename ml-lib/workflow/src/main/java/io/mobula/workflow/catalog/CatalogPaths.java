@@ -28,6 +28,13 @@ public final class CatalogPaths {
         return path;
     }
 
+    /** {@link #resolve} drops a final slash, so such a pattern would find the files beside the folders that it names. */
+    public static void checkEnd(String path) {
+        if (hasWildcard(path) && path.endsWith("/") && !path.endsWith("**/"))
+            throw new IllegalArgumentException(
+                    "A path with wildcards cannot end with a slash, because it selects files. Add ** for the files in those folders, or remove the slash");
+    }
+
     public static String checkStore(String address) {
         String[] parts = address.split("\\?", 2);
         check(parts[0]);

@@ -108,9 +108,9 @@ public final class Glob {
         return regex.toString();
     }
 
-    /** @param signs the text between the brackets, such as {@code !0-9} */
+    /** @param signs the text between the brackets, such as {@code !0-9} or {@code ^0-9} */
     private static String oneOf(String signs) {
-        boolean isNegated = signs.startsWith("!");
+        boolean isNegated = signs.startsWith("!") || (signs.startsWith("^") && signs.length() > 1);
         var regex = new StringBuilder(isNegated ? "(?!/)[^" : "(?!/)[");
         signs.codePoints().skip(isNegated ? 1 : 0).forEach(sign -> regex.append(sign == '-' ? "-" : literal(sign)));
         return regex + "]";

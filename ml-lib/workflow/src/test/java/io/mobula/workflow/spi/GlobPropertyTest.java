@@ -94,4 +94,11 @@ class GlobPropertyTest {
         assertFalse(Glob.of("/in/report[1]{a,b}*").matches("report1a.csv"));
         assertTrue(Glob.pattern("report[1]{a,b}*").matches("report1a.csv"));
     }
+
+    @Test
+    void aCaretNegatesARangeAsInAShell() {
+        assertFalse(Glob.pattern("[^_a]*.csv").matches("a.csv"));
+        assertTrue(Glob.pattern("[^_a]*.csv").matches("b.csv"));
+        assertTrue(Glob.pattern("[a^][^]").matches("^^"));
+    }
 }

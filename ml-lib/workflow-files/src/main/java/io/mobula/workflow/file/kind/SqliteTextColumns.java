@@ -31,10 +31,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqliteTextColumns {
     private static final String OPERATOR = "(?:[=<>!]++|\\b(?:is(?:\\s++not)?|(?:not\\s++)?(?:like|glob|between))\\b)";
-    private static final Pattern COLUMN_BEFORE = Pattern.compile("(?iU)(?<![:\\w])(?<column>\\w++)(?=(?<operands>\\s*+"
-            + "(?:(?:not\\s++)?(?:in\\s*+\\([^()]*+|between\\s++\\S++\\s++and\\s*+:?)|" + OPERATOR + "\\s*+:)))");
+    private static final String OPERANDS = "(?=(?<operands>\\s*+"
+            + "(?:(?:not\\s++)?(?:in\\s*+\\([^()]*+|between\\s++\\S++\\s++and\\s*+:?)|" + OPERATOR + "\\s*+:)))";
+    private static final Pattern COLUMN_BEFORE = Pattern.compile("(?iU)(?<![:\\w])(?<column>\\w++)" + OPERANDS);
     private static final Pattern COLUMN_AFTER =
             Pattern.compile("(?iU)\\s*+" + OPERATOR + "\\s*+(?:\\w++\\s*+\\.\\s*+)*+(?<column>\\w++)");
+
+    /** The call of a function that gives a text. Arithmetic beside the call makes a number of it. */
+    private static final String TEXT_CALL = "\\b(?<function>[lr]?trim|lower|upper|substr(?:ing)?|replace|printf|format)"
+            + "\\s*+\\((?:[^()]++|\\([^()]*+\\))*+\\)(?!\\s*+[-+*/%])";
+
+    private static final Pattern CALL_BEFORE = Pattern.compile("(?i)(?<![-+*/%]\\s{0,9})" + TEXT_CALL + OPERANDS);
+    private static final Pattern CALL_AFTER = Pattern.compile("(?i)\\s*+" + OPERATOR + "\\s*+" + TEXT_CALL);
 
     /** SQLite's rule for the type of a column. */
     private static final String IS_TEXT =
@@ -54,8 +62,9 @@ final class SqliteTextColumns {
      * The parameters of a statement that meet a text column, each by its start.
      *
      * @param neighbours the name of the column beside the parameter
+     * @param calls the name of the function beside the parameter, if that gives a text
      */
-    private record Places(Set<Integer> inserted, Map<Integer, String> neighbours) {}
+    private record Places(Set<Integer> inserted, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
 
     /** Names in lower case. */
     private record Columns(List<String> all, Set<String> texts) {}
@@ -76,6 +85,11 @@ final class SqliteTextColumns {
             Parameter source = bound.sources().get(index);
             Places places = places(text);
             String neighbour = places.neighbours.get(source.start());
+            String call = places.calls.get(source.start());
+            if (call != null)
+                throw SqlFailure.lasting("the parameter :" + source.name() + " is the number " + decimal
+                        + ", which SQLite takes for smaller than every text from " + call
+                        + "(…). Pass it as a text, or compare numbers with CAST(" + call + "(…) AS REAL)");
             if (places.inserted.contains(source.start())) values.set(index, decimal.toString());
             else if (neighbour != null) checkSpelling(decimal, source, neighbour);
         }
@@ -90,7 +104,7 @@ final class SqliteTextColumns {
     private Places places(SqlText text) throws SQLException {
         Places places = placesByText.get(text.text());
         if (places == null) {
-            places = new Places(inserted(text), neighbours(text));
+            places = new Places(inserted(text), neighbours(text), calls(text));
             placesByText.put(text.text(), places);
         }
         return places;
@@ -126,6 +140,21 @@ final class SqliteTextColumns {
                 for (int start : starts.subSet(before.start("operands"), before.end("operands")))
                     neighbours.put(start, column(before));
         return neighbours;
+    }
+
+    /** Unlike a column, the result of a function does not turn the number beside it into a text. */
+    private static Map<Integer, String> calls(SqlText text) {
+        String words = text.unquoted();
+        var calls = new HashMap<Integer, String>();
+        Matcher after = CALL_AFTER.matcher(words);
+        for (Parameter parameter : text.parameters())
+            if (after.region(parameter.end(), words.length()).lookingAt())
+                calls.put(parameter.start(), after.group("function"));
+        for (Matcher before = CALL_BEFORE.matcher(words); before.find(); )
+            for (Parameter parameter : text.parameters())
+                if (parameter.start() >= before.start("operands") && parameter.start() < before.end("operands"))
+                    calls.put(parameter.start(), before.group("function"));
+        return calls;
     }
 
     private static String column(Matcher match) {
