@@ -164,6 +164,7 @@ exec_program() {
       --class-path=*) path=${1#*=} ;;
       --project) export MOBULA_PROJECT=${2:?--project needs a name} && shift ;;
       --project=?*) export MOBULA_PROJECT=${1#*=} ;;
+      --dry-run) options+=(-Dio.mobula.dryRun=true) early+=(-Dio.mobula.dryRun=true) ;;
       -jar | --verbose) ;; # a program that fails always prints its stack trace
       --with | --with=*)
         say "mobula: Put --with before the command, as in: mobula --with data run Report.java"

@@ -6,6 +6,7 @@ import io.mobula.run.exec.IdleWatch;
 import io.mobula.run.exec.LiveRun;
 import io.mobula.run.exec.PoolStore;
 import io.mobula.run.exec.Pools;
+import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.Replay;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.Services;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 
 /** Replays a copied run with the real engine. Each thread stops at its first step that has no recorded end. */
 public final class DryRun extends IdleWatch {
@@ -37,16 +39,24 @@ public final class DryRun extends IdleWatch {
      * @param reached the recorded steps that the program reached, in the order of their starts
      * @param added the paths of the new steps at which it stopped
      * @param ending empty if it stopped before its end
+     * @param notes are empty, unless it is a {@linkplain #preview(Decider.Setup, RunCopy, Class, RunProgram) preview}
      */
-    public record Outcome(Replay.Findings findings, List<Match> reached, List<String> added, Optional<Ending> ending) {}
+    public record Outcome(
+            Replay.Findings findings,
+            List<Match> reached,
+            List<String> added,
+            Optional<Ending> ending,
+            PreviewNotes notes) {}
 
     private final Queue<Match> reached = new ConcurrentLinkedQueue<>();
     private final RunCopy copy;
 
     private final boolean isBold;
+    private final Optional<PreviewNotes> notes;
     private boolean hasUsedStandIns;
 
-    private DryRun(RunCopy copy, boolean isBold) {
+    private DryRun(RunCopy copy, boolean isBold, boolean isPreview) {
+        this.notes = isPreview ? Optional.of(new PreviewNotes()) : Optional.empty();
         this.copy = copy;
         this.isBold = isBold;
     }
@@ -57,10 +67,20 @@ public final class DryRun extends IdleWatch {
      * @param program must begin each execution with its original captured values
      */
     static Outcome of(Decider.Setup setup, RunCopy copy, Class<?> owner, RunProgram program) {
-        var first = new DryRun(copy, false);
+        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, false));
+    }
+
+    /** Like {@link #of}, but at the present time, and past the tasks whose results are in the cache. */
+    static Outcome preview(Decider.Setup setup, RunCopy copy, Class<?> owner, RunProgram program) {
+        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, true));
+    }
+
+    private static Outcome of(
+            Decider.Setup setup, Class<?> owner, RunProgram program, Function<Boolean, DryRun> withBoldness) {
+        DryRun first = withBoldness.apply(false);
         Outcome outcome = first.execute(setup, owner, program);
         if (outcome.findings().stop().isEmpty() || !first.hasUsedStandIns) return outcome;
-        Outcome second = new DryRun(copy, true).execute(setup, owner, program);
+        Outcome second = withBoldness.apply(true).execute(setup, owner, program);
         return second.findings().stop().isEmpty() ? second : outcome;
     }
 
@@ -76,9 +96,10 @@ public final class DryRun extends IdleWatch {
                 original.version());
         var journal = new DryRunJournal(copy);
         var store = new RunStore(RecordJournal.ofPrivate(journal));
-        // The clock stays at the start of the run, so that no open timer is due.
-        var timers = new Timers(
-                InstantSource.fixed(Instant.ofEpochMilli(summary.identity().startedMillis())), this);
+        // For a check the clock stays at the start of the run, so that no open timer is due.
+        long nowMillis =
+                notes.isPresent() ? setup.clock().millis() : summary.identity().startedMillis();
+        var timers = new Timers(InstantSource.fixed(Instant.ofEpochMilli(nowMillis)), this);
         var hosts = new Hosts(setup.mobula(), setup.storage(), summary.program(), Journal.ABSENT);
         var pools = new Pools(new PoolStore(setup.storage(), summary.program(), Journal.ABSENT), timers, this);
         var services = new Services(setup.storage(), hosts, timers, pools, Journal.ABSENT, this, Tracer.OFF);
@@ -96,7 +117,8 @@ public final class DryRun extends IdleWatch {
                     run.replay().findings(journal.ending()),
                     matches,
                     run.replay().added(),
-                    journal.ending());
+                    journal.ending(),
+                    notes.orElseGet(PreviewNotes::new));
         } finally {
             var _ = run.abandon();
         }
@@ -116,6 +138,11 @@ public final class DryRun extends IdleWatch {
     @Override
     public boolean isDryRun() {
         return true;
+    }
+
+    @Override
+    public Optional<PreviewNotes> preview() {
+        return notes;
     }
 
     @Override

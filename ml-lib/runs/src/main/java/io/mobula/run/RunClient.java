@@ -16,6 +16,7 @@ import io.mobula.run.log.RunStore.Stored;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.time.InstantSource;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Starts runs and stores commands for them. Each method returns when its change is on disk; the decider learns of it
@@ -66,11 +68,15 @@ public final class RunClient {
         this.storage = storage;
         this.store = new RunStore(RecordJournal.of(storage));
         this.clock = clock;
-        this.setup = new Decider.Setup(
-                mobula, storage, clock, programs, name -> Objects.requireNonNull(classes.get(name), name), hooks);
+        this.setup = new Decider.Setup(mobula, storage, clock, programs, this::findClass, hooks);
         this.attached = new AttachedRuns(mobula, storage);
         this.deciders = storage.isEmbedded() ? new Deciders.Embedded(setup) : new Deciders.OnCluster(setup);
         this.obstacles = new Obstacles(store, deciders);
+    }
+
+    private Class<?> findClass(String name) {
+        Class<?> defined = classes.get(name);
+        return defined == null && DryStart.isOn() ? RunPreview.findClass(name) : Objects.requireNonNull(defined, name);
     }
 
     /** The one client of this session's job. */
@@ -180,6 +186,7 @@ public final class RunClient {
      * @param otherChanges gets the id of the run
      */
     Optional<String> tryStart(NewRun run, Function<String, Transaction> otherChanges) {
+        if (DryStart.isOn()) throw endDryStart("A new run of " + run.workflow(), run, List.of(), Optional.empty());
         var change = new Transaction();
         deciders.require(run.program(), run::code, change);
         String counter = Streams.NUMBER.of(run.workflow());
@@ -205,8 +212,43 @@ public final class RunClient {
         return Optional.empty();
     }
 
+    /**
+     * Ends a {@link DryStart} with the steps that a new run would take.
+     *
+     * @param more the commands after its start
+     * @param source the run whose steps it would copy
+     */
+    Error endDryStart(String subject, NewRun run, List<RunCommand> more, Optional<String> source) {
+        long number = Counter.last(journal().header(Streams.NUMBER.of(run.workflow()), Counter.class)) + 1;
+        var identity = new RunSummary.Identity(run.workflow(), number, run.key(), now());
+        var summary = new RunSummary(identity, run.program(), RunSummary.State.RUNNING, now(), "", Optional.empty());
+        return endDryStart(subject, summary, Stream.concat(Stream.of(run.start(), run.code()), more.stream()), source);
+    }
+
+    /** Of the changes of a stored run, only a retry and a continuation have an answer. */
+    private Error endDryStart(Change wanted) {
+        var added = new Commands(wanted.commands());
+        if (!added.all().stream()
+                .allMatch(one -> one instanceof RunCommand.Restart || one instanceof RunCommand.Define))
+            DryStart.refuseChange();
+        String id = wanted.summary().id();
+        return endDryStart(
+                (added.restarts().isEmpty() ? "The continued run " : "A retry of run ") + id,
+                wanted.summary(),
+                Stream.concat(store.commands(id).all().stream(), added.all().stream()),
+                Optional.of(id));
+    }
+
+    private Error endDryStart(
+            String subject, RunSummary summary, Stream<RunCommand> commands, Optional<String> source) {
+        return DryStart.end(
+                new RunPreview(subject, summary, commands.toList(), source, setup.programs(), DryStart.ifChanged())
+                        .answer(setup));
+    }
+
     /** Stores a change. Returns false if the run or its decider has changed since the run was read. */
     public boolean tryChange(Stored run, Change wanted) {
+        if (DryStart.isOn()) throw endDryStart(wanted);
         List<RunCommand.Define> code = new Commands(wanted.commands()).ofType(RunCommand.Define.class);
         RunSummary next = code.isEmpty()
                 ? wanted.summary()

@@ -7,6 +7,7 @@ import io.mobula.run.log.RepeatedKey;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.DryStart;
 import java.util.ArrayList;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -27,14 +28,16 @@ public record RunReplays(RunClient client) {
         commands.addAll(retry.commands());
         commands.add(new RunCommand.CopiedFrom(identity.id(), step));
 
-        var events = new CopiedEvents(client.store(), client.storage());
-        CopiedEvents.Saved saved = events.save(identity.id());
         var run = new RunClient.NewRun(
                 identity.workflow(),
                 nextKey(identity),
                 earlier.start(),
                 new Commands(commands).definition(),
                 retry.summary().program());
+        if (DryStart.isOn())
+            throw client.endDryStart("A replay of run " + identity.id(), run, commands, Optional.of(identity.id()));
+        var events = new CopiedEvents(client.store(), client.storage());
+        CopiedEvents.Saved saved = events.save(identity.id());
         Optional<String> started = client.tryStart(run, id -> {
             Transaction change = old.ifUnchanged();
             RunStore.appendCommands(change, id, commands);

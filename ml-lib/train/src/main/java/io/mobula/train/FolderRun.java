@@ -12,6 +12,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies {@link Trainer#ifChanged} to a run whose checkpoints are in a folder. */
 record FolderRun(String name, Path folder, RunCheckpoints checkpoints) {
+    /** The answer to {@code --dry-run}. */
+    static List<String> preview(String name, List<String> differences, IfChanged choice) {
+        String subject = "Training run " + name;
+        if (differences.isEmpty())
+            return List.of(subject + " would continue from its newest checkpoint, if it has one.");
+        return List.of(
+                ChosenChange.preview(
+                        subject,
+                        choice == IfChanged.REPEAT ? choice : IfChanged.KEEP,
+                        "TRAIN_CHANGED",
+                        "its checkpoints"),
+                "  " + WorkFacts.sentence(differences));
+    }
+
     /** Trains, and notes in the folder which loop has made the newest checkpoint. */
     <R extends @Nullable Object> Result<R> train(WorkFacts loop, IfChanged choice, Supplier<Result<R>> training) {
         TrainedWith saved = TrainedWith.of(folder);

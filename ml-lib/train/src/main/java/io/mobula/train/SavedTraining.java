@@ -7,6 +7,7 @@ import io.mobula.run.RunLease;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.DryStart;
 import io.mobula.train.group.TrainSettings;
 import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.saved.RunCheckpoints;
@@ -69,6 +70,21 @@ final class SavedTraining<R extends @Nullable Object> {
         return (found.runsDetached() ? saved : saved.at(TrainLog.progress(found.data()))).differencesTo(facts);
     }
 
+    /** Ends a dry run, unless {@code fit} would only return the saved result. */
+    private void endDryStartIfDue(Optional<FoundRun> found) {
+        String subject = "Training run " + name;
+        if (found.isEmpty())
+            throw DryStart.end(List.of(subject + " would train from the beginning: nothing is saved under this name."));
+        List<String> differences = changes(found.get());
+        if (!differences.isEmpty())
+            throw DryStart.end(List.of(
+                    ChosenChange.preview(
+                            subject, ChosenChange.orElse(found.get(), ifChanged), "TRAIN_CHANGED", "its saved work"),
+                    "  " + WorkFacts.sentence(differences)));
+        if (found.get().whenFound().state() != State.SUCCEEDED)
+            throw DryStart.end(List.of(subject + " has not changed. It would continue with its saved work."));
+    }
+
     /** Whether the saved work is to be discarded. Throws if it has changed, and the user has made no choice. */
     private boolean startsOver(FoundRun found) {
         List<String> differences = changes(found);
@@ -104,7 +120,9 @@ final class SavedTraining<R extends @Nullable Object> {
 
     /** The saved run, unless it is to start over. This check comes before a claim, so that a refusal changes nothing. */
     private Optional<FoundRun> unchanged() {
-        return run.find().filter(found -> !startsOver(found));
+        Optional<FoundRun> saved = run.find();
+        if (DryStart.isOn()) endDryStartIfDue(saved);
+        return saved.filter(found -> !startsOver(found));
     }
 
     private Result<R> resume(RunLease lease) {

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.run.record.DryStart;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.group.GroupSize;
 import io.mobula.train.group.TrainSettings;
@@ -318,12 +319,17 @@ public final class Trainer {
             throw new IllegalStateException("Training run " + name + " cannot have " + size.text()
                     + " with perRank(): a checkpoint with a value for each rank fits only one number of ranks. Use a"
                     + " fixed number, or gather the whole state on rank 0");
-        if (ifChanged != IfChanged.STOP
-                && settings.checkpoints()
-                        .filter(policy -> policy.start() == Checkpoints.Start.RESUME)
-                        .isEmpty())
+        boolean resumes = settings.checkpoints()
+                .filter(policy -> policy.start() == Checkpoints.Start.RESUME)
+                .isPresent();
+        if (ifChanged != IfChanged.STOP && !resumes)
             throw new IllegalStateException(
                     "Training run " + name + " has ifChanged(…), but resumes nothing. Add resume()");
+        if (DryStart.isOn())
+            throw DryStart.end(
+                    resumes
+                            ? FolderRun.preview(name, changes(mobula, name, loop), ifChanged)
+                            : List.of("Training run " + name + " would train from the beginning: it has no resume()."));
         try (var checkpoints = RunCheckpoints.open(settings, name)) {
             Optional<ProgressDisplay> display = ProgressDisplay.open(name, settings);
             try {

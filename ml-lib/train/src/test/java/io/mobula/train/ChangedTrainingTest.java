@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.run.record.DryStart;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.workflow.IfChanged;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,5 +94,19 @@ class ChangedTrainingTest {
         assertEquals(3, fit(resuming.ifChanged(IfChanged.KEEP), sum(2, 10, 20)));
         assertEquals(30, fit(resuming.ifChanged(IfChanged.REPEAT), sum(2, 10, 20)));
         assertThrows(IllegalStateException.class, () -> fit(PLAIN.ifChanged(IfChanged.KEEP), sum(1, 1)));
+    }
+
+    @Test
+    void aDryRunNamesTheChangeAndKeepsTheSavedWork() {
+        Trainer inFolder = PLAIN.checkpoints(Checkpoints.in(folder).resume());
+        for (Trainer trainer : List.of(PLAIN.resume(), inFolder)) {
+            assertEquals(3, fit(trainer, sum(2, 1, 2)));
+            List<String> answer =
+                    DryStart.of(Optional.empty(), () -> fit(trainer.ifChanged(IfChanged.REPEAT), sum(2, 10, 20)));
+            assertTrue(answer.getFirst().startsWith("Training run t would discard its "), answer::toString);
+            assertEquals("  the captured value 'data' has changed", answer.getLast());
+            assertEquals(List.of(), trainer.changes(mobula, "t", sum(2, 1, 2)));
+        }
+        assertEquals(List.of(), DryStart.of(Optional.empty(), () -> fit(PLAIN.resume(), sum(2, 1, 2))));
     }
 }

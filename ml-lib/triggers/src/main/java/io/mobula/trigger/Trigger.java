@@ -314,16 +314,7 @@ public final class Trigger {
 
     /** The kind of its events: schedule, once, deadline, webhook, files, after, changed or stale. */
     public String kind() {
-        return switch (source) {
-            case Source.Times _ -> "schedule";
-            case Source.Once _ -> "once";
-            case Source.Deadline _ -> "deadline";
-            case Source.Webhook _ -> "webhook";
-            case Source.NewFiles _ -> "files";
-            case Source.RunEnds _ -> "after";
-            case Source.Changed _ -> "changed";
-            case Source.Stale _ -> "stale";
-        };
+        return source.kind();
     }
 
     /** The options in words, such as "overlap: queue; missed: last". */

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.Located;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordCodec;
@@ -24,6 +27,7 @@ import io.mobula.workflow.CheckLevel;
 import io.mobula.workflow.Partition;
 import io.mobula.workflow.Partitions;
 import io.mobula.workflow.Refresh;
+import io.mobula.workflow.RefreshStatus;
 import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.Workflow;
 import java.io.IOException;
@@ -52,6 +56,10 @@ class AssetTriggersTest {
     private static final Queue<String> RAN = new ConcurrentLinkedQueue<>();
     private static final Set<String> FAILING = ConcurrentHashMap.newKeySet();
     private static final LocalDate FIRST = LocalDate.of(2026, 2, 26);
+    private static final Workflow<Void, Integer> COPY = Workflow.define(
+            "copy",
+            Void.class,
+            (w, _) -> w.task("copy").reads("raw").produces("copy").run(() -> 1));
     private static final Duration LOOK = Duration.ofSeconds(10);
 
     private static final Workflow<Void, String> LOAD = Workflow.define(
@@ -139,6 +147,24 @@ class AssetTriggersTest {
         assertEquals("", rig.triggers.status("fresh").problem());
         assertEquals(4, refreshes.list().size());
         assertEquals(Firing.Outcome.NOT_NEEDED, rig.triggers.fire("fresh").outcome());
+    }
+
+    @Test
+    void aTriggerNamesASourceThatItCannotReadAndFollowsTheRecords() throws InterruptedException {
+        RunClient client = RunClient.of(rig.program);
+        VersionReport files = new Located("other://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
+        new AssetStore(client.journal()).addSource("raw", Optional.empty(), files, client.now());
+        rig.workflows.register(COPY);
+        rig.set(Trigger.stale("fresh", "copy"), COPY);
+        rig.advance("fresh", LOOK);
+        assertEquals(
+                RefreshStatus.State.SUCCEEDED,
+                refreshes.await("refresh-1", _ -> {}).state());
+        rig.advance("fresh", Duration.ofMinutes(6));
+
+        String problem = rig.triggers.status("fresh").problem();
+        assertTrue(problem.startsWith("It cannot see changes of asset raw"), problem);
+        assertEquals(1, refreshes.list().size());
     }
 
     private int runsAfter(String asset, String version) {

@@ -5,6 +5,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Value;
+import io.mobula.run.record.DryStart;
 import io.mobula.tune.exec.FoundSweep;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.progress.SweepProgress;
@@ -23,6 +24,7 @@ import io.mobula.workflow.library.DetachedRuns;
 import io.mobula.workflow.library.FoundRun;
 import io.mobula.workflow.library.NamedRun;
 import io.mobula.workflow.library.WorkFacts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -85,11 +87,17 @@ final class SavedSweeps<C, M> {
         NamedRun named = named();
         WorkFacts trainable = WorkFacts.of(mobula, given.trainable(), Trainable.class);
         Optional<FoundRun> run = named.find();
+        if (DryStart.isOn()) run.ifPresent(found -> endDryStartIfChanged(found, trainable));
         // The checks come before the claim, so that a refused program changes nothing.
         Optional<Decision<C, M>> known = run.map(found -> decide(found, read(found.data()), trainable));
         if (known.isPresent() && !known.get().asksForMore()) {
             SweepHistory<C, M> history = known.get().history;
-            if (options.detached && run.get().runsDetached()) return watch(run.get(), known.get());
+            if (options.detached && run.get().runsDetached()) {
+                WatchedSweep<C, M> watched = watch(run.get(), known.get());
+                if (DryStart.isOn())
+                    throw DryStart.end(List.of("Sweep " + name + " is running, and would be watched."));
+                return watched;
+            }
             // A claim would end the run a second time, and so repeat its triggers and notifications.
             if (run.get().whenFound().state() == State.SUCCEEDED && history.isComplete()) {
                 announce(history);
@@ -99,6 +107,7 @@ final class SavedSweeps<C, M> {
         int trials = known.map(decision -> decision.how.proposals())
                 .orElseGet(() -> new Proposals<>(options, Proposals.Saved.none()))
                 .planned();
+        if (DryStart.isOn()) throw DryStart.end(List.of(previewOfUnchanged(known.map(Decision::history), trials)));
         boolean isNew = known.filter(decision -> !decision.history.started().isEmpty() && decision.how.keepsTrials())
                 .isEmpty();
         SweepSetup<C, M> setup =
@@ -122,6 +131,31 @@ final class SavedSweeps<C, M> {
                     mobula, lease, plan, new DetachedSweep(name), change -> SweepJournal.write(setup, lease, change));
             return new FoundSweep<>(own, history, options);
         });
+    }
+
+    private void endDryStartIfChanged(FoundRun run, WorkFacts trainable) {
+        SweepHistory<C, M> history = read(run.data());
+        var changes = new SweepChanges<>(mobula, history, Optional.of(trainable.after(history.fingerprint())));
+        if (changes.isEmpty()) return;
+        IfChanged choice = ChosenChange.orElse(run, options.ifChanged);
+        if (choice == IfChanged.KEEP && changes.otherSettings().isPresent()) choice = IfChanged.STOP;
+        var lines = new ArrayList<String>();
+        lines.add(ChosenChange.preview("Sweep " + name, choice, "SWEEP_CHANGED", changes.extent()));
+        changes.lines().forEach(line -> lines.add("  " + line));
+        throw DryStart.end(lines);
+    }
+
+    private String previewOfUnchanged(Optional<SweepHistory<C, M>> saved, int trials) {
+        if (saved.isEmpty()) return "Sweep " + name + " would run all its trials: nothing is saved under this name.";
+        long kept = finished(saved.get()) - saved.get().toRetry().size();
+        return "Sweep " + name + " has not changed. It would keep " + kept + " finished trials, and run up to "
+                + Math.max(0, trials - kept) + ".";
+    }
+
+    private static long finished(SweepHistory<?, ?> history) {
+        return history.started().stream()
+                .filter(trial -> trial.last.status().hasEnded())
+                .count();
     }
 
     /** @param news says what is repeated for a change */
@@ -180,9 +214,7 @@ final class SavedSweeps<C, M> {
     }
 
     private void announce(SweepHistory<C, M> history) {
-        long finished = history.started().stream()
-                .filter(trial -> trial.last.status().hasEnded())
-                .count();
+        long finished = finished(history);
         String id = history.data.id();
         String news =
                 "continues run " + id + ", in which " + finished + " of " + history.trials() + " trials have finished";

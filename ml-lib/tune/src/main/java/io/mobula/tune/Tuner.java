@@ -6,6 +6,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.run.progress.NamedMetric;
+import io.mobula.run.record.DryStart;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.PreparedTrainable;
@@ -334,6 +335,8 @@ public final class Tuner<C, M> {
         if (options.detached) checkDetached(mobula, name);
         var setup = new SweepSetup<>(mobula, name, trainable, options);
         if (options.resume || options.detached) return new SavedSweeps<>(mobula, name, options).start(setup);
+        if (DryStart.isOn())
+            throw DryStart.end(List.of("Sweep " + name + " would run all its trials: it has no resume()."));
         SweepSetup<C, M> prepared = setup.prepared(PreparedTrainable.Start.NEW);
         return LocalSweep.begin(prepared, sweep -> new OwnedTrials<>(prepared, sweep));
     }

@@ -10,6 +10,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Retry;
+import io.mobula.run.record.DryStart;
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.workflow.IfChanged;
@@ -24,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -249,5 +251,33 @@ class ChangedSweepTest {
                     .seed(seed);
             assertRepeatsLikeANewSweep(tuner.keepCheckpoints(6), scaled(trace, factor));
         }
+    }
+
+    private List<String> dryRun(Tuner<Config, Epoch> tuner, double factor) {
+        return DryStart.of(Optional.empty(), () -> tuner.fit(mobula, "s", scaled(trace, factor)));
+    }
+
+    @Test
+    void aDryRunNamesTheTrialsThatWouldRunAndRunsNone() {
+        assertEquals(List.of("Sweep s would run all its trials: it has no resume()."), dryRun(grid(1, 2), 1));
+        assertEquals(
+                List.of("Sweep s would run all its trials: nothing is saved under this name."),
+                dryRun(grid(1, 2).resume(), 1));
+        grid(1, 2).resume().fit(mobula, "s", scaled(trace, 1));
+
+        assertEquals(List.of(), dryRun(grid(1, 2).resume(), 1));
+        assertEquals(
+                List.of("Sweep s has not changed. It would keep 2 finished trials, and run up to 1."),
+                dryRun(grid(1, 2, 3).resume(), 1));
+        assertEquals(
+                List.of(
+                        "Sweep s would stop with SWEEP_CHANGED. With the choice to repeat, it would discard 2 of 2 saved trials:",
+                        "  trial-00, trial-01: the captured value 'factor' 1 -> 5"),
+                dryRun(grid(1, 2).resume(), 5));
+        List<String> one = dryRun(grid(3, 2).ifChanged(IfChanged.REPEAT), 1);
+        assertEquals("Sweep s would discard 1 of 2 saved trials, and run again:", one.getFirst());
+        assertEquals("  trial-00: its width 1 -> 3", one.getLast());
+        assertEquals(2, trace.count("trial"));
+        assertEquals(1, assertRepeatsLikeANewSweep(grid(3, 2), scaled(trace, 1)));
     }
 }

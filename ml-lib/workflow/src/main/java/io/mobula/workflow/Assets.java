@@ -266,7 +266,11 @@ public final class Assets {
     }
 
     private AssetReader statusReader() {
-        return looksAtFiles ? new FileLook(client.storage(), client.now(), FileLook.Reach.OUTPUTS).reader() : reader();
+        return looksAtFiles
+                ? new FileLook(client.storage(), client.now(), FileLook.Reach.OUTPUTS)
+                        .reader()
+                        .forStatus()
+                : reader();
     }
 
     private AssetReader reader() {

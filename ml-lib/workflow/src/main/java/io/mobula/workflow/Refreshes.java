@@ -10,12 +10,14 @@ import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.refresh.RefreshPlan;
 import io.mobula.run.refresh.RefreshRequest;
 import io.mobula.run.refresh.RefreshSource;
 import io.mobula.run.refresh.RefreshStore;
 import io.mobula.workflow.catalog.FileLook;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,9 +125,22 @@ public final class Refreshes {
         RefreshRequest request = request(refresh);
         RefreshPlan plan = plan(refresh, request);
         RefreshStore.checkStartable(client, plan);
+        if (DryStart.isOn()) throw DryStart.end(describe(refresh, plan));
         String id = store.journal().transact(change -> store.add(change, request, plan, Set.of()));
         Duties.startIfEmbedded(client, RefreshSource.DUTY);
         return id;
+    }
+
+    private static List<String> describe(Refresh refresh, RefreshPlan plan) {
+        var lines = new ArrayList<>(
+                List.of("The " + refresh + " would" + (plan.jobs().isEmpty() ? " make nothing." : ":")));
+        Map<String, String> obstacles = plan.obstacles(Set.of());
+        for (RefreshJob job : plan.jobs())
+            lines.add("  " + job + ": "
+                    + (obstacles.containsKey(job.id())
+                            ? "leave out: " + obstacles.get(job.id())
+                            : RefreshJob.action(job.reasons(plan.reader()))));
+        return lines;
     }
 
     public RefreshStatus status(String id) {

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
+import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskCode;
 import io.mobula.run.log.Ending;
@@ -100,6 +101,13 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
     @Override
     public String describeValue(int index) {
         return new BodyValues(this).describe(index);
+    }
+
+    @Override
+    public boolean onlyContinuesSavedWork() {
+        return executed.captured().length == 1
+                && executed.captured()[0] instanceof LoadedBody loaded
+                && loaded.onlyContinuesSavedWork();
     }
 
     @Override

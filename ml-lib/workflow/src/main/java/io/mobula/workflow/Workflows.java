@@ -30,6 +30,7 @@ import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.StoredFileSteps;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.view.PoolView;
 import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.internal.SignalWait;
@@ -200,6 +201,10 @@ public final class Workflows {
     }
 
     private void register(Workflow<?, ?> workflow, Optional<String> source) {
+        if (DryStart.isOn()) {
+            endDryStartIfChanged(workflow);
+            return;
+        }
         JsonInput input = JsonInput.of(workflow.inputType());
         if (workflow.function() instanceof KeepsDecimals) input = input.keepingDecimals();
         JsonCheck check = workflow.parsed()
@@ -228,6 +233,17 @@ public final class Workflows {
                         fingerprint,
                         contents.saveFiles(values),
                         workflow.program().recipesWithFacts()));
+    }
+
+    /** The answer has the lines of {@code mobula plan}. */
+    private void endDryStartIfChanged(Workflow<?, ?> workflow) {
+        WorkflowVersions versions = versions(workflow.name());
+        var lines = new ArrayList<>(versions.plan(workflow));
+        if (lines.isEmpty()) return;
+        lines.addAll(versions.staleAfter(workflow, Optional.empty()));
+        lines.replaceAll(line -> "  " + line);
+        lines.addFirst("Registering workflow " + workflow.name() + " would change:");
+        throw DryStart.end(lines);
     }
 
     /** The versions that were registered under this name. */

@@ -11,6 +11,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Outcome;
 import io.mobula.api.Retry;
 import io.mobula.api.Task;
+import io.mobula.run.record.DryStart;
 import io.mobula.workflow.StepStatus.State;
 import io.mobula.workflow.WorkflowException.Code;
 import java.io.IOException;
@@ -456,5 +457,32 @@ abstract class WorkflowContract {
         assertEquals(
                 Comparison.Verdict.SAME,
                 Workflows.on(mobula()).compare(workflow, run.id()).verdict());
+    }
+
+    @Test
+    void aDryRunSaysWhichTasksARetryWouldRepeat() {
+        Trace trace = Trace.in(folder);
+        Workflow<Void, Integer> workflow = Workflow.durable("foreseen", (w, _) -> {
+            int rows = w.task("load").cache(Cache.forTime(Duration.ofHours(1))).run(() -> 7);
+            return w.task("fit").retry(Retry.none()).run(() -> {
+                trace.note("fit");
+                if (trace.count("fit") == 1) throw new IOException("no rows");
+                return rows;
+            });
+        });
+        Workflows workflows = Workflows.on(mobula());
+        Run<Integer> run = workflows.start(workflow, null);
+        assertThrows(WorkflowException.class, run::result);
+
+        assertEquals(
+                List.of("  load: keep its result", "  fit: run: it has failed"),
+                DryStart.of(Optional.empty(), run::retry).subList(1, 3));
+        assertEquals(
+                List.of("  load: take its result from the cache", "  fit: run: it has not run yet"),
+                DryStart.of(Optional.empty(), () -> workflows.start(workflow, null))
+                        .subList(1, 3));
+        assertEquals(1, trace.count("fit"));
+        run.retry();
+        assertEquals(7, run.result());
     }
 }

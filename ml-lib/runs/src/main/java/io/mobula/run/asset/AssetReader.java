@@ -7,14 +7,15 @@ import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.record.RecordJournal;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,12 @@ public final class AssetReader implements Staleness.Records {
     /** After this many partitions of an asset, one listing of all is cheaper than a read of each. */
     private static final int MAX_SINGLE_READS = 64;
 
+    /** Compares a newest version with its files. */
+    public interface Look {
+        /** The version that is true of the files. */
+        StoredVersion at(StoredVersion made) throws IOException;
+    }
+
     private final AssetStore store;
     private final PartitionStore sets;
     private final long nowMillis;
@@ -37,23 +44,32 @@ public final class AssetReader implements Staleness.Records {
     private final Set<String> listed = new HashSet<>();
     private @Nullable Map<String, Map<CodeKey, String>> code;
     private final WantedFacts wanted;
-    private final UnaryOperator<StoredVersion> look;
+    private final Look look;
+    private final Map<String, String> unreadable = new TreeMap<>();
+
+    private boolean isForStatus;
 
     /** The newest versions after the look at their files. */
     private final Map<String, Optional<StoredVersion>> seen = new HashMap<>();
 
     /** A reader of the records alone. */
     public AssetReader(RecordJournal journal, long nowMillis) {
-        this(journal, nowMillis, UnaryOperator.identity());
+        this(journal, nowMillis, made -> made);
     }
 
-    /** @param look compares a newest version with its files, and returns the version that is true of them */
-    public AssetReader(RecordJournal journal, long nowMillis, UnaryOperator<StoredVersion> look) {
+    /** A reader whose methods throw {@link IllegalArgumentException} if they need files that the look cannot read. */
+    public AssetReader(RecordJournal journal, long nowMillis, Look look) {
         this.look = look;
         this.wanted = new WantedFacts(journal);
         this.store = new AssetStore(journal);
         this.sets = new PartitionStore(journal);
         this.nowMillis = nowMillis;
+    }
+
+    /** Lets this reader go on past files that it cannot read. Their assets are not fresh, and their reasons name the cause. */
+    public AssetReader forStatus() {
+        isForStatus = true;
+        return this;
     }
 
     /** Reads all assets at once, and returns the names of those that have a version or partitions, sorted. */
@@ -159,7 +175,27 @@ public final class AssetReader implements Staleness.Records {
 
     @Override
     public Optional<StoredVersion> current(String address) {
-        return seen.computeIfAbsent(address, _ -> recorded(address).map(look));
+        return seen.computeIfAbsent(address, _ -> recorded(address).map(this::lookAt));
+    }
+
+    private StoredVersion lookAt(StoredVersion made) {
+        try {
+            return look.at(made);
+        } catch (IOException | RuntimeException failure) {
+            String cause = failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString();
+            if (!isForStatus)
+                throw new IllegalArgumentException(
+                        "The files of asset %s cannot be read, so nobody knows whether they have changed: %s. Give this process access to them"
+                                .formatted(AssetAddress.describe(made.address()), cause),
+                        failure);
+            unreadable.put(made.address(), String.valueOf(cause));
+            return made;
+        }
+    }
+
+    @Override
+    public Map<String, String> unreadable() {
+        return unreadable;
     }
 
     private Optional<StoredVersion> recorded(String address) {

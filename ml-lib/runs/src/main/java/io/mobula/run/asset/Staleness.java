@@ -76,6 +76,11 @@ public final class Staleness {
             return List.of();
         }
 
+        /** For each address whose files {@link #current} could not read, the cause. */
+        default Map<String, String> unreadable() {
+            return Map.of();
+        }
+
         /** A registered workflow that produces the asset. */
         default Optional<String> producingWorkflow(String asset) {
             return Optional.empty();
@@ -143,6 +148,9 @@ public final class Staleness {
                 .ifPresent(step -> records.differences(made.asset(), step)
                         .forEach(phrase -> own.add(new Reason(Kind.STEP_CHANGED, phrase))));
         made.flaw().map(Staleness::reason).ifPresent(own::add);
+        Optional.ofNullable(records.unreadable().get(made.address()))
+                .ifPresent(cause -> own.add(new Reason(
+                        Kind.FILES_CHANGED, "its state is unknown, because its files cannot be read: " + cause)));
         // A reader has only found these files, so nobody knows the code and the inputs that they were made from.
         if (made.producer().isEmpty() && made.report().location().isPresent())
             records.producingWorkflow(made.asset())

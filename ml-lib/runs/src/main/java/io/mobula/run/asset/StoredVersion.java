@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.Digests;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.StoredPartition;
@@ -39,9 +40,6 @@ public record StoredVersion(
         FORCED
     }
 
-    /** The digits of a hash that make a version. */
-    private static final int VERSION_DIGITS = 16;
-
     /** A new version. */
     public StoredVersion(
             String asset,
@@ -68,7 +66,7 @@ public record StoredVersion(
 
     /** A version that is the same for equal records. */
     public static String digest(HashInput contents) {
-        return contents.sha256().substring(0, VERSION_DIGITS);
+        return Digests.shortHex(contents.toBytes());
     }
 
     /** A version that no other record has. */

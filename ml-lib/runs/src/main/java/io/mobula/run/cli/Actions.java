@@ -36,6 +36,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Actions<A> {
     /** The description of the option {@code --json}. */
+    public static final String DRY_RUN = "Only say what would run, and why.";
+
     public static final String JSON = "Print JSON.";
 
     /** The description of the option {@code --label}. */

@@ -3,7 +3,9 @@ package io.mobula.run.cli;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.record.DryStart;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -33,6 +35,15 @@ public record Console(CommandProvider.Terminal terminal, boolean isLocal) {
     public void print(String line) {
         terminal.out().println(PrintableText.of(line));
         terminal.out().flush();
+    }
+
+    /**
+     * Prints what the action would run, and lets it change nothing.
+     *
+     * @param ifChanged see {@link DryStart#of}
+     */
+    public void printDryRun(Optional<String> ifChanged, Runnable action) {
+        DryStart.of(ifChanged, action::run).forEach(this::print);
     }
 
     public void printJson(Object report) {

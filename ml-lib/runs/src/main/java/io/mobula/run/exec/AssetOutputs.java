@@ -82,7 +82,7 @@ final class AssetOutputs {
             versions.put(output.name(), current.get().version());
             kept.add(current.get());
         }
-        kept.forEach(this::confirm);
+        if (!run.hooks().isDryRun()) kept.forEach(this::confirm);
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
     }
 
@@ -163,7 +163,10 @@ final class AssetOutputs {
             String version =
                     isNew ? StoredVersion.uniqueVersion() : StoredVersion.digest(new HashInput().value(result));
             report = report.with(version, report.metadata());
-        }
+        } else if (scope.producer.hasReadResult() && !result.equals(Value.NOTHING) && hasVersionOfFiles(report))
+            // The step that reads the result must run again if only that changes.
+            report = report.withVersion(
+                    StoredVersion.digest(new HashInput().text(report.version()).value(result)));
         if (scope.places.isPresent()) {
             AssetPlaces places = scope.places.get();
             report = report.withPlace(output.name(), places.place(output.name()));
@@ -180,6 +183,12 @@ final class AssetOutputs {
                 inputs.versions(),
                 inputs.partition(),
                 inputs.mappings());
+    }
+
+    private static boolean hasVersionOfFiles(VersionReport report) {
+        return report.location()
+                .filter(files -> files.addTo(VersionReport.EMPTY).version().equals(report.version()))
+                .isPresent();
     }
 
     /** A check fails if its body returns false, or if its last attempt throws or times out. */

@@ -55,6 +55,7 @@ final class AtMostOnce {
                         && !difference.hasOtherCode()
                 ? task.success(path, success.value())
                 : new RunEvent.Failed(path, failure(earlier), OptionalLong.empty(), task.run.now());
+        task.run.hooks().preview().ifPresent(notes -> notes.leftOut().put(path, "it may run at most once"));
         StepHistory step = task.begin(path, identity.withRepeats(before.repeats()));
         var events = new ArrayList<RunEvent>(List.of(step.began()));
         if (!earlier.node().isEmpty()) events.add(new RunEvent.Running(path, earlier.node(), task.run.now()));

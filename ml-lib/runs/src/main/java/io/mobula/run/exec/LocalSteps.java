@@ -73,6 +73,7 @@ public final class LocalSteps {
     }
 
     static void skip(Scope scope, String path, RunEvent.Step skipped) {
+        scope.run.hooks().preview().ifPresent(notes -> notes.leftOut().put(path, skipped.detail()));
         if (scope.run
                 .history
                 .take(path)

@@ -23,6 +23,11 @@ record ProducerScope(
                 Optional.empty(), (asset, facts) -> outer.apply(asset, around.apply(asset, facts)), false);
     }
 
+    /** Whether the graph shows that the step's result reaches another asset. */
+    boolean hasReadResult() {
+        return own.isPresent() && !isResultUnused;
+    }
+
     Optional<ProducerFacts> facts(String asset) {
         return own.map(step -> outer.apply(asset, step.apply(asset)));
     }

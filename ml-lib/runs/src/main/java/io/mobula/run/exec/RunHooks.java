@@ -5,6 +5,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -46,6 +47,11 @@ public interface RunHooks {
     /** Whether runs are only compared with their histories: no body runs. */
     default boolean isDryRun() {
         return false;
+    }
+
+    /** Present in a dry run that says what would run. */
+    default Optional<PreviewNotes> preview() {
+        return Optional.empty();
     }
 
     default void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected) {}

@@ -126,6 +126,11 @@ public final class Scope {
         return ProjectJournal.prefix(run.services.storage().project()) + run.identity.startedMillis();
     }
 
+    /** Tells the effect of this scope's task from those of other runs with its id, and from its earlier effects. */
+    String effectId(RunEvent.Step task) {
+        return runOrigin() + " " + task.repeats();
+    }
+
     public Instant clock() {
         return Instant.ofEpochMilli(run.now());
     }

@@ -30,7 +30,7 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
     }
 
     /** A changed body may capture more or fewer values than before, but no others in their place. */
-    boolean hasOtherValues() {
+    public boolean hasOtherValues() {
         if (!areComparable()) return false;
         List<Long> before = values(recorded);
         List<Long> now = values(expected);

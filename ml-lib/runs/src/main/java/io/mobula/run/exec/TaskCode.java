@@ -34,6 +34,11 @@ public interface TaskCode {
         return true;
     }
 
+    /** See {@link LoadedBody#onlyContinuesSavedWork}. */
+    default boolean onlyContinuesSavedWork() {
+        return false;
+    }
+
     /** Why the body must not run, if it reads the result of a marked step. */
     default Optional<String> missingInput() {
         return Optional.empty();

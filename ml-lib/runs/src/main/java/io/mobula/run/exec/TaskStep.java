@@ -74,7 +74,7 @@ public final class TaskStep {
         this.run = scope.run;
         this.identity = identity;
         this.policy = policy;
-        this.code = code.save(scope, scope.runOrigin() + " " + identity.repeats());
+        this.code = code.save(scope, scope.effectId(identity));
         this.places = new TaskPlaces(scope, policy.assets(), inputs);
         this.cache = new TaskCache(scope, this.code, outputs, places);
     }
@@ -135,6 +135,10 @@ public final class TaskStep {
         scope.run.idReaders.check(scope, identity, recorded);
         if (recorded.filter(StepHistory::hasEnded).isPresent())
             return result(scope, recorded.get(), identity, code, true);
+        int repeats = recorded.map(step -> step.began().step().repeats())
+                .orElseGet(() -> scope.run.history.repeats(scope.path()));
+        Optional<PreviewNotes> preview = scope.run.hooks().preview();
+        if (preview.isPresent()) preview.get().noteTask(scope, identity.withRepeats(repeats), code);
         if (scope.lookAhead != null) {
             if (recorded.isEmpty()) {
                 var _ = scope.begin(scope.path(), identity);
@@ -143,8 +147,6 @@ public final class TaskStep {
         }
         if (recorded.isEmpty() && !scope.await(scope.run.unpaused())) scope.checkNotCancelled(scope.path());
         if (recorded.isPresent() && scope.run.hooks().isDryRun()) scope.stop();
-        int repeats = recorded.map(step -> step.began().step().repeats())
-                .orElseGet(() -> scope.run.history.repeats(scope.path()));
         Optional<String> missing = code.missingInput();
         if (missing.isPresent()) {
             scope.run.writer.append(
@@ -152,7 +154,7 @@ public final class TaskStep {
             throw scope.fail(new Failure(scope.path(), Failure.Reason.THREW, missing.get()));
         }
         var task = new TaskStep(scope, identity.withRepeats(repeats), policy, code, recordedInputs);
-        StepHistory step = recorded.orElseGet(task::firstAttempt);
+        StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit)).orElseGet(task::firstAttempt);
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
         return result(scope, step, identity, code, false);
     }
@@ -161,6 +163,23 @@ public final class TaskStep {
             Scope scope, StepHistory ended, RunEvent.Step identity, TaskCode code, boolean isRecorded) {
         scope.run.replay.order.checkResult(scope, ended, identity, code, isRecorded);
         return Scope.result(ended);
+    }
+
+    /** The end that the task would get from its cache. A dry run passes the task with it. */
+    private Optional<StepHistory> previewHit(PreviewNotes notes) {
+        String path = scope.path();
+        scope.checkNotCancelled(path);
+        if (scope.options.cache().isEmpty() || identity.repeats() > 0 || scope.places.isPresent())
+            return Optional.empty();
+        if (places.resolve().isPresent()) return Optional.empty();
+        cache.makeKey();
+        Optional<TaskCache.Hit> hit = cache.find();
+        notes.noteCache(path, hit.isPresent() ? PreviewNotes.Cache.HIT : PreviewNotes.Cache.MISS);
+        if (hit.isEmpty()) return Optional.empty();
+        run.replay.add(path);
+        scope.follow(run.generation);
+        return Optional.of(StepHistory.of(new RunEvent.Began(path, identity, run.generation, 1, run.now()))
+                .after(scope.success(path, hit.get().value())));
     }
 
     private StepHistory firstAttempt() {

@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.MobulaException;
@@ -8,6 +7,7 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.cache.ArgumentDigests;
+import io.mobula.run.log.ContentDigests;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Value;
@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the short digests by which a replay recognises the arguments of steps. Each execution may make new refs and
- * handles, so a ref counts by its value, and an actor by its name. The id of a replay counts as that of the first run,
- * so that copied steps which have read the id keep their results.
+ * Computes the short digests by which a replay recognises the arguments of steps. Refs and actors count as in
+ * {@link ContentDigests}. The id of a replay counts as that of the first run, so that copied steps which have read the id
+ * keep their results.
  *
  * <p>Thread safety: any thread.
  */
@@ -74,13 +74,14 @@ final class ValueDigests {
     }
 
     private Object replace(Object part, Values values, Map<Long, Integer> sets) {
-        if (part instanceof ObjectRef<?> ref) {
-            Digest inside = remember(ref, () -> ofRef(ref, values));
-            sets.putAll(inside.sets());
-            return new Object[] {"ref", inside.contents()};
-        }
-        if (part instanceof String text && replayIds.contains(text)) return replayIds.getFirst();
-        return part instanceof ActorHandle<?> actor ? new Object[] {"actor", actor.name()} : part;
+        return ContentDigests.standIn(
+                part,
+                ref -> {
+                    Digest inside = remember(ref, () -> ofRef(ref, values));
+                    sets.putAll(inside.sets());
+                    return inside.contents();
+                },
+                other -> other instanceof String text && replayIds.contains(text) ? replayIds.getFirst() : other);
     }
 
     /** The keys of a set or a map that may have another order in another JVM; empty for other objects. */

@@ -22,6 +22,11 @@ public final class Digests {
         }
     }
 
+    /** The first 16 hexadecimal digits of the SHA-256 hash. They are stored, for example as versions of assets. */
+    public static String shortHex(byte[] data) {
+        return HexFormat.of().formatHex(sha256(data), 0, Long.BYTES);
+    }
+
     public static MessageDigest newSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");

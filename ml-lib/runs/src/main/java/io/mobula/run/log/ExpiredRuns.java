@@ -17,7 +17,6 @@ public record ExpiredRuns(RecordJournal journal, String workflow) {
     private static final long MAX_BYTES = 8 << 20;
 
     private static final int MAX_CAUSE_BYTES = 2_048;
-    private static final int DIGEST_CHARS = 16;
 
     /** @param inputDigest see {@link #digest}; the input itself is deleted with its run */
     @StoredRecord(81)
@@ -33,7 +32,7 @@ public record ExpiredRuns(RecordJournal journal, String workflow) {
     record Forgotten(@Field(1) Instant latestTime) {}
 
     public static String digest(Value input) {
-        return Digests.hex(Digests.sha256(input.saved().bytes())).substring(0, DIGEST_CHARS);
+        return Digests.shortHex(input.saved().bytes());
     }
 
     public List<Entry> all() {

@@ -193,6 +193,7 @@ public final class RecordJournal {
 
     /** Like {@link Journal#write}, in the format that all nodes can read. */
     public CompletableFuture<OptionalLong> write(Transaction change) {
+        if (cluster != null) DryStart.refuseChange();
         boolean allReadSchemas = cluster == null || ClusterProtocol.allReadSchemas(cluster);
         return bytes.write(allReadSchemas ? change : inEarlierFormat(change));
     }

@@ -47,6 +47,11 @@ public record RefreshJob(
                 .toList();
     }
 
+    /** The words of {@code --dry-run} for a job that has no obstacle. */
+    public static String action(List<String> reasons) {
+        return reasons.isEmpty() ? "make if its inputs change" : "make: " + String.join("; ", reasons);
+    }
+
     @Override
     public String toString() {
         return addresses().stream().map(AssetAddress::describe).collect(Collectors.joining(", "));

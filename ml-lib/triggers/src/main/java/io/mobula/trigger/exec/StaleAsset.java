@@ -3,6 +3,8 @@ package io.mobula.trigger.exec;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.asset.AssetReader;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.refresh.RefreshPlan;
 import io.mobula.run.refresh.RefreshProgress;
@@ -37,6 +39,9 @@ final class StaleAsset implements CauseFinder {
     private final Source.Stale source;
     private final RefreshStore refreshes;
     private String problem = "";
+    /** Names a source that the latest full look, or one since, could not read. */
+    private String unseen = "";
+
     private long nextLookAtS3Millis;
 
     StaleAsset(RunClient client, Source.Stale source) {
@@ -93,7 +98,7 @@ final class StaleAsset implements CauseFinder {
     /** Starts a refresh now, also of the jobs that have just failed. Empty if the trigger has changed since it was read. */
     Optional<Firing> fire(StoredTrigger trigger, Optional<String> inputJson) {
         RefreshRequest request = request(inputJson.or(trigger.definition()::inputJson));
-        RefreshPlan plan = plan(request, FileLook.Reach.OUTPUTS, RefreshPlan.Mode.ASKED);
+        RefreshPlan plan = new RefreshPlan(reader(FileLook.Reach.OUTPUTS), request, RefreshPlan.Mode.ASKED);
         if (!plan.jobs().isEmpty()) return start(trigger, request, plan, Set.of());
         Firing firing = firing("asset " + source.asset() + " has nothing to make", Firing.Outcome.NOT_NEEDED);
         return Optional.of(firing)
@@ -122,20 +127,30 @@ final class StaleAsset implements CauseFinder {
                 List.of(source.asset()), RefreshRequest.Selection.ALL, inputJson, RefreshRequest.DEFAULT_CONCURRENCY);
     }
 
-    /** It does not look at outputs, because a run may be writing them. */
+    /**
+     * It does not look at outputs, because a run may be writing them. A source that it cannot read is its problem, but
+     * does not hold back the work that the records ask for: the server of a cluster has no module for S3.
+     */
     private RefreshPlan watch(RefreshRequest request) {
         boolean looksAtS3 = client.now() >= nextLookAtS3Millis;
         if (looksAtS3) nextLookAtS3Millis = client.now() + S3_PAUSE.toMillis();
-        return plan(
-                request, looksAtS3 ? FileLook.Reach.SOURCES : FileLook.Reach.LOCAL_SOURCES, RefreshPlan.Mode.WATCHING);
+        AssetReader reader = reader(looksAtS3 ? FileLook.Reach.SOURCES : FileLook.Reach.LOCAL_SOURCES);
+        var plan = new RefreshPlan(reader.forStatus(), request, RefreshPlan.Mode.WATCHING);
+        if (looksAtS3) unseen = "";
+        reader.unreadable().entrySet().stream()
+                .findFirst()
+                .ifPresent(source -> unseen =
+                        "It cannot see changes of asset %s, whose files cannot be read: %s. `mobula assets observe` records them"
+                                .formatted(AssetAddress.describe(source.getKey()), source.getValue()));
+        return plan;
     }
 
-    private RefreshPlan plan(RefreshRequest request, FileLook.Reach reach, RefreshPlan.Mode mode) {
-        return new RefreshPlan(new FileLook(client.storage(), client.now(), reach).reader(), request, mode);
+    private AssetReader reader(FileLook.Reach reach) {
+        return new FileLook(client.storage(), client.now(), reach).reader();
     }
 
     @Override
     public String problem(StoredTrigger trigger) {
-        return problem;
+        return problem.isEmpty() ? unseen : problem;
     }
 }

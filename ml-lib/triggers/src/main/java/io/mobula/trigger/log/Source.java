@@ -15,6 +15,20 @@ import java.util.stream.Collectors;
 
 /** The kind of event for which a trigger waits. {@code toString} describes it to users. */
 public sealed interface Source {
+    /** The word for these events, such as {@code schedule}. */
+    default String kind() {
+        return switch (this) {
+            case Times _ -> "schedule";
+            case Once _ -> "once";
+            case Deadline _ -> "deadline";
+            case Webhook _ -> "webhook";
+            case NewFiles _ -> "files";
+            case RunEnds _ -> "after";
+            case Changed _ -> "changed";
+            case Stale _ -> "stale";
+        };
+    }
+
     /** The part that decides which events exist. While it stays the same, a changed trigger keeps its progress. */
     Object subject();
 

@@ -1,10 +1,10 @@
 package io.mobula.tune.state;
 
 import io.mobula.api.Mobula;
+import io.mobula.run.log.ContentDigests;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.progress.RecordFields;
 import io.mobula.tune.setup.Options;
-import io.mobula.workflow.library.ContentDigests;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

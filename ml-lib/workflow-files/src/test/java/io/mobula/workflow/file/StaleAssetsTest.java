@@ -7,6 +7,9 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.Located;
+import io.mobula.run.asset.VersionReport;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.Backfills;
 import io.mobula.workflow.AssetStatus;
@@ -22,6 +25,7 @@ import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,5 +227,71 @@ class StaleAssetsTest extends FileTests {
         assertEquals(old.result(), old.replayFrom("end").result());
         mixed.retryKeeping("fetch");
         assertEquals(old.result(), mixed.result());
+    }
+
+    @Test
+    void aPlanCountsTheInputOfATriggerForAStaleAsset() throws Exception {
+        String file = RATE + "triggers: {fresh: {stale: prices, start-paused: true, input: {rate: 3}}}";
+        apply(file);
+        assertEquals(List.of("3"), refresh(Refresh.of("prices")));
+        assertContains("prices becomes stale: input rate has changed", apply(file.replace("rate: 3", "rate: 4")));
+        assertEquals(List.of("input rate has changed"), reasons("prices"));
+    }
+
+    @Test
+    void aRefreshStopsAtFilesThatItCannotRead() throws Exception {
+        apply("{name: copy, steps: {copy: {shell: 'echo copy >>LOG', reads: raw, produces: copied}}}");
+        RunClient client = RunClient.of(mobula);
+        VersionReport files = new Located("other://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
+        new AssetStore(client.journal()).addSource("raw", Optional.empty(), files, client.now());
+        Workflows.on(mobula)
+                .start(WorkflowFile.load(folder.resolve("w.yaml")), Map.of())
+                .result();
+
+        assertContains(
+                "The files of asset raw cannot be read",
+                assertThrows(IllegalArgumentException.class, () -> assets.refresh("copied"))
+                        .getMessage());
+        assertContains(
+                "unknown, because its files cannot be read", reasons("raw").getFirst());
+        assertEquals(List.of("raw"), reasons("copied"));
+    }
+
+    @Test
+    void theReaderOfAPrintedResultRunsAgainIfOnlyThatChanges() throws Exception {
+        String file = """
+                name: printed
+                catalog: {assets: {rows: out/rows.txt}}
+                steps:
+                  load: {shell: 'echo same >"$MOBULA_ASSET_ROWS"; echo 1', produces: rows}
+                  use: {shell: 'echo $N >>LOG', env: {N: "${{ steps.load }}"}, produces: report}
+                """;
+        Refresh report = Refresh.of("report");
+        apply(file);
+        assertEquals(List.of("1"), refresh(report));
+        apply(file.replace("echo 1", "echo 2"));
+        assertEquals(List.of("2"), refresh(report));
+        apply(file.replace("echo 1", "true; echo 2"));
+        assertEquals(List.of(), refresh(report));
+    }
+
+    @Test
+    void aPartitionWhoseInputBecameStaleDuringARefreshIsNotFresh() throws Exception {
+        write("raw.txt", "old");
+        apply("""
+                name: days
+                catalog: {assets: {raw: raw.txt, clean: clean.txt}}
+                steps:
+                  clean: {shell: 'cp "$MOBULA_ASSET_RAW" "$MOBULA_ASSET_CLEAN"', reads: raw, produces: clean}
+                  day:
+                    shell: 'cat "$MOBULA_ASSET_CLEAN" >>LOG; echo >>LOG; printf new >"$RAW"'
+                    env: {RAW: '%s'}
+                    reads: clean
+                    produces: {asset: day, partitions: {days: 2025-03-03, until: 2025-03-04}}
+                """.formatted(folder.resolve("raw.txt")));
+        Refresh days = Refresh.of("day").concurrency(1);
+        assertEquals(List.of("old", "old"), refresh(days));
+        assertEquals(List.of("clean"), reasons("day"));
+        assertEquals(List.of("new", "new"), refresh(days));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.run.record.DryStart;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
@@ -16,6 +17,7 @@ import java.nio.file.StandardWatchEventKinds;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -115,6 +117,12 @@ class SweepStepTest extends FileTests {
             write("model.py", code.formatted("'new'", "True"));
             Run<Object> stopped =
                     workflows.find(load(file.formatted("")), "job-1").orElseThrow();
+            List<String> answer = DryStart.of(Optional.empty(), stopped::retry);
+            assertContains("Training run t would stop with TRAIN_CHANGED", answer.toString());
+            assertEquals("      the file model.py has changed", answer.getLast());
+            assertContains(
+                    "Training run t would discard its saved work",
+                    DryStart.of(Optional.of("REPEAT"), stopped::retry).toString());
             stopped.retry();
             assertContains(
                     "the file model.py has changed",

@@ -12,19 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compares the newest versions of assets with the files at their locations. A changed source gets a new version, and an
  * output that is changed or gone gets a flaw.
  */
 public record FileLook(RunStorage storage, long nowMillis, Reach reach) {
-    private static final Logger LOG = LoggerFactory.getLogger(FileLook.class);
-
     /** Stands for the contents of a source whose files are deleted. */
     private static final String GONE = "gone";
 
@@ -40,18 +35,9 @@ public record FileLook(RunStorage storage, long nowMillis, Reach reach) {
         ALL
     }
 
-    /** A reader that believes the files. It believes the records of those that it cannot read. */
+    /** A reader that believes the files. */
     public AssetReader reader() {
-        var warned = new HashSet<String>();
-        return new AssetReader(RecordJournal.of(storage), nowMillis, made -> {
-            try {
-                return at(made);
-            } catch (IOException | RuntimeException unreadable) {
-                if (warned.add(made.asset()))
-                    LOG.warn("Could not look at the files of asset {}: {}", made.asset(), unreadable.toString());
-                return made;
-            }
-        });
+        return new AssetReader(RecordJournal.of(storage), nowMillis, this::at);
     }
 
     /** Records the findings for all assets, and returns the versions whose files have changed. */

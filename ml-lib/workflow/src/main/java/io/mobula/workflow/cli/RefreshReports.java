@@ -1,6 +1,7 @@
 package io.mobula.workflow.cli;
 
 import io.mobula.run.cli.Console;
+import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.view.Words;
 import io.mobula.workflow.AssetPartitions;
 import io.mobula.workflow.AssetVersion;
@@ -87,11 +88,8 @@ public record RefreshReports(Console console) {
         }
         var groups = new LinkedHashMap<List<String>, List<Refreshes.Job>>();
         for (Refreshes.Job job : jobs.keySet()) {
-            String action = job.obstacle().isPresent()
-                    ? "leave out"
-                    : job.isDue()
-                            ? "make: " + String.join("; ", jobs.getOrDefault(job, List.of()))
-                            : "make if its inputs change";
+            String action =
+                    job.obstacle().isPresent() ? "leave out" : RefreshJob.action(jobs.getOrDefault(job, List.of()));
             groups.computeIfAbsent(
                             List.of(String.join(", ", job.assets()), job.workflow(), action), _ -> new ArrayList<>())
                     .add(job);

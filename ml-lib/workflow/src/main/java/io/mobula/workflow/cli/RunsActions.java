@@ -264,16 +264,25 @@ public record RunsActions(Console console, RunsAccess access) {
                                     "Either keep or repeat the saved work of a sweep or training run that has changed.")
                     Optional<String> ifChanged,
             @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
-                    boolean isLatest) {
+                    boolean isLatest,
+            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
         if (from.isPresent() && kept.isPresent())
             throw new IllegalArgumentException("retry takes either --from or --keep");
         RunReports reports = connect();
         Run<?> found = reports.find(id);
         if (isLatest) reports.checkFileIsRegistered(found);
         Run<?> run = isLatest ? found.withRegisteredCode() : found;
-        ifChanged.ifPresent(word -> ChosenChange.setForNextRetry(reports.mobula(), run.id(), choice(word)));
-        if (kept.isPresent()) run.retryKeeping(kept.get());
-        else from.ifPresentOrElse(run::retryFrom, run::retry);
+        Optional<IfChanged> choice = ifChanged.map(RunsActions::choice);
+        Runnable retry = () -> {
+            choice.ifPresent(chosen -> ChosenChange.setForNextRetry(reports.mobula(), run.id(), chosen));
+            if (kept.isPresent()) run.retryKeeping(kept.get());
+            else from.ifPresentOrElse(run::retryFrom, run::retry);
+        };
+        if (isDryRun) {
+            console.printDryRun(choice.map(IfChanged::name), retry);
+            return;
+        }
+        retry.run();
         console.terminal().recordChange("retryRun", run.id());
         reports.confirm(run, "is being retried");
         if (isLatest) reports.warnOfChangedSteps(run);
@@ -302,10 +311,15 @@ public record RunsActions(Console console, RunsAccess access) {
                             description = "Run this step again, and those that follow from it.")
                     String from,
             @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
-                    boolean isLatest) {
+                    boolean isLatest,
+            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
         RunReports reports = connect();
-        Run<?> old = reports.find(id);
-        Run<?> run = (isLatest ? old.withRegisteredCode() : old).replayFrom(from);
+        Run<?> old = isLatest ? reports.find(id).withRegisteredCode() : reports.find(id);
+        if (isDryRun) {
+            console.printDryRun(Optional.empty(), () -> old.replayFrom(from));
+            return;
+        }
+        Run<?> run = old.replayFrom(from);
         console.terminal().recordChange("replayRun", run.id());
         reports.confirm(run, "has started as a replay of " + id);
         if (isLatest) reports.warnOfChangedSteps(run);

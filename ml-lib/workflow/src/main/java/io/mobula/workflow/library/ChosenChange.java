@@ -6,6 +6,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.workflow.IfChanged;
@@ -29,6 +30,7 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
         if (saved.isEmpty())
             throw new IllegalArgumentException("No step of run " + run
                     + " has a saved sweep or training run, so --if-changed has no effect. Leave it out");
+        if (DryStart.isOn()) return;
         var chosen = new ChosenChange(retries(runs, run) + 1, choice);
         for (RunStore.Stored child : saved) {
             Transaction change = child.ifUnchanged();
@@ -39,6 +41,8 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
 
     /** The choice of the command for this retry, or else that of the program. */
     public static IfChanged orElse(FoundRun saved, IfChanged ofProgram) {
+        // The retry of a dry run is not stored, so a stored choice is that of the retry before.
+        if (DryStart.isOn()) return DryStart.ifChanged().map(IfChanged::valueOf).orElse(ofProgram);
         return AttachedRuns.parent(saved.whenFound())
                 .flatMap(parent -> saved.data()
                         .get(SLOT, ChosenChange.class)
@@ -54,6 +58,22 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
                 .map(parent -> "`mobula runs retry " + parent + " --if-changed " + word
                         + "`, or in the step `if-changed: " + word + "` or " + spelling(choice))
                 .orElse(spelling(choice));
+    }
+
+    /**
+     * The first line of the answer to {@code --dry-run} for saved work that has changed.
+     *
+     * @param code the error code of a start without a choice
+     * @param work the changed work, such as {@code 2 of 8 saved trials}
+     */
+    public static String preview(String subject, IfChanged choice, String code, String work) {
+        return subject
+                + switch (choice) {
+                    case STOP ->
+                        " would stop with " + code + ". With the choice to repeat, it would discard " + work + ":";
+                    case KEEP -> " would keep " + work + " despite these changes:";
+                    case REPEAT -> " would discard " + work + ", and run again:";
+                };
     }
 
     public static String spelling(IfChanged choice) {

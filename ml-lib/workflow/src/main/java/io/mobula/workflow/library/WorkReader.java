@@ -9,6 +9,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.exec.NamedParts;
+import io.mobula.run.log.ContentDigests;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.ValueText;
 import java.io.File;

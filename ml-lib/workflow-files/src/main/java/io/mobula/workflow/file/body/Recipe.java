@@ -12,6 +12,11 @@ public interface Recipe {
     /** Throws {@link IllegalArgumentException} if a value does not fit its use. */
     Task<?> body(Sources sources);
 
+    /** See {@link io.mobula.run.exec.LoadedBody#onlyContinuesSavedWork}. */
+    default boolean onlyContinuesSavedWork() {
+        return false;
+    }
+
     /** Whether the body can be made while the file is read. It is then the same object as in a Java workflow. */
     default boolean isConstant() {
         return Expression.reads(expressions()).isEmpty();

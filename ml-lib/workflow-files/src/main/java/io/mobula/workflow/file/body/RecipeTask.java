@@ -10,4 +10,9 @@ public record RecipeTask(Recipe recipe, Captured captured) implements Task<@Null
     public @Nullable Object call() throws Exception {
         return recipe.body(captured.sources()).call();
     }
+
+    @Override
+    public boolean onlyContinuesSavedWork() {
+        return recipe.onlyContinuesSavedWork();
+    }
 }

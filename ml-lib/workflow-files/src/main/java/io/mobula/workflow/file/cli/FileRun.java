@@ -8,6 +8,7 @@ import io.mobula.run.cli.Console;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.view.RunHints;
 import io.mobula.run.view.RunNotes;
 import io.mobula.run.view.Words;
@@ -181,6 +182,9 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         var progress = new RunProgress(hints(id));
         List<String> earlier = progress.newLines();
         Run<Object> run = takeUp.apply(kept.orElse(file.workflow()));
+        if (DryStart.isOn())
+            throw DryStart.end(List.of("This command would run nothing: run %s has %s."
+                    .formatted(id, before.state().hasEnded() ? "ended" : "not stopped, and keeps its own version")));
         if (detaches) {
             if (hasChanged && !isTaken) console.warn("The file has changed. Run " + id + " keeps its own version.");
             if (request.retried().isPresent())

@@ -1,6 +1,6 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.run.asset.ScheduledInputs;
+import io.mobula.trigger.log.TriggerInputs;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
@@ -24,17 +24,8 @@ final class StaleAssets {
     }
 
     private static List<String> inputs(Stream<Attachment> attachments) {
-        return attachments
-                .flatMap(one -> one instanceof AttachedTrigger attached && isSchedule(attached)
-                        ? Stream.of(attached.inputJson().orElse(ScheduledInputs.NONE))
-                        : Stream.empty())
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    private static boolean isSchedule(AttachedTrigger attached) {
-        return attached.trigger().cronExpression().isPresent()
-                || attached.trigger().period().isPresent();
+        return TriggerInputs.of(attachments.flatMap(one -> one instanceof AttachedTrigger attached
+                ? Stream.of(new TriggerInputs.Given(attached.trigger().kind(), attached.inputJson()))
+                : Stream.empty()));
     }
 }

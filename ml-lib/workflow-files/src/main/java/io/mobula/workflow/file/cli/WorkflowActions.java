@@ -157,8 +157,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
                     boolean detach,
-            @Option(names = "--show-secrets", description = "Do not mask secrets in the result.")
-                    boolean showsSecrets) {
+            @Option(names = "--show-secrets", description = "Do not mask secrets in the result.") boolean showsSecrets,
+            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
         var request = new RunRequest(
                 input.map(WorkflowActions::inputText),
                 key,
@@ -171,10 +171,12 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
         if (detach && place.isLocal())
             throw new IllegalArgumentException("--detach needs a cluster, because a local run stops with this command");
-        return withFiles(
-                List.of(path),
-                environment,
-                files -> new FileRun(place, files.getFirst(), request, printer, detach).execute());
+        return withFiles(List.of(path), environment, files -> {
+            var run = new FileRun(place, files.getFirst(), request, printer, detach);
+            if (!isDryRun) return run.execute();
+            place.printDryRun(Optional.empty(), run::execute);
+            return 0;
+        });
     }
 
     private static String inputText(String given) {

@@ -16,6 +16,16 @@ public record IfChangedRecipe(Resumable recipe, IfChanged choice) implements Rec
         default Task<?> body(Sources sources) {
             return body(sources, IfChanged.STOP);
         }
+
+        @Override
+        default boolean onlyContinuesSavedWork() {
+            return true;
+        }
+    }
+
+    @Override
+    public boolean onlyContinuesSavedWork() {
+        return true;
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.mobula.workflow.library;
+package io.mobula.run.log;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +38,23 @@ public final class ContentDigests {
         return of(value, part -> part).sha256();
     }
 
+    /**
+     * The object that counts in place of a part of a value. Stored hashes depend on its form.
+     *
+     * @param ofRef identifies the value of a ref
+     */
+    public static Object standIn(Object part, Function<ObjectRef<?>, Object> ofRef, UnaryOperator<Object> ofOther) {
+        return switch (part) {
+            case ObjectRef<?> ref -> new Object[] {"ref", ofRef.apply(ref)};
+            case ActorHandle<?> actor -> new Object[] {"actor", actor.name()};
+            default -> ofOther.apply(part);
+        };
+    }
+
     /** Waits for the refs in the value. */
-    ValueDigest of(@Nullable Object value, UnaryOperator<Object> standIns) {
+    public ValueDigest of(@Nullable Object value, UnaryOperator<Object> standIns) {
         try {
-            return storage.digest(value, classes, part -> switch (part) {
-                case ObjectRef<?> ref -> new Object[] {"ref", ofRef(ref)};
-                case ActorHandle<?> actor -> new Object[] {"actor", actor.name()};
-                default -> standIns.apply(part);
-            });
+            return storage.digest(value, classes, part -> standIn(part, this::ofRef, standIns));
         } catch (ValueException noTaskCanGetIt) {
             return TOO_DEEP;
         }

@@ -1,0 +1,140 @@
+package io.mobula.run;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.Task;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.exec.PreviewNotes;
+import io.mobula.run.exec.RunHooks;
+import io.mobula.run.exec.RunProgram;
+import io.mobula.run.log.Commands;
+import io.mobula.run.log.RunCommand;
+import io.mobula.run.log.RunCopy;
+import io.mobula.run.log.RunHistory;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.Values;
+import io.mobula.run.record.DryStart;
+import io.mobula.run.record.RecordJournal;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Answers {@code --dry-run} for a start, a retry or a replay, by a dry run with the commands that would be stored. On a
+ * cluster it is a task, because the classes, the files and the keys of the cache must be those of a decider.
+ *
+ * @param subject the run in words, such as {@code A retry of run nightly-7}
+ * @param commands all commands that the run would have
+ * @param source the stored run whose steps it would have; empty for a new run
+ * @param ifChanged see {@link DryStart#ifChanged}
+ */
+record RunPreview(
+        String subject,
+        RunSummary summary,
+        List<RunCommand> commands,
+        Optional<String> source,
+        RunProgram.Loader programs,
+        Optional<String> ifChanged)
+        implements Task<List<String>> {
+
+    /** Calls the body of a step {@code sweep} or {@code train} up to its start. */
+    private record OfSavedWork(PreviewNotes.SavedWork work, Optional<String> ifChanged) implements Task<List<String>> {
+        @Override
+        public List<String> call() {
+            var values = new Values(RunStorage.of(Mobula.current()), contextClasses());
+            try {
+                return DryStart.<Throwable>of(ifChanged, () -> {
+                    var _ = work.body().run(values, work.attempt());
+                });
+            } catch (Throwable failure) {
+                return List.of("It would fail: " + failure);
+            }
+        }
+    }
+
+    /** The lines of the answer. */
+    List<String> answer(Decider.Setup setup) {
+        if (setup.storage().isEmbedded()) return lines(setup);
+        try (Mobula withCode =
+                setup.storage().connectWithCode(code().classPath().saved())) {
+            return withCode.task()
+                    .name("dry run")
+                    .cpus(0)
+                    .maxRetries(0)
+                    .submit(this)
+                    .get();
+        } catch (CodeException | TaskFailedException failure) {
+            throw new IllegalStateException(
+                    "The dry run has failed: %s. If the nodes run an earlier release of Mobula, upgrade them first"
+                            .formatted(failure instanceof TaskFailedException ? failure.getCause() : failure),
+                    failure);
+        }
+    }
+
+    @Override
+    public List<String> call() {
+        Mobula mobula = Mobula.current();
+        return lines(new Decider.Setup(
+                mobula, RunStorage.of(mobula), InstantSource.system(), programs, RunPreview::findClass, RunHooks.NONE));
+    }
+
+    private List<String> lines(Decider.Setup setup) {
+        var store = new RunStore(RecordJournal.of(setup.storage()));
+        Optional<RunCopy> stored = source.flatMap(id -> RunCopy.ofResting(store, id));
+        var copy = new RunCopy(
+                summary,
+                Optional.empty(),
+                new Commands(commands),
+                stored.map(RunCopy::events).orElse(List.of()));
+        RunHistory before = stored.map(run -> store.history(run.summary().id(), run.commands()))
+                .orElseGet(RunHistory::new);
+        boolean isRetry = stored.filter(run -> run.commands().restarts().size()
+                        < copy.commands().restarts().size())
+                .isPresent();
+
+        Class<?> owner = setup.classes().apply(code().ownerClass());
+        var values = new Values(setup.storage(), owner.getClassLoader());
+        DryRun.Outcome outcome = DryRun.preview(setup, copy, owner, programs.load(code(), values));
+        // Another run has other saved work, so only this run's own can be compared.
+        Function<PreviewNotes.SavedWork, List<String>> savedWork = work -> source.equals(Optional.of(summary.id()))
+                ? setup.mobula()
+                        .task()
+                        .name("dry run")
+                        .cpus(0)
+                        .submit(new OfSavedWork(work, ifChanged))
+                        .get()
+                : List.of();
+        return new PreviewTexts(
+                        outcome,
+                        before,
+                        isRetry ? copy.commands().restarts().getLast().from() : List.of(),
+                        (String) Objects.requireNonNull(values.load(code().outline())),
+                        savedWork)
+                .lines(subject);
+    }
+
+    private RunCommand.Define code() {
+        return new Commands(commands).definition();
+    }
+
+    /** Finds a class of a run that this process has not defined. */
+    static Class<?> findClass(String name) {
+        try {
+            return Class.forName(name, false, contextClasses());
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalArgumentException(
+                    "This process lacks the class " + name
+                            + ", which defines the run. Retry the run in its program, and start that with `mobula run --dry-run`",
+                    missing);
+        }
+    }
+
+    private static ClassLoader contextClasses() {
+        return Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), RunPreview.class.getClassLoader());
+    }
+}

@@ -1,0 +1,200 @@
+package io.mobula.workflow.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.record.DryStart;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.workflow.Asset;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.Refresh;
+import io.mobula.workflow.Refreshes;
+import io.mobula.workflow.RunsCommand;
+import io.mobula.workflow.Workflows;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The answers of {@code --dry-run}. The same command without that option is the reference: its steps write a log. */
+@Timeout(180)
+class DryRunsTest extends FileTests {
+    private static final String JOB = """
+            name: job
+            defaults: {retry: 0}
+            steps:
+              load: {shell: 'echo load >>LOG; echo 1'}
+              side: {shell: 'echo side >>LOG'}
+              fit: {shell: 'echo fit >>LOG; false', after: [load, side]}
+              mail: {shell: 'echo mail >>LOG', after: fit}
+            """;
+    private static final String FIXED = JOB.replace("false", "true");
+
+    private Mobula mobula;
+
+    private record Lines(PrintWriter out, PrintWriter err, Mobula mobula) implements CommandProvider.Terminal {
+        @Override
+        public void table(List<String> titles, List<List<String>> rows) {}
+    }
+
+    @BeforeEach
+    void connect() {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")));
+    }
+
+    @AfterEach
+    void close() {
+        mobula.close();
+    }
+
+    private String withLog(String text) {
+        return text.replace("LOG", '"' + folder.resolve("log").toString() + '"');
+    }
+
+    private Printed run(String file, String... options) {
+        write("log", "");
+        return command(
+                () -> mobula,
+                Stream.concat(Stream.of("run", write("w.yaml", withLog(file)), "--local"), Stream.of(options))
+                        .toArray());
+    }
+
+    private String runs(String... arguments) {
+        write("log", "");
+        var text = new StringWriter();
+        var out = new PrintWriter(text);
+        assertEquals(0, new RunsCommand().run(List.of(arguments), new Lines(out, out, mobula)));
+        return text.toString();
+    }
+
+    private List<String> log() throws IOException {
+        return Files.readAllLines(folder.resolve("log")).stream().sorted().toList();
+    }
+
+    /** Opens a new session, so that no write of an earlier run is under way. */
+    private void assertAnswer(String expected, Supplier<String> dryRun) throws IOException {
+        close();
+        connect();
+        List<String> before = streams();
+        assertEquals(expected, dryRun.get());
+        assertEquals(List.of(), log());
+        assertEquals(before, streams());
+    }
+
+    private List<String> streams() {
+        return RecordJournal.of(RunStorage.of(mobula)).listAll("").stream()
+                .map(stream -> stream.name() + " " + stream.version())
+                .toList();
+    }
+
+    @Test
+    void aRetryNamesTheStepsThatItKeepsAndRepeats() throws IOException {
+        assertEquals(1, run(JOB).exitCode());
+        String edited = FIXED.replace("echo 1", "echo 2");
+        assertAnswer("""
+                A retry of run job-1 would:
+                  load: keep its result, although its body has changed
+                  side: keep its result
+                  fit: run: it has failed; its body has changed
+                  mail: run if it is reached
+                """, () -> run(edited, "--retry", "job-1", "--dry-run").out());
+        assertEquals(0, run(edited, "--retry", "job-1").exitCode());
+        assertEquals(List.of("fit", "mail"), log());
+    }
+
+    @Test
+    void aRetryAndAReplayFromAStepLeaveTheStepsBesideIt() throws IOException {
+        run(FIXED);
+        String steps = """
+                  load: run: you ask for it
+                  side: keep its result
+                  fit: run if it is reached
+                  mail: run if it is reached
+                """;
+        assertAnswer(
+                "A retry of run job-1 would:\n" + steps, () -> runs("retry", "job-1", "--from", "load", "--dry-run"));
+        assertAnswer(
+                "A replay of run job-1 would:\n" + steps, () -> runs("replay", "job-1", "--from", "load", "--dry-run"));
+        run(FIXED, "--retry", "job-1", "--from", "load");
+        assertEquals(List.of("fit", "load", "mail"), log());
+    }
+
+    @Test
+    void aRetryThatWouldStopSaysSo() throws IOException {
+        String file = JOB.replace("side >>LOG'", "side >>LOG', env: {X: '${{ steps.load }}'}");
+        run(file);
+        String other = file.replace("steps.load }}", "run.id }}");
+        assertContains(
+                "would stop with STEP_CODE_CHANGED",
+                run(other, "--retry", "job-1", "--dry-run").out());
+        assertEquals(1, run(other, "--retry", "job-1").exitCode());
+        assertEquals(List.of(), log());
+    }
+
+    @Test
+    void aNewRunPassesTheStepsThatAreCached() throws IOException {
+        String file = """
+                name: job
+                defaults: {cache: 1d}
+                steps:
+                  load: {shell: 'echo load >>LOG; echo 1', produces: rows}
+                  each:
+                    for-each: [a, b]
+                    steps: {one: {shell: 'echo $I $N >>LOG', env: {I: '${{ item }}', N: '${{ steps.load }}'}}}
+                """;
+        run(file);
+        assertContains("It would succeed", run(file, "--dry-run").out());
+        String more = file.replace("[a, b]", "[a, b, c]");
+        assertAnswer("""
+                A new run of job would:
+                  load: take its result from the cache
+                  each[0]/one, each[1]/one: take its result from the cache
+                  each[2]/one: run: it has not run yet; the cache has no result for its code and values
+                """, () -> run(more, "--dry-run").out());
+        run(more);
+        assertEquals(List.of("c 1"), log());
+    }
+
+    @Test
+    void aKeyWhoseRunHasEndedRunsNothing() throws IOException {
+        run(FIXED, "--key", "k");
+        assertAnswer(
+                "This command would run nothing: run job-1 has ended.\n",
+                () -> run(JOB, "--key", "k", "--dry-run").out());
+    }
+
+    @Test
+    void aProgramLearnsOfItsRegistrationAndItsRefreshAndMayStoreNothing() throws InterruptedException {
+        String file = "{name: job, steps: {load: {shell: echo 1, produces: rows}}}";
+        Workflows workflows = Workflows.on(mobula);
+        workflows.register(load(file));
+        assertEquals(
+                List.of("  rows: make: it is missing"),
+                DryStart.of(Optional.empty(), () -> Refreshes.on(mobula).start(Refresh.of("rows")))
+                        .subList(1, 2));
+        Assets.on(mobula).refresh("rows");
+
+        assertEquals(List.of(), DryStart.of(Optional.empty(), () -> workflows.register(load(file))));
+        assertContains(
+                "! asset rows becomes stale",
+                DryStart.of(Optional.empty(), () -> workflows.register(load(file.replace('1', '2'))))
+                        .getLast());
+        assertThrows(
+                IllegalStateException.class,
+                () -> DryStart.of(Optional.empty(), () -> Assets.on(mobula).record(Asset.named("raw"))));
+        assertEquals(Optional.of(1), workflows.versions("job").current());
+        assertEquals(Optional.empty(), Assets.on(mobula).find("raw"));
+    }
+}
