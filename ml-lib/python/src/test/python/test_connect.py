@@ -150,6 +150,17 @@ def test_connect_starts_a_cluster_that_has_stopped_or_crashed(server, tmp_path, 
     assert capsys.readouterr().err.count("until you call `mobula cluster down`") == 1
 
 
+def test_connect_uses_a_started_cluster_whose_deployment_does_not_answer(server, tmp_path, monkeypatch):
+    url, up = server.url, tmp_path / "up"
+    incomplete = """'{"code": "START_INCOMPLETE"}'"""
+    script = f'if [ "$1" = cluster ]; then touch {up}; echo {incomplete} >"$MOBULA_OUTCOME"; '
+    script += f'elif [ -e {up} ]; then echo {url}; exit 0; else echo "$0" >"$MOBULA_OUTCOME"; fi; exit 1'
+    monkeypatch.setattr(cluster, "launcher", lambda: ["sh", "-c", script, json.dumps({"code": "NO_CLUSTER"})])
+    monkeypatch.delenv("MOBULA_ADDRESS")
+
+    assert mobula.connect().url == url
+
+
 @pytest.mark.parametrize(
     ("outcome", "code", "message"),
     [

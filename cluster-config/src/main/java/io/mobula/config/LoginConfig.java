@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +36,15 @@ public record LoginConfig(
     /** The page of the dashboard to which the provider sends the browser back. */
     public URI callback() {
         return URI.create(publicUrl + "/login/callback");
+    }
+
+    /** The projects that the roles name. */
+    public Set<String> projects() {
+        return roles.stream()
+                .map(role -> role.substring(role.lastIndexOf('=') + 1))
+                .filter(grant -> grant.contains(":"))
+                .map(grant -> grant.substring(0, grant.indexOf(':')))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The form in which a node passes these settings to its server. */

@@ -101,7 +101,9 @@ def _start(folder: Path) -> None:
         file=sys.stderr,
         flush=True,
     )
-    _check(_command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None))
+    answer = _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
+    if (answer.outcome or {}).get("code") != "START_INCOMPLETE":  # this program may repair the deployment that hangs
+        _check(answer)
     starter.record(folder)
 
 

@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
 import io.mobula.api.resource.Bytes;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.WorkflowFile;
 import io.mobula.workflow.file.expression.Data;
@@ -181,6 +186,35 @@ abstract class DatabaseContract extends FormatFixture {
                         .writeJdbc(mobula, database(), "t", Jdbc.Mode.APPEND));
 
         assertEquals("4200\n4200", client("SELECT count(*) FROM t; SELECT count(DISTINCT id) FROM t;"));
+    }
+
+    @Test
+    void aRepeatedStepAppendsOnlyAfterItsEarlierRowsAreDeleted() throws Exception {
+        var _ = client("CREATE TABLE t (id INTEGER, note VARCHAR(9)); INSERT INTO t VALUES (7, 'other');");
+        DataTable rows = DataTable.parquet(parquet("in.parquet", "SELECT 1 AS id, CAST(NULL AS VARCHAR) AS note"));
+        Jdbc database = database();
+        Workflow<Void, Long> load = Workflow.durable(
+                "load",
+                Void.class,
+                (w, _) -> w.task("append")
+                        .retry(Retry.none())
+                        .run(() -> rows.writeJdbc(Mobula.current(), database, "t", Jdbc.Mode.APPEND)));
+        Run<Long> run = Workflows.on(mobula).start(load, null);
+        assertEquals(1, run.result());
+
+        Run<Long> replay = run.replayFrom("append");
+        String ofReplay = assertThrows(WorkflowException.class, replay::result).detail();
+        run.retryFrom("append");
+        String ofRetry = assertThrows(WorkflowException.class, run::result).detail();
+
+        assertTrue(ofReplay.contains("the table still has 1 of the rows"), ofReplay);
+        assertTrue(ofRetry.contains("the table still has 1 of the rows"), ofRetry);
+        assertEquals("2", client("SELECT count(*) FROM t;"));
+
+        var _ = client("DELETE FROM t WHERE id = 1;");
+        run.retry();
+        assertEquals(1, run.result());
+        assertEquals("2", client("SELECT count(*) FROM t;"));
     }
 
     @Test

@@ -35,12 +35,14 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
 
     private static final long TICK_MILLIS = 100;
 
+    private final Mobula mobula;
     private final ScheduledThreadPoolExecutor loop;
     private final ExecutorService answers = Executors.newThreadPerTaskExecutor(SubmitLimit.exempt(
             Thread.ofVirtual().name("mobula-serve-answer-", 0).factory()));
     private final DeploymentManager manager;
 
     Controller(Mobula mobula) {
+        this.mobula = mobula;
         loop = new ScheduledThreadPoolExecutor(
                 1,
                 SubmitLimit.exempt(Thread.ofPlatform()
@@ -111,6 +113,7 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
      * the run has not seen all reports yet: those promotions are newer than its decision.
      */
     boolean promoteForRun(String name, long version, int percent, int seenReports) throws Exception {
+        DeployedModel.checkPromotion(mobula, modelVersions(name).get(version));
         inLoop(() -> manager.runs().written()).join(); // a restarted controller first counts its earlier reports
         return inLoop(() -> {
             boolean isNewest = manager.runs().reports(version) <= seenReports;

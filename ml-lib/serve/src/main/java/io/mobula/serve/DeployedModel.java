@@ -52,16 +52,30 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
             return copy(reference, folder -> server.download(reference, folder));
         }
         ModelVersion version = Models.on(mobula).get(reference);
+        refuseIfBlocked(version);
+        return copy(version.reference(), folder -> {
+            version.copyTo(folder);
+            return version.reference();
+        });
+    }
+
+    /**
+     * Throws {@link ServeException} if the model of a canary or a shadow has failed a blocking check since its deploy.
+     *
+     * @param reference null for a deployment without a registered model
+     */
+    static void checkPromotion(Mobula mobula, @Nullable String reference) {
+        if (reference != null && !isInMlflow(reference))
+            Models.on(mobula).find(reference).ifPresent(DeployedModel::refuseIfBlocked);
+    }
+
+    private static void refuseIfBlocked(ModelVersion version) {
         Optional<AssetCheck> check = version.blockedBy();
         if (check.isPresent())
             throw refusal(
                     version.reference(),
                     "It has failed the check '" + check.get().name() + "'. Deploy a version that has passed",
                     null);
-        return copy(version.reference(), folder -> {
-            version.copyTo(folder);
-            return version.reference();
-        });
     }
 
     /** The version that a reference names now in MLflow, such as {@code models:/delays/7}. */

@@ -313,7 +313,7 @@ final class Serving implements Serve {
 
     @Override
     public void promote(String name, int percent) {
-        reach(new VersionChanges(controller).promote(name, Arguments.percent(100, "The share", percent)));
+        reach(new VersionChanges(controller).promote(mobula, name, Arguments.percent(100, "The share", percent)));
     }
 
     @Override

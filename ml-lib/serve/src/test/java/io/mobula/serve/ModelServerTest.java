@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.CheckLevel;
 import io.mobula.workflow.FolderSnapshot;
 import io.mobula.workflow.Models;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +95,27 @@ class ModelServerTest extends SharedServeFixture {
         serve.remove("line");
         assertEquals(Map.of(), provider.versions(mobula));
         assertEquals(List.of(List.of(), List.of()), deploymentsOfVersions("line"));
+    }
+
+    @Test
+    void aShadowWhoseModelHasFailedACheckIsNotPromoted() throws Exception {
+        add("judged", Map.of("slope.txt", "2"));
+        serve.model("judged@1").deploy();
+        add("judged", Map.of("slope.txt", "3"));
+        serve.model("judged@2").shadow(100).deploy();
+        Assets.on(mobula).check("judged", new AssetCheck("fair", CheckLevel.BLOCK, false, ""));
+
+        var refused = assertThrows(ServeException.class, () -> serve.promote("judged"));
+        Workflows workflows = Workflows.on(mobula);
+        ServeFixture.until(() -> workflows.find("rollout.judged-1").isPresent());
+        Run<?> rollout = workflows.find("rollout.judged-1").orElseThrow();
+        rollout.send(RolloutWorkflow.DECISION, new RolloutWorkflow.Decision(100, false));
+
+        assertEquals(ServeException.Code.MODEL_NOT_SERVABLE, refused.code());
+        assertHas(
+                "failed the check 'fair'",
+                assertThrows(WorkflowException.class, rollout::result).getMessage());
+        assertEquals("200 {\"y\":8.0}", ask("POST /judged", "{\"x\":4}"));
     }
 
     @Test

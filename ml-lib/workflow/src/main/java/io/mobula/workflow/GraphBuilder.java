@@ -9,12 +9,14 @@ import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.FileSteps;
 import io.mobula.workflow.graph.GraphNode;
 import io.mobula.workflow.graph.NodeOptions;
+import io.mobula.workflow.graph.ProducerOrder;
 import io.mobula.workflow.graph.SliceGraph;
 import io.mobula.workflow.graph.Subgraph;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +120,7 @@ final class GraphBuilder {
         levels.pop();
         level.parameters().forEach(visible::remove);
         level.nodes().forEach(node -> visible.remove(node.id()));
-        return Subgraph.of(level.parameters(), level.nodes(), result);
+        return Subgraph.of(level.parameters(), level.nodes(), new ProducerOrder(links, assets), result);
     }
 
     /** Declares the next argument of the subgraph that is being wired. */
@@ -139,7 +141,7 @@ final class GraphBuilder {
         facts.derived(id(options.name()), recipe, reads);
         List<String> ids = reads.stream().map(this::idOf).toList();
         var _ = approvals.addNode(id(options.name()), options, ids, List.of(), List.of());
-        return add(options, Optional.empty(), ids, List.of(), call -> Optional.of(action.apply(call)));
+        return add(options, Optional.empty(), ids, Set.of(), List.of(), call -> Optional.of(action.apply(call)));
     }
 
     /**
@@ -162,6 +164,11 @@ final class GraphBuilder {
         List<String> guards = approvals.addNode(id(options.name()), options, ids, after, parts);
         ids.addAll(reads.size(), after); // runs have stored this order
         assets.addStep(id(options.name()), List.copyOf(ids), parts);
+        var ofCases = new HashSet<String>();
+        if (fileSteps.isSwitch(id(options.name()))) {
+            ofCases.addAll(parts.getFirst().outer());
+            ids.forEach(ofCases::remove);
+        }
         parts.forEach(part -> ids.addAll(part.outer()));
         unfinished.remove(options.name());
         boolean appliesPolicies = kind == Graph.Kind.TASK || kind == Graph.Kind.BLOCK;
@@ -169,6 +176,7 @@ final class GraphBuilder {
                 options,
                 Optional.of(kind),
                 ids,
+                ofCases,
                 guards,
                 appliesPolicies ? action : call -> call.within(options, action));
     }
@@ -177,6 +185,7 @@ final class GraphBuilder {
             NodeOptions options,
             Optional<Graph.Kind> kind,
             List<String> dependencies,
+            Set<String> ofCases,
             List<String> guards,
             Function<NodeCall, Optional<Value>> action) {
         String id = id(options.name());
@@ -197,6 +206,7 @@ final class GraphBuilder {
                         kind,
                         steps,
                         constants,
+                        ofCases,
                         (scope, ends) -> new NodeCall(scope, ends).execute(options, guards, action)));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
         kind.ifPresent(shape -> {

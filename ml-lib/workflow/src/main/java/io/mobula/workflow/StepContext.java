@@ -62,8 +62,18 @@ public final class StepContext {
     }
 
     <T extends @Nullable Object> T call(ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
-        // The id of the effect begins with the origin of the run.
-        CurrentRun run = () -> effectId.substring(0, effectId.lastIndexOf(' ') + 1) + run();
+        // The id of the effect has the origin of the run, and then the number of the step's earlier successes.
+        CurrentRun run = new CurrentRun() {
+            @Override
+            public String runKey() {
+                return effectId.substring(0, effectId.lastIndexOf(' ') + 1) + run();
+            }
+
+            @Override
+            public boolean repeatsStep() {
+                return effectId.matches(".* [1-9]\\d*");
+            }
+        };
         return ScopedValue.where(CURRENT, this).where(CurrentRun.VALUE, run).call(body);
     }
 }

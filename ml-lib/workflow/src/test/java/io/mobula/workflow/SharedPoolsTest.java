@@ -264,4 +264,34 @@ class SharedPoolsTest {
         assertThrows(WorkflowException.class, first::result);
         assertEquals(List.of("undo"), Trace.in(folder).words());
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepWithALargerSizeWaitsForTheHolderOfAMutex(boolean inOtherProgram) throws Exception {
+        Trace trace = Trace.in(folder);
+        Workflow<Void, Long> alone = Workflow.durable(
+                "alone",
+                (w, _) -> w.block("b").pool(Pool.mutex("db")).run(() -> {
+                    w.signal(ANSWER);
+                    return w.task("leave", () -> trace.note("leave"));
+                }));
+        Workflow<Void, List<String>> wide = Workflow.durable(
+                "wide",
+                (w, _) -> w.map("each", List.of(1, 2))
+                        .each(_ -> w.block("b").pool(Pool.slots("db", 8)).run(() -> {
+                            w.task("enter", () -> trace.note("enter"));
+                            return w.signal(ANSWER);
+                        })));
+        Workflows program = newProgram();
+        Run<Long> holder = program.start(alone, null);
+        Trace.awaitStep(holder, "b/answer", State.WAITING);
+        (inOtherProgram ? newProgram() : program).start(wide, null);
+        Trace.until(() -> program.pools().getFirst().waiting().size() == 2);
+        Trace.until(() -> !inOtherProgram || shares().limits().containsValue(1));
+
+        holder.send(ANSWER, "done");
+
+        Trace.until(() -> trace.words().size() == 3);
+        assertEquals(List.of("leave", "enter", "enter"), trace.words());
+    }
 }

@@ -77,7 +77,7 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeOption.class,
             description =
-                    "Longest wait for stored runs and deployments after the nodes have joined, such as 30s. Default: 2m.")
+                    "Longest wait for stored runs and deployments after the nodes have joined, such as 30s. After it the command exits with 1, and the start continues. Default: 2m.")
     private Duration wait = Duration.ofMinutes(2);
 
     @Option(names = "--foreground", description = "Run in the foreground. Ctrl-C stops the cluster.")

@@ -3,6 +3,7 @@ package io.mobula.cli;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.JobsReport.Which;
+import io.mobula.cli.job.Target;
 import java.time.Instant;
 import java.time.ZoneId;
 import picocli.CommandLine.Command;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
             "  mobula jobs --all",
             "  mobula jobs --all --json | jq -r '.jobs[] | select(.state == \"FAILED\") | .id'",
             "",
-            "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
+            "Exit codes: 0 success, 1 the cluster did not answer or the table is partial, 2 wrong usage."
         })
 final class JobsCommand extends ProjectTargetedCommand {
     @Option(names = "--all", description = "Also list jobs that have ended.")
@@ -34,8 +35,9 @@ final class JobsCommand extends ProjectTargetedCommand {
     private boolean json;
 
     @Override
-    public Integer call() {
-        JobList list = services.jobs().get().jobs(cluster.target());
+    public Integer call() throws InterruptedException {
+        Target target = cluster.target();
+        JobList list = PartialLists.ask(() -> services.jobs().get().jobs(target), JobList::silent);
         if (json) {
             var shown =
                     list.jobs().stream().filter(job -> all || !job.hasEnded()).toList();
@@ -46,6 +48,6 @@ final class JobsCommand extends ProjectTargetedCommand {
         if (!list.silent().isEmpty())
             console.failure(
                     "No answer from %s: jobs that ran there are missing.".formatted(String.join(", ", list.silent())));
-        return Main.OK;
+        return PartialLists.exitCode(list.silent(), json);
     }
 }

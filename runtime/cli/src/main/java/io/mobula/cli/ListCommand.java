@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  mobula list tasks --job driver-7 --name fit --limit 1000",
             "  mobula list objects --node node-2 --json",
             "",
-            "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
+            "Exit codes: 0 success, 1 the cluster did not answer, the table is partial or the node is unknown, 2 wrong usage."
         })
 final class ListCommand extends ProjectTargetedCommand {
     @Parameters(paramLabel = "WHAT", description = "One of: tasks, actors, objects, nodes, jobs, placement-groups.")
@@ -73,7 +74,7 @@ final class ListCommand extends ProjectTargetedCommand {
     private boolean json;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         ListKind kind = kind();
         Target target = cluster.target();
         var query = new Query(
@@ -83,36 +84,44 @@ final class ListCommand extends ProjectTargetedCommand {
                 name,
                 limit);
         var report = new WatchReport(console, ZoneId.systemDefault());
-        List<String> silent = switch (kind) {
+        Found<?> listed = switch (kind) {
             case TASKS ->
                 show(
-                        services.watch()
+                        ask(() -> services.watch()
                                 .get()
                                 .tasks(target, query, TaskPosition.START)
-                                .found(),
+                                .found()),
                         report::tasks);
-            case OBJECTS -> show(services.watch().get().objects(target, query), report::objects);
-            case PLACEMENT_GROUPS -> show(services.watch().get().groups(target, query), report::groups);
+            case OBJECTS -> show(ask(() -> services.watch().get().objects(target, query)), report::objects);
+            case PLACEMENT_GROUPS -> show(ask(() -> services.watch().get().groups(target, query)), report::groups);
             case ACTORS -> actors(services.actors().get().actors(target), query, report);
-            case JOBS -> jobs(services.jobs().get().jobs(target), query, report);
+            case JOBS ->
+                jobs(PartialLists.ask(() -> services.jobs().get().jobs(target), JobList::silent), query, report);
             case NODES -> nodes(services.status().get().status(target), query, report);
         };
+        List<String> silent = listed.silent().stream().distinct().toList(); // several processes of a node have its name
         if (!silent.isEmpty())
             console.failure("No answer from %s: %s entries are missing."
                     .formatted(String.join(", ", silent), silent.size() == 1 ? "its" : "their"));
         if (!json) waits(kind, target, query);
-        node.ifPresent(wanted -> warnIfUnknown(wanted, target));
-        return Main.OK;
+        // Jobs and actors may name a node that has left, and a script may list nodes until one has joined.
+        if (node.isPresent() && warnIfUnknown(node.get(), target) && listed.total() == 0 && kind != ListKind.NODES)
+            return Main.FAILED;
+        return PartialLists.exitCode(silent, json);
     }
 
-    /** Not a failure: jobs and actors may name a node that has left, and a script may wait for one to join. */
-    private void warnIfUnknown(String wanted, Target target) {
+    private static <T> Found<T> ask(Supplier<Found<T>> question) throws InterruptedException {
+        return PartialLists.ask(question, Found::silent);
+    }
+
+    /** Returns whether the node is unknown. */
+    private boolean warnIfUnknown(String wanted, Target target) {
         List<String> names = services.status().get().status(target).nodes().stream()
                 .map(ClusterStatus.Node::name)
                 .toList();
-        if (!names.contains(wanted))
-            console.failure(
-                    "The cluster has no node %s. Its nodes are %s.".formatted(wanted, String.join(", ", names)));
+        if (names.contains(wanted)) return false;
+        console.failure("The cluster has no node %s. Its nodes are %s.".formatted(wanted, String.join(", ", names)));
+        return true;
     }
 
     /** Prints below a table which of its entries wait for free resources, in the same words as {@code mobula status}. */
@@ -150,14 +159,14 @@ final class ListCommand extends ProjectTargetedCommand {
                     .formatted(filter.option(), kind.word(), kind.options()));
     }
 
-    /** Prints the entries. Returns the names of the nodes and drivers that did not answer. */
-    private <T> List<String> show(Found<T> found, Consumer<Found<T>> table) {
+    /** Prints the entries, and returns them. */
+    private <T> Found<T> show(Found<T> found, Consumer<Found<T>> table) {
         if (json) printJson(found);
         else table.accept(found);
-        return found.silent().stream().distinct().toList(); // several processes of a node have its name
+        return found;
     }
 
-    private List<String> actors(List<Actor> all, Query query, WatchReport report) {
+    private Found<?> actors(List<Actor> all, Query query, WatchReport report) {
         List<Actor> matching = all.stream().filter(query::matches).toList();
         List<Actor> shown = matching.stream().limit(limit).toList();
         return show(new Found<>(shown, matching.size(), List.of()), found -> {
@@ -166,7 +175,7 @@ final class ListCommand extends ProjectTargetedCommand {
         });
     }
 
-    private List<String> jobs(JobList list, Query query, WatchReport report) {
+    private Found<?> jobs(JobList list, Query query, WatchReport report) {
         List<Job> matching = list.jobs().stream().filter(query::matches).toList();
         List<Job> shown = matching.stream().limit(limit).toList();
         return show(new Found<>(shown, matching.size(), list.silent()), found -> {
@@ -176,7 +185,7 @@ final class ListCommand extends ProjectTargetedCommand {
         });
     }
 
-    private List<String> nodes(ClusterStatus status, Query query, WatchReport report) {
+    private Found<?> nodes(ClusterStatus status, Query query, WatchReport report) {
         List<ClusterStatus.Node> matching = status.nodes().stream()
                 .filter(each -> fits(query.node(), each.name()))
                 .toList();

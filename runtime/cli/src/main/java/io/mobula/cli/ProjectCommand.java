@@ -198,7 +198,7 @@ final class ProjectCommand extends Subcommand implements Runnable {
             if (name.isDefault()) throw misused("The project default cannot be removed.");
             Target project = cluster.target().withProject(name);
             requireNoJobs(project);
-            requireNoTokens(storage);
+            requireNoRoles(storage);
             if (!force) requireEmpty(project, storage.storedBytes(name));
             ActorKiller actors =
                     ServiceLoader.load(ActorKiller.class).findFirst().orElseThrow();
@@ -221,11 +221,14 @@ final class ProjectCommand extends Subcommand implements Runnable {
                                 .formatted(name, String.join(", ", jobs)));
         }
 
-        private void requireNoTokens(RunStorage storage) {
-            List<String> tokens = ServiceLoader.load(TokenSource.class)
-                    .findFirst()
-                    .orElseThrow()
-                    .tokensOf(storage, name);
+        private void requireNoRoles(RunStorage storage) {
+            TokenSource source =
+                    ServiceLoader.load(TokenSource.class).findFirst().orElseThrow();
+            if (source.isInLoginRoles(storage, name))
+                throw new CommandFailed(
+                        "The setting login.roles gives groups a role in project %s, and they would keep it in a new project with that name. Take the project out of the setting, and restart the control nodes first."
+                                .formatted(name));
+            List<String> tokens = source.tokensOf(storage, name);
             if (!tokens.isEmpty())
                 throw new CommandFailed(
                         "These tokens have a role in project %s, and would keep it in a new project with that name: %s. Revoke them first with `mobula token revoke NAME`."

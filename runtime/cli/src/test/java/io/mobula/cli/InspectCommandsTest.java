@@ -46,7 +46,7 @@ class InspectCommandsTest extends CommandTests {
 
     @Test
     void listsSayHowMuchTheyLeaveOut() throws IOException {
-        assertEquals(0, asked("list", "tasks"));
+        assertEquals(1, asked("list", "tasks"));
         assertTrue(
                 out.toString().contains("00112233  fit   driver-7  left  RUNNING    1   12s      -"), out.toString());
         assertTrue(out.toString().contains("… 900 more: add --limit 901"), out.toString());
@@ -54,7 +54,7 @@ class InspectCommandsTest extends CommandTests {
     }
 
     @Test
-    void anIncompleteListIsPrintedWithAWarning() throws IOException {
+    void anIncompleteListInJsonSucceedsWithAWarning() throws IOException {
         assertEquals(0, asked("list", "tasks", "--json", "--node", "right"));
         assertTrue(out.toString().contains("\"total\" : 901"), out.toString());
         assertTrue(err.toString().contains("No answer from right: its entries are missing."), err.toString());
@@ -77,10 +77,11 @@ class InspectCommandsTest extends CommandTests {
     }
 
     @Test
-    void aListSaysThatItsNodeIsUnknown() throws IOException {
+    void aListOfTheWorkOfAnUnknownNodeFails() throws IOException {
         assertEquals(0, asked("list", "nodes", "--node", "left"));
         assertEquals("", err.toString());
-        assertEquals(0, asked("list", "actors", "--node", "lfet", "--json"));
+        assertEquals(0, asked("list", "nodes", "--node", "lfet"));
+        assertEquals(1, asked("list", "actors", "--node", "lfet", "--json"));
         assertTrue(err.toString().contains("The cluster has no node lfet. Its nodes are left."), err.toString());
     }
 

@@ -29,12 +29,12 @@ class JobCommandsTest extends CommandTests {
     }
 
     @Test
-    void anIncompleteListOfJobsIsPrintedWithAWarning() throws IOException {
+    void anIncompleteTableOfJobsIsPrintedAndFails() throws IOException {
         jobs.silent = List.of("right");
-        assertEquals(0, asked("jobs", "--all"));
+        assertEquals(1, asked("jobs", "--all"));
         assertTrue(out.toString().contains("job-1"), out.toString());
         assertTrue(err.toString().contains("No answer from right"), err.toString());
-        assertEquals(0, asked("list", "jobs"));
+        assertEquals(1, asked("list", "jobs"));
     }
 
     @Test

@@ -53,6 +53,19 @@ public record NamedToken(
                 .setHeader((isLimited() ? LIMITED : UNLIMITED) + name, encode());
     }
 
+    /** The token that a stream of the journal holds; empty for other streams. */
+    public static Optional<NamedToken> of(Journal.Stream stream) {
+        return stream.name().startsWith(UNLIMITED) || stream.name().startsWith(LIMITED)
+                ? Optional.of(decode(stream.header()))
+                : Optional.empty();
+    }
+
+    /** Lets this stored token expire at the given time. */
+    public Transaction expiry(Instant time) {
+        var expiring = new NamedToken(name, grants, Optional.of(time), createdAt, createdBy, sha256);
+        return new Transaction().delete(UNLIMITED + name).setHeader(LIMITED + name, expiring.encode());
+    }
+
     public static Transaction deletion(String name) {
         return new Transaction().delete(UNLIMITED + name).delete(LIMITED + name);
     }

@@ -1,5 +1,6 @@
 package io.mobula.boot;
 
+import io.mobula.access.LoginProjects;
 import io.mobula.access.NamedToken;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
@@ -7,7 +8,7 @@ import io.mobula.cli.job.TokenSource;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads the tokens of a project from the journal. */
+/** Reads the holders of roles in a project from the journal. */
 public final class TokensService implements TokenSource {
     @Override
     public List<String> tokensOf(RunStorage storage, ProjectName project) {
@@ -17,5 +18,10 @@ public final class TokensService implements TokenSource {
                         !token.isExpired(now) && token.grants().projects().containsKey(project))
                 .map(NamedToken::name)
                 .toList();
+    }
+
+    @Override
+    public boolean isInLoginRoles(RunStorage storage, ProjectName project) {
+        return new LoginProjects(storage.wholeJournal()).contains(project);
     }
 }

@@ -1,23 +1,30 @@
 package io.mobula.node;
 
+import io.mobula.access.LoginProjects;
 import io.mobula.api.spi.Account;
+import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.apirelay.ApiListener;
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.config.ApiConfig;
+import io.mobula.config.LoginConfig;
 import io.mobula.config.MonitoringConfig;
 import io.mobula.config.TlsConfig;
 import io.mobula.journal.JournalLog;
 import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
 import io.mobula.watch.EventLog;
 import io.mobula.watch.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -27,6 +34,8 @@ final class NodeApi implements AutoCloseable {
 
     /** Named as text, because its module depends on this one, and may be missing. */
     private static final String SERVER_MAIN = "io.mobula.controlapi.ServerMain";
+
+    private static final Duration RECORD_AGAIN_AFTER = Duration.ofSeconds(1);
 
     private final NodeSetup setup;
     private final ApiConfig config;
@@ -39,7 +48,7 @@ final class NodeApi implements AutoCloseable {
     /** Guarded by this. */
     private Optional<ApiListener> listener = Optional.empty();
 
-    private boolean closed;
+    private volatile boolean closed;
 
     NodeApi(NodeSetup setup, EventLog events) {
         this.setup = setup;
@@ -66,6 +75,22 @@ final class NodeApi implements AutoCloseable {
             warn("The control API on %s may be unavailable: %s. Check mobula.api.host and mobula.node.data-dir"
                     .formatted(config.host(), e));
         }
+    }
+
+    /** Records the {@link LoginProjects} in the background, as soon as the journal answers. */
+    void recordLoginProjects(Journal journal) {
+        Set<String> projects = config.login().map(LoginConfig::projects).orElse(Set.of());
+        Threads.virtual("mobula-login-projects").start(() -> {
+            while (!closed) {
+                try {
+                    new LoginProjects(journal).record(projects);
+                    return;
+                } catch (RuntimeException unavailable) {
+                    LOG.debug("Could not record the projects of login.roles", unavailable);
+                    LockSupport.parkNanos(RECORD_AGAIN_AFTER.toNanos());
+                }
+            }
+        });
     }
 
     private void open(ApiConfig.Port preferred) throws IOException {

@@ -187,7 +187,10 @@ public final class NodeDaemon implements AutoCloseable {
         disks.ifPresent(DiskWatch::start);
         projects.ifPresent(ProjectWatch::start);
         gpus.ifPresent(GpuWatch::start);
-        control.onFirstReplica(() -> api.listen(control::journal));
+        control.onFirstReplica(() -> {
+            api.listen(control::journal);
+            api.recordLoginProjects(peers.journal());
+        });
         reportStarted();
         begun.complete(null);
     }

@@ -2,11 +2,17 @@ package io.mobula.controlapi.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.access.NamedToken;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import io.mobula.controlapi.access.Authenticator;
+import io.mobula.controlapi.access.Caller;
+import io.mobula.controlapi.access.TokenStore;
+import io.mobula.credential.Grants;
+import io.mobula.credential.Role;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
@@ -14,6 +20,10 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,17 +41,44 @@ class RestoredRecordsTest {
             Triggers.on(mobula).set(Trigger.once("late", Instant.parse("2999-01-01T00:00:00Z")), DAILY);
             workflows.start(DAILY, null).result();
 
-            var records = new RestoredRecords(pauses);
-            RecordJournal journal = RecordJournal.ofAllProjects(RunStorage.of(mobula));
-            for (Journal.Stream stream : journal.listAll("")) {
-                Transaction change = records.amend(stream);
-                if (!change.parts().isEmpty()) journal.commit(change);
-            }
+            var records = new RestoredRecords(pauses ? Set.of() : Set.of(RestoredRecords.Kept.TRIGGERS));
+            amend(mobula, records);
 
             assertEquals("daily-1000002", workflows.start(DAILY, null).id());
             assertEquals("unused-1000001", workflows.start(UNUSED, null).id());
             assertEquals(pauses, Triggers.on(mobula).status("late").paused());
             assertEquals(pauses ? 1 : 0, records.pausedTriggers());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void namedTokensExpireUnlessTheyAreKept(boolean keeps, @TempDir Path folder) throws Exception {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            InstantSource clock = InstantSource.system();
+            var tokens = new TokenStore(RunStorage.of(mobula)::wholeJournal, clock);
+            List<String> values = List.of(
+                    tokens.create("ci", Role.RUNNER, Caller.CLUSTER),
+                    tokens.create("analyst", Grants.parse("sales=viewer"), Optional.empty(), Caller.CLUSTER));
+            var records = new RestoredRecords(keeps ? Set.of(RestoredRecords.Kept.TOKENS) : Set.of());
+
+            amend(mobula, records);
+
+            var authenticator = new Authenticator(Authenticator.newToken(), tokens, clock);
+            for (String value : values)
+                assertEquals(keeps, authenticator.ofToken(value).isPresent());
+            assertEquals(keeps ? List.of() : List.of("analyst", "ci"), records.endedTokens());
+            assertEquals(
+                    List.of("analyst", "ci"),
+                    tokens.list().stream().map(NamedToken::name).toList());
+        }
+    }
+
+    private static void amend(Mobula mobula, RestoredRecords records) {
+        RecordJournal journal = RecordJournal.ofAllProjects(RunStorage.of(mobula));
+        for (Journal.Stream stream : journal.listAll("")) {
+            Transaction change = records.amend(stream);
+            if (!change.parts().isEmpty()) journal.commit(change);
         }
     }
 }

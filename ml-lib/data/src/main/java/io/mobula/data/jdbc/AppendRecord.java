@@ -3,6 +3,7 @@ package io.mobula.data.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.TaskContext;
+import io.mobula.run.host.CurrentRun;
 import io.mobula.workflow.StepContext;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -20,8 +21,9 @@ import java.util.WeakHashMap;
  * none. The records are the rows of {@link #TABLE}.
  *
  * @param id the same for the n-th append to one table in all attempts of a step
+ * @param beginsRepetition whether this is the first append to the table in a step that had succeeded before
  */
-record AppendRecord(String id) {
+record AppendRecord(String id, boolean beginsRepetition) {
     static final String TABLE = "mobula_appends";
 
     /** For each running attempt, the number of its appends to each table. Guarded by itself. */
@@ -40,7 +42,10 @@ record AppendRecord(String id) {
                 number = COUNTS.computeIfAbsent(context, _ -> new HashMap<>()).merge(table, 1, Integer::sum);
             }
             String name = context.idempotencyKey() + " " + number + " " + table;
-            return new AppendRecord(UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString());
+            return new AppendRecord(
+                    UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString(),
+                    number == 1
+                            && CurrentRun.find().filter(CurrentRun::repeatsStep).isPresent());
         });
     }
 
@@ -82,6 +87,16 @@ record AppendRecord(String id) {
             insert.executeUpdate();
         }
         return true;
+    }
+
+    /** Whether an earlier attempt has added this record. It must be the first work of the transaction. */
+    boolean exists(Connection connection, String records) throws SQLException {
+        try {
+            return find(connection, records).isPresent();
+        } catch (SQLException missing) {
+            connection.rollback();
+            return false;
+        }
     }
 
     private Optional<String> find(Connection connection, String records) throws SQLException {

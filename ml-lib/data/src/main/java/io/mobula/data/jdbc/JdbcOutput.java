@@ -12,12 +12,14 @@ import io.mobula.workflow.spi.jdbc.JdbcValues;
 import io.mobula.workflow.spi.jdbc.SqlDialect;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -70,6 +72,10 @@ public final class JdbcOutput {
             String contents = rows + " rows with the hash " + Long.toHexString(hash);
             return run((connection, mapping) -> {
                 String records = Identifiers.table(connection, beside(AppendRecord.TABLE));
+                if (record.isPresent()
+                        && record.get().beginsRepetition()
+                        && !record.get().exists(connection, records))
+                    refuseDoubledRows(connection, mapping.dialect(), targets);
                 if (record.isEmpty() || record.get().add(connection, records, contents))
                     commit(connection, mapping.dialect(), targets, attempts, mode);
                 else LOG.info("An earlier attempt of this step has appended these {} rows to {}", rows, table);
@@ -133,6 +139,35 @@ public final class JdbcOutput {
         } catch (SQLException refused) {
             LOG.info("The table {} gets no index, so a large write may be slow: {}", staging, refused.getMessage());
         }
+    }
+
+    /** A repeated step may append if an undo or an earlier step has deleted its rows, so only the table can tell. */
+    private void refuseDoubledRows(Connection connection, SqlDialect dialect, List<Target> targets)
+            throws SQLException {
+        var columns = new StringJoiner(", ", "SELECT ", " FROM ");
+        for (Target target : targets) {
+            String name = Identifiers.quote(connection, target.field().name());
+            // PostgreSQL cannot compare some types, such as json.
+            columns.add(dialect == SqlDialect.POSTGRES ? "CAST(" + name + " AS TEXT)" : name);
+        }
+        String shared = columns + Identifiers.table(connection, staging) + " INTERSECT " + columns
+                + Identifiers.table(connection, table);
+        long doubled;
+        try (Statement statement = connection.createStatement();
+                ResultSet count = statement.executeQuery("SELECT count(*) FROM (" + shared + ") doubled")) {
+            doubled = count.next() ? count.getLong(1) : 0;
+        } catch (SQLException incomparable) {
+            connection.rollback();
+            LOG.warn(
+                    "This step had appended to {} before, and its rows may now be there twice: {}",
+                    table,
+                    incomparable.getMessage());
+            return;
+        }
+        if (doubled > 0)
+            throw new SQLException(
+                    "this step had succeeded before, and the table still has " + doubled
+                            + " of the rows that it would append. Delete its earlier rows and retry the run, or mark the step as done");
     }
 
     private void commit(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /** Steps that the decider carries out itself: pauses, waits for signals, and values that must not change in a replay. */
 public final class LocalSteps {
@@ -59,12 +60,31 @@ public final class LocalSteps {
 
     /** Whether the step at this path, within the scope, has a record that still counts. */
     public static boolean hasBegun(Scope scope, String path) {
+        return hasRecord(scope, path, scope::isCurrent);
+    }
+
+    /** Whether the step at this path, within the scope, has begun since the latest retry of the run. */
+    public static boolean hasBegunSinceRetry(Scope scope, String path) {
+        return hasRecord(scope, path, generation -> generation == scope.run.generation);
+    }
+
+    /** Whether the step at this path has a record of a skip that still counts. */
+    public static boolean wasSkipped(Scope scope, String path) {
+        return scope.run
+                .history
+                .findNotUndone(path)
+                .filter(step -> step.kind() == StepKind.SKIPPED
+                        && scope.isCurrent(step.began().generation()))
+                .isPresent();
+    }
+
+    private static boolean hasRecord(Scope scope, String path, IntPredicate ofGeneration) {
         return scope.run.history.has(path)
                 && scope.run.history.entriesIn(scope.path()).stream()
                         .anyMatch(entry -> StepPaths.isWithin(entry.path(), path)
                                 && entry.isKept()
                                 && entry.isOfUser()
-                                && scope.isCurrent(entry.generation()));
+                                && ofGeneration.test(entry.generation()));
     }
 
     /** Records, for people only, that a step of a graph does not run. */

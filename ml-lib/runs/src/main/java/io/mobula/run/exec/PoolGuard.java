@@ -58,6 +58,8 @@ final class PoolGuard {
                     run.writer.append(new RunEvent.Running(path, run.program, run.now()));
                 // After a cancel, the body is entered without a slot only to replay and undo its finished steps.
                 else if (!lostSlot && !hasRecordedSteps(scope)) scope.checkNotCancelled(scope.path());
+            } else {
+                run.services.pools().setLimit(ticket.countedPool(), holder, size.slots());
             }
             return body.get();
         } finally {

@@ -2,23 +2,23 @@ package io.mobula.run.exec;
 
 import io.mobula.api.spi.Journal;
 import io.mobula.run.core.AttemptId;
+import io.mobula.run.core.PoolHolders;
 import io.mobula.run.core.PoolQueue;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.PoolShares;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits how many steps hold a slot of a pool at the same time, or how often they start. A new decider counts its holders from the
+ * Limits how many steps hold a slot of a pool at the same time, or how often they start. If the steps give
+ * the pool different sizes, the smallest among the holders and the next step applies. A new decider counts its holders from the
  * histories of the runs, so no slot can leak. The deciders of several programs take turns (STEP-8); a decider that is
  * alone keeps the turn, and writes nothing for its steps.
  *
@@ -41,7 +41,7 @@ public final class Pools {
     private record Waiter(PoolShares.Size size, CompletableFuture<Boolean> admitted) {}
 
     private static final class Pool {
-        final Set<AttemptId> holders = new HashSet<>();
+        final PoolHolders holders = new PoolHolders();
         final PoolQueue<Waiter> waiters = new PoolQueue<>();
 
         /** The size that the latest step has named. */
@@ -55,6 +55,7 @@ public final class Pools {
 
         boolean hasTurn;
         int slotsOfOthers;
+        int limitOfOthers = PoolHolders.NO_LIMIT;
         boolean startedInTurn;
         boolean startedSinceRead;
 
@@ -77,7 +78,7 @@ public final class Pools {
         }
 
         boolean isUnused() {
-            return !inRateInterval && holders.isEmpty() && waiters.isEmpty();
+            return !inRateInterval && holders.size() == 0 && waiters.isEmpty();
         }
     }
 
@@ -101,8 +102,19 @@ public final class Pools {
      * that comes later was taken over from an ended program, and has lost its slots with it.
      */
     synchronized boolean inherit(String name, AttemptId holder) {
-        return !recovered
-                && pools.computeIfAbsent(name, _ -> new Pool()).holders.add(holder);
+        if (recovered) return false;
+        PoolHolders holders = pools.computeIfAbsent(name, _ -> new Pool()).holders;
+        if (holders.contains(holder)) return false;
+        holders.put(holder, PoolHolders.NO_LIMIT);
+        return true;
+    }
+
+    /** Gives an inherited slot the limit of its step, which only the code of the run knows. */
+    synchronized void setLimit(String name, AttemptId holder, int slots) {
+        Pool pool = pools.get(name);
+        if (pool == null || !pool.holders.contains(holder)) return;
+        pool.holders.put(holder, slots);
+        update(pool);
     }
 
     /** Corrects the stored shares. Call it when all runs have been read, and before one is executed. */
@@ -159,9 +171,11 @@ public final class Pools {
         while (pool.hasTurn && !pool.inRateInterval && pool.hasNextStep()) {
             PoolQueue.Entry<Waiter> next = pool.waiters.first();
             Waiter first = next.waiter();
-            if (pool.holders.size() + pool.slotsOfOthers >= first.size().slots()) break;
+            int limitOfHolders = Math.min(pool.holders.lowestLimit(), pool.limitOfOthers);
+            if (pool.holders.size() + pool.slotsOfOthers
+                    >= Math.min(first.size().slots(), limitOfHolders)) break;
             pool.waiters.startFirst();
-            pool.holders.add(next.step());
+            pool.holders.put(next.step(), first.size().slots());
             pool.startedInTurn = true;
             pool.startedSinceRead = true;
             first.admitted().complete(true);
@@ -211,6 +225,7 @@ public final class Pools {
             pool.hasTurn = true;
             pool.priorityOfOthers = shares.priorityOfOthers(program);
             pool.slotsOfOthers = shares.slotsOfOthers(program);
+            pool.limitOfOthers = shares.limitOfOthers(program).orElse(PoolHolders.NO_LIMIT);
             admit(pool);
             boolean needsTurn = pool.hasNextStep() || (!pool.othersWait() && pool.startedSinceRead);
             pool.startedSinceRead = false;
@@ -220,6 +235,7 @@ public final class Pools {
         pool.hasTurn = false;
         pool.startedInTurn = false;
         shares = shares.withSlots(program, pool.holders.size());
+        if (stored.keepsLimits()) shares = shares.withLimit(program, pool.holders.lowestLimit());
         if (isFirst || pool.waiters.isEmpty()) shares = shares.dequeued(program);
         if (!pool.waiters.isEmpty())
             shares = shares.enqueued(program, pool.waiters.first().place().priority());

@@ -306,6 +306,10 @@ public final class Scope {
         return copy;
     }
 
+    public boolean hasCatalog() {
+        return places.isPresent();
+    }
+
     public Scope inFunction(SetUse use) {
         Scope copy = at(path);
         copy.setUse = Optional.of(use);

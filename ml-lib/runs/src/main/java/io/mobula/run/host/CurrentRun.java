@@ -13,6 +13,11 @@ public interface CurrentRun {
     /** Identifies the run. Unlike its id, the key differs between projects and between clusters. */
     String runKey();
 
+    /** Whether the code is that of a step which had succeeded, and which a retry or a replay runs again. */
+    default boolean repeatsStep() {
+        return false;
+    }
+
     /**
      * Adds output of the workflow's own code to the log of the run, unless a code replay repeats it. Does nothing within
      * a step, whose output is recorded anyway.

@@ -19,21 +19,23 @@ import java.util.stream.Stream;
 /**
  * The stored state of a pool that several programs may use.
  *
- * <p>Deciders of earlier releases read only the queue and the slots, and drop the rest when they write. So the limit on
- * slots never depends on the rest.
+ * <p>Deciders of earlier releases read only the queue and the slots, and drop the rest when they write. So the limit that a
+ * step gives to its own start never depends on the rest.
  *
  * @param queue the programs that want to start steps. The first one has the turn: only it may give out slots
  * @param slots the number of slots that each program holds. That of the program with the turn may be outdated
  * @param priorities the priority of the next step of each program in the queue, unless it is 0
  * @param size the limits that the program with the turn has used last, for people only
+ * @param limits for each program that holds slots, the smallest size that its holders give to the pool
  */
 @StoredRecord(23)
 public record PoolShares(
         @Field(1) List<String> queue,
         @Field(2) Map<String, Integer> slots,
         @Field(3) Map<String, Integer> priorities,
-        @Field(4) Optional<Size> size) {
-    public static final PoolShares UNUSED = new PoolShares(List.of(), Map.of(), Map.of(), Optional.empty());
+        @Field(4) Optional<Size> size,
+        @Field(5) Map<String, Integer> limits) {
+    public static final PoolShares UNUSED = new PoolShares(List.of(), Map.of(), Map.of(), Optional.empty(), Map.of());
 
     /**
      * The limits of a pool.
@@ -50,6 +52,8 @@ public record PoolShares(
 
     public PoolShares {
         if (queue.isEmpty() && slots.isEmpty()) size = Optional.empty();
+        limits = new TreeMap<>(limits);
+        limits.keySet().retainAll(slots.keySet());
     }
 
     public static Header<PoolShares> of(RecordJournal journal, String pool) {
@@ -79,11 +83,23 @@ public record PoolShares(
     }
 
     public PoolShares withSlots(String program, int count) {
-        return new PoolShares(queue, with(slots, program, count), priorities, size);
+        return new PoolShares(queue, with(slots, program, count), priorities, size, limits);
     }
 
-    public PoolShares withSize(Size limits) {
-        return new PoolShares(queue, slots, priorities, Optional.of(limits));
+    /** The smallest size that the holders of other programs give to the pool; empty if none is known. */
+    public OptionalInt limitOfOthers(String program) {
+        return limits.entrySet().stream()
+                .filter(limit -> !limit.getKey().equals(program))
+                .mapToInt(Map.Entry::getValue)
+                .min();
+    }
+
+    public PoolShares withLimit(String program, int limit) {
+        return new PoolShares(queue, slots, priorities, size, with(limits, program, limit));
+    }
+
+    public PoolShares withSize(Size latest) {
+        return new PoolShares(queue, slots, priorities, Optional.of(latest), limits);
     }
 
     /** Adds the program at the end of the queue, unless it has a place. */
@@ -92,7 +108,8 @@ public record PoolShares(
                 Stream.concat(queue.stream(), Stream.of(program)).distinct().toList(),
                 slots,
                 with(priorities, program, priority),
-                size);
+                size,
+                limits);
     }
 
     public PoolShares dequeued(String program) {
@@ -100,7 +117,8 @@ public record PoolShares(
                 queue.stream().filter(other -> !other.equals(program)).toList(),
                 slots,
                 with(priorities, program, 0),
-                size);
+                size,
+                limits);
     }
 
     /** Moves higher priorities to the front. This passes the turn, so only the program that had it may write the result. */
@@ -111,7 +129,8 @@ public record PoolShares(
                         .toList(),
                 slots,
                 priorities,
-                size);
+                size,
+                limits);
     }
 
     private int priority(String program) {

@@ -132,7 +132,7 @@ class DefinitionFormatsTest {
                 .withSize(new PoolShares.Size(Integer.MAX_VALUE, Duration.ofNanos(1_500_000_001)));
         String first = "01 03016101620163 01016102";
         assertTranslates(first + "02 0161ffffffffffffffffff01 016301 01 ffffffff07 01 81cab5ee01", shares);
-        assertReads(first, new PoolShares(shares.queue(), shares.slots(), Map.of(), Optional.empty()));
+        assertReads(first, new PoolShares(shares.queue(), shares.slots(), Map.of(), Optional.empty(), Map.of()));
         assertTranslates("01 010161 00 00 00", PoolShares.UNUSED.enqueued("a", 0));
     }
 

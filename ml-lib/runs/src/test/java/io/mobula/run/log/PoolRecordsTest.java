@@ -51,4 +51,14 @@ class PoolRecordsTest {
             }
         assertEquals("db", new PoolTicket("db", Priority.NORMAL, "", false).describe());
     }
+
+    @Test
+    void aLimitEndsWithTheSlotsOfItsProgramAndIsLeftOutOfTheEarlierFormat() {
+        PoolShares limited = SHARES.withLimit("a", 3);
+
+        assertEquals(OptionalInt.of(3), limited.limitOfOthers("b"));
+        assertEquals(OptionalInt.empty(), limited.withSlots("a", 0).limitOfOthers("b"));
+        assertEquals(
+                SHARES, RecordCodec.read(EarlierRecords.get().toEarlier(RecordCodec.bytes(limited)), PoolShares.class));
+    }
 }

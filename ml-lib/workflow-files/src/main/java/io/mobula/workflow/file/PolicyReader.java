@@ -113,7 +113,7 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
                     .addUnlessStored(
                             node.mistake(
                                     "the pool " + Mistake.quote(pool.name())
-                                            + " has another size elsewhere in this workflow, so the smaller limit would not hold. Give it the same size everywhere; a name alone means 1 slot"));
+                                            + " has another size elsewhere in this workflow. Give it the same size everywhere; a name alone means 1 slot"));
         values.problems().pools().add(pool);
         Optional<YamlNode> perKey = node.isMapping() ? node.find("slots-per-key") : Optional.empty();
         if (perKey.isEmpty()) return (options, _) -> options.pool(pool);

@@ -10,6 +10,7 @@ import io.mobula.workflow.file.body.ValueRecipe;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.workflow.graph.FileSteps;
 import io.mobula.yaml.YamlNode;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -42,9 +43,11 @@ record SwitchReader(FileContext file, ValueReader values) {
         var choice = new SwitchRecipe(
                 value, cases.stream().flatMap(one -> one.key().stream()).toList(), node.has("default"));
         return new Step(
-                cases.stream().map(one -> one.steps().shape()).reduce(Shape::or).orElse(Shape.ANY),
-                outs -> options.apply(outs.w().block(options.name()), outs)
-                        .run(() -> GroupReader.untyped(wire(outs.inner(), choice, cases))));
+                cases.stream().map(one -> one.steps().shape()).reduce(Shape::or).orElse(Shape.ANY), outs -> {
+                    FileSteps.noteSwitch(options.name());
+                    return options.apply(outs.w().block(options.name()), outs)
+                            .run(() -> GroupReader.untyped(wire(outs.inner(), choice, cases)));
+                });
     }
 
     private Step steps(YamlNode node) {

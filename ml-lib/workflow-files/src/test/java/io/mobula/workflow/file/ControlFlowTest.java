@@ -167,6 +167,24 @@ class ControlFlowTest extends RunningFileTests {
     }
 
     @Test
+    void aSwitchIsSkippedOnlyIfItsChosenCaseReadsASkippedStep() {
+        String file = """
+                name: job
+                inputs: {x: any}
+                steps:
+                  z: {value: outer, when: "${{ input.x == 'never' }}"}
+                  pick:
+                    switch: ${{ input.x }}
+                    cases:
+                      reading: {first: {value: 1}, load: {value: "${{ steps.z }}", after: first}}
+                      alone: {load: {value: own}}
+                """;
+        assertEquals("\"own\"", json(file, Map.of("x", "alone")));
+        assertEquals("null", json(file, Map.of("x", "reading")));
+        assertEquals("null", json(file + "    after: z", Map.of("x", "alone")));
+    }
+
+    @Test
     void aCaseMaySpellTrueAndNullInEachWayOfYaml() {
         String file = """
                 name: job

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Infers the inputs of the steps of a graph that produce assets. A step passes on the assets that it produces; a step that
@@ -76,6 +77,11 @@ public final class AssetFlow {
         return outputs.getOrDefault(id, List.of()).stream()
                 .map(AssetRecipe::asset)
                 .toList();
+    }
+
+    /** The assets from which an inner workflow makes its own; none for other steps. */
+    Stream<String> inputsOfInnerWorkflow(String id) {
+        return outputs.getOrDefault(id, List.of()).stream().flatMap(recipe -> recipe.inputs().keySet().stream());
     }
 
     /** Call it when the whole graph is wired. */

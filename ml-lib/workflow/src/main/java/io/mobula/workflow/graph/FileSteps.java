@@ -4,10 +4,12 @@ import io.mobula.api.Task;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.StepPaths;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class FileSteps {
     private final Map<String, FileStep> byPath = new LinkedHashMap<>();
     private final Map<String, Task<?>> executed = new HashMap<>();
     private final Map<String, ItemCheck> itemChecks = new HashMap<>();
+    private final Set<String> switches = new HashSet<>();
 
     /** @param pathOf gives the path that a step with this name gets at the present point of the wiring */
     public FileSteps(UnaryOperator<String> pathOf) {
@@ -63,6 +66,16 @@ public final class FileSteps {
 
     public Optional<ItemCheck> itemCheckAt(String path) {
         return Optional.ofNullable(itemChecks.get(path));
+    }
+
+    /** Marks the block that is wired next as a switch, whose cases each judge the outer steps that they read. */
+    public static void noteSwitch(String name) {
+        FileSteps steps = CURRENT.get();
+        steps.switches.add(steps.pathOf.apply(name));
+    }
+
+    public boolean isSwitch(String path) {
+        return switches.contains(path);
     }
 
     /** Adds the steps of an inner workflow, which runs as the step with this name. */

@@ -11,6 +11,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.Join;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +32,10 @@ public final class GraphExecution {
     private final List<NodeProgress> nodes = new ArrayList<>();
     private final Map<String, NodeEnd> ends = new ConcurrentHashMap<>();
     private final CompletableFuture<Boolean> allEnded = new CompletableFuture<>();
+
+    /** The ends of the nodes for which a reader of their assets waits. */
+    private final Map<String, CompletableFuture<NodeEnd>> producerEnds = new HashMap<>();
+
     private int open;
 
     private GraphExecution(FailureGuard guard, Subgraph graph, Function<String, NodeEnd> outer, List<Value> arguments) {
@@ -39,6 +44,8 @@ public final class GraphExecution {
         this.graph = graph;
         this.outer = outer;
         this.open = graph.nodes().size();
+        for (List<String> producers : graph.producers().values())
+            for (String id : producers) producerEnds.put(id, new CompletableFuture<>());
         for (int i = 0; i < arguments.size(); i++)
             ends.put(graph.parameters().get(i), NodeEnd.of(scope, Optional.of(arguments.get(i))));
     }
@@ -132,6 +139,7 @@ public final class GraphExecution {
                 LocalSteps.skip(progress.scope, path, "its rule " + options.join() + " is not met");
             return Optional.empty();
         }
+        if (scope.hasCatalog()) awaitProducers(progress, path);
         Optional<Value> leftOut = progress.node.kind().isPresent()
                 ? LeftOutSteps.of(scope).skip(progress.scope, path)
                 : progress.absentInput();
@@ -142,6 +150,25 @@ public final class GraphExecution {
         return progress.node
                 .action()
                 .apply(progress.scope, id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id));
+    }
+
+    /** The node fails with a producer of its inputs, unless its join rule allows failures. */
+    private void awaitProducers(NodeProgress progress, String path) {
+        List<String> producers = graph.producers().getOrDefault(progress.node.id(), List.of());
+        // An earlier release has started such a step at once.
+        if (producers.isEmpty() || LocalSteps.hasBegunSinceRetry(progress.scope, path)) return;
+        var failures = new ArrayList<StepFailure>();
+        for (String id : producers) {
+            NodeEnd end = progress.scope.join(Objects.requireNonNull(producerEnds.get(id)));
+            progress.scope.follow(end.scope());
+            end.failure().ifPresent(failures::add);
+        }
+        if (failures.isEmpty()
+                || !JoinTally.failsWithAnyDependency(progress.node.options().join())) return;
+        synchronized (this) {
+            progress.decision = JoinTally.Decision.FAIL;
+        }
+        throw StepFailure.combine(scope.path(), failures);
     }
 
     /** Returns the nodes that this end makes due. */
@@ -156,6 +183,7 @@ public final class GraphExecution {
             dependent.count(id, end);
             if (dependent.decide()) due.add(dependent);
         }
+        if (producerEnds.containsKey(id)) producerEnds.get(id).complete(end);
         if (--open == 0) allEnded.complete(true);
         return due;
     }

@@ -17,6 +17,7 @@ import java.util.function.Function;
  * @param kind empty for a derived value
  * @param steps the nodes that it reads or waits for and that its join rule counts
  * @param constants the nodes that it reads and that depend on no step, such as a part of the input
+ * @param ofCases for a switch, the steps that only the steps within it read or wait for
  * @param action gets the ends of the nodes that it may read, and gives the result; empty if the step is skipped
  */
 public record GraphNode(
@@ -25,6 +26,7 @@ public record GraphNode(
         Optional<Graph.Kind> kind,
         Set<String> steps,
         Set<String> constants,
+        Set<String> ofCases,
         BiFunction<Scope, Function<String, NodeEnd>, Optional<Value>> action) {
     public List<String> dependencies() {
         var all = new ArrayList<>(constants);

@@ -58,7 +58,17 @@ final class NodeProgress {
         if (decision == JoinTally.Decision.WAIT) return false;
         if (decision == JoinTally.Decision.RUN && JoinTally.isEarly(rule())) keepOnlyWinner();
         seen.values().forEach(end -> scope.follow(end.scope()));
+        if (decision == JoinTally.Decision.SKIP && leavesSkipToCases()) decision = JoinTally.Decision.RUN;
         return true;
+    }
+
+    /** Whether this is a switch whose skipped dependencies may all belong to cases that it does not choose. */
+    private boolean leavesSkipToCases() {
+        return rule() == Join.ALL_SUCCEEDED
+                && seen.entrySet().stream()
+                        .allMatch(end ->
+                                !end.getValue().isSkipped() || node.ofCases().contains(end.getKey()))
+                && !LocalSteps.wasSkipped(scope, path()); // by an earlier release
     }
 
     /** Whether this is a dependency that the rule has not waited for. */
@@ -111,6 +121,10 @@ final class NodeProgress {
     }
 
     private String winnerPath() {
-        return StepPaths.child(scope.path(), node.options().name()) + "!join";
+        return path() + "!join";
+    }
+
+    private String path() {
+        return StepPaths.child(scope.path(), node.options().name());
     }
 }

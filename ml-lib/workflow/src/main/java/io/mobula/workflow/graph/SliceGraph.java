@@ -66,6 +66,11 @@ public final class SliceGraph {
         checks.ifPresent(asset -> checked.put(id, asset));
     }
 
+    /** The assets that a task declares as its inputs, or checks. */
+    Stream<String> assetsReadBy(String id) {
+        return Stream.concat(inputs.getOrDefault(id, List.of()).stream(), Stream.ofNullable(checked.get(id)));
+    }
+
     /**
      * The nodes by their ids. Each comes after those that it waits for.
      *

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param dependents for the id of each node, the positions of the nodes here that depend on it
  * @param outer the ids of the nodes outside that are used here
  * @param essential the ids of the nodes whose failure makes the subgraph fail, whatever the other nodes do
+ * @param producers the waits of {@link ProducerOrder}
  */
 public record Subgraph(
         List<String> parameters,
@@ -23,8 +24,9 @@ public record Subgraph(
         Map<String, List<Integer>> dependents,
         Set<String> outer,
         Set<String> essential,
+        Map<String, List<String>> producers,
         String result) {
-    public static Subgraph of(List<String> parameters, List<GraphNode> nodes, String result) {
+    public static Subgraph of(List<String> parameters, List<GraphNode> nodes, ProducerOrder order, String result) {
         var dependents = new HashMap<String, List<Integer>>();
         var outer = new LinkedHashSet<String>();
         for (int position = 0; position < nodes.size(); position++) {
@@ -45,7 +47,7 @@ public record Subgraph(
             essential.addAll(node.constants());
             if (JoinTally.failsWithAnyDependency(node.options().join())) essential.addAll(node.steps());
         }
-        return new Subgraph(parameters, nodes, dependents, outer, essential, result);
+        return new Subgraph(parameters, nodes, dependents, outer, essential, order.of(nodes), result);
     }
 
     /** The positions of the nodes that wait for a node of this subgraph. */

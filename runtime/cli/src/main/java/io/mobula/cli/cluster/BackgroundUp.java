@@ -42,7 +42,7 @@ public final class BackgroundUp {
         } finally {
             StartReport.read(folder).warnings().forEach(console::line);
         }
-        stored.awaitAndReport(folder, ready, console);
+        stored.requireAnswers(folder, ready, console);
     }
 
     private static SupervisorState awaitReady(ClusterFolder folder, Process supervisor, Console console)

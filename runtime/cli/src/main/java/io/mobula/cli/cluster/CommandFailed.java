@@ -31,6 +31,11 @@ public final class CommandFailed extends RuntimeException {
         return new CommandFailed("NO_CLUSTER", message);
     }
 
+    /** The nodes of a cluster run, but some of its stored work does not answer yet. */
+    static CommandFailed startIncomplete(String message) {
+        return new CommandFailed("START_INCOMPLETE", message);
+    }
+
     public Optional<String> code() {
         return Optional.ofNullable(code);
     }

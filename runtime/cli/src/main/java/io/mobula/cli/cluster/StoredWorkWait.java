@@ -20,6 +20,16 @@ public record StoredWorkWait(Optional<StoredWork> work, Duration limit) {
         ClusterReport.print(folder, state, await(folder, state.address(), console), console);
     }
 
+    /** Like {@link #awaitAndReport}, but fails if a part does not answer. The nodes keep running. */
+    void requireAnswers(ClusterFolder folder, SupervisorState state, Console console) {
+        Optional<String> missing = await(folder, state.address(), console);
+        ClusterReport.print(folder, state, missing, console);
+        if (missing.isPresent())
+            throw CommandFailed.startIncomplete(
+                    "The nodes run, but the cluster still waits for %s. Raise --wait, or use --wait 0s if you need only the nodes."
+                            .formatted(missing.get()));
+    }
+
     /** Returns the part that does not answer within the limit. */
     Optional<String> await(ClusterFolder folder, String address, Console console) {
         if (work.isEmpty()) return Optional.empty();

@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.text.Console;
@@ -18,12 +19,13 @@ class StoredWorkWaitTest {
     @TempDir
     private Path dir;
 
+    private final StringWriter out = new StringWriter();
+
     private String report(StoredWork work, Duration limit) {
         var folder = new ClusterFolder(dir);
         folder.initialise();
-        var out = new StringWriter();
         var state = new SupervisorState(1, SupervisorState.Phase.READY, "127.0.0.1:1", List.of());
-        new StoredWorkWait(Optional.of(work), limit).awaitAndReport(folder, state, Console.plain(out, out));
+        new StoredWorkWait(Optional.of(work), limit).requireAnswers(folder, state, Console.plain(out, out));
         return out.toString();
     }
 
@@ -34,8 +36,12 @@ class StoredWorkWaitTest {
     }
 
     @Test
-    void atTheLimitTheReportSaysWhatIsMissing() {
-        String report = report((_, _, _) -> new CountDownLatch(1).await(), Duration.ofMillis(1));
+    void atTheLimitTheCommandFailsAndSaysWhatIsMissing() {
+        var failure = assertThrows(
+                CommandFailed.class, () -> report((_, _, _) -> new CountDownLatch(1).await(), Duration.ofMillis(1)));
+        String report = out.toString();
+
+        assertEquals(Optional.of("START_INCOMPLETE"), failure.code());
         assertFalse(report.contains("is up"), report);
         assertTrue(report.contains("Still waiting for the stored runs and deployments."), report);
     }
