@@ -250,7 +250,8 @@ final class Serving implements Serve {
 
     @Override
     public void promote(String name, int percent) {
-        listeners.reach(new VersionChanges(controller).promote(mobula, name, Arguments.percent(100, "The share", percent)));
+        listeners.reach(
+                new VersionChanges(controller).promote(mobula, name, Arguments.percent(100, "The share", percent)));
     }
 
     @Override

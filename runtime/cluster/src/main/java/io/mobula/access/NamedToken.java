@@ -60,12 +60,6 @@ public record NamedToken(
                 : Optional.empty();
     }
 
-    /** Lets this stored token expire at the given time. */
-    public Transaction expiry(Instant time) {
-        var expiring = new NamedToken(name, grants, Optional.of(time), createdAt, createdBy, sha256);
-        return new Transaction().delete(UNLIMITED + name).setHeader(LIMITED + name, expiring.encode());
-    }
-
     public static Transaction deletion(String name) {
         return new Transaction().delete(UNLIMITED + name).delete(LIMITED + name);
     }

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -141,12 +140,7 @@ record BackupActions(Console console) {
             @Option(
                             names = "--resume-triggers",
                             description = "Let the triggers continue at once. Default: they are paused.")
-                    boolean resumesTriggers,
-            @Option(
-                            names = "--keep-tokens",
-                            description =
-                                    "Let the named tokens stay valid, also those that were revoked after the backup. Default: they expire.")
-                    boolean keepsTokens) {
+                    boolean resumesTriggers) {
         refuseProjectAndAddress();
         var place = new LocationArgument(location, endpoint, region);
         Optional<Path> ofStopped = stoppedArchive(place, "restore");
@@ -170,10 +164,7 @@ record BackupActions(Console console) {
             if (!lostToken && !archive.manifest().isOfToken(target.token()))
                 throw new IOException(
                         "the saved cluster had another token, which its secrets need. Use that token, or give them up with --lost-token");
-            var kept = EnumSet.noneOf(RestoredRecords.Kept.class);
-            if (resumesTriggers) kept.add(RestoredRecords.Kept.TRIGGERS);
-            if (keepsTokens) kept.add(RestoredRecords.Kept.TOKENS);
-            var records = new RestoredRecords(kept);
+            var records = new RestoredRecords(!resumesTriggers);
             target.restore(archive, records);
             console.print("Restored the backup from %s. %s"
                     .formatted(time(archive.manifest().time()), target.nextStep()));
@@ -183,10 +174,10 @@ record BackupActions(Console console) {
                 console.warn(
                         "Triggers that are now paused, because they would repeat the work that was done after the backup: %d. Use `mobula triggers resume NAME`, or restore with --resume-triggers."
                                 .formatted(records.pausedTriggers()));
-            if (!records.endedTokens().isEmpty())
+            if (!records.validTokens().isEmpty())
                 console.warn(
-                        "Tokens that have now expired, because they may have been revoked after the backup: %s. Create them again, or restore with --keep-tokens."
-                                .formatted(String.join(", ", records.endedTokens())));
+                        "These tokens are valid, as they were at the backup: %s. If you have revoked one since, use `mobula token revoke NAME` again."
+                                .formatted(String.join(", ", records.validTokens())));
             warnOfLosses(archive.manifest().lostValues());
         } catch (IOException failure) {
             throw BackupFailures.of("Cannot restore " + location, failure);

@@ -11,40 +11,31 @@ import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.log.TriggerStore;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
  * Keeps a restored cluster from repeating what the saved one did after its backup: it skips the numbers that later runs
- * may have had, and pauses the triggers. It also ends the named tokens, because any of them may have been revoked since.
+ * may have had, and pauses the triggers.
  */
 final class RestoredRecords {
     /** A round number, so that an id still shows how many runs came before. */
     static final long SKIPPED_RUN_NUMBERS = 1_000_000;
 
-    /** The parts that the user wants to stay as they were saved. */
-    enum Kept {
-        TRIGGERS,
-        TOKENS
-    }
-
-    private final Set<Kept> kept;
-    private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private final Set<String> endedTokens = new TreeSet<>();
+    private final boolean pausesTriggers;
     private final Set<String> counters = new HashSet<>();
+    private final Set<String> validTokens = new TreeSet<>();
     private int pausedTriggers;
 
-    RestoredRecords(Set<Kept> kept) {
-        this.kept = kept;
+    RestoredRecords(boolean pausesTriggers) {
+        this.pausesTriggers = pausesTriggers;
     }
 
-    /** The sorted names of the tokens that were valid, and have expired with the restore. */
-    List<String> endedTokens() {
-        return List.copyOf(endedTokens);
+    /** The sorted names of the tokens that work in the restored cluster. Any may have been revoked after the backup. */
+    List<String> validTokens() {
+        return List.copyOf(validTokens);
     }
 
     int pausedTriggers() {
@@ -53,11 +44,9 @@ final class RestoredRecords {
 
     /** Needs the streams in the order of their names, in which a workflow's counter comes before its registration. */
     Transaction amend(Journal.Stream stream) {
-        Optional<NamedToken> token = NamedToken.of(stream).filter(saved -> !saved.isExpired(now));
-        if (token.isPresent() && !kept.contains(Kept.TOKENS)) {
-            endedTokens.add(token.get().name());
-            return token.get().expiry(now);
-        }
+        NamedToken.of(stream)
+                .filter(token -> !token.isExpired(Instant.now()))
+                .ifPresent(token -> validTokens.add(token.name()));
         var change = new Transaction();
         String project = ProjectJournal.ownerOf(stream.name())
                 .map(ProjectJournal::prefix)
@@ -68,7 +57,7 @@ final class RestoredRecords {
             skip(change, stream.name(), Counter.last(Header.of(stream, Counter.class)));
         else if (name.startsWith(Streams.WORKFLOW.of()))
             skip(change, project + Streams.NUMBER.of(Streams.lastPart(stream)), 0);
-        else if (!kept.contains(Kept.TRIGGERS)
+        else if (pausesTriggers
                 && name.startsWith(Duty.stream(TriggerStore.KIND, ""))
                 && TriggerStore.pause(change, stream)) pausedTriggers++;
         return change;

@@ -128,13 +128,13 @@ class BackupProcessIT {
                     archive.manifest().isOfToken(TOKEN) && !archive.manifest().isOfToken("other"));
             RestoreTarget sameId =
                     RestoreTarget.ofNode(settings("same", archive.manifest().cluster()));
-            assertTrue(assertThrows(IOException.class, () -> sameId.restore(archive, new RestoredRecords(Set.of())))
+            assertTrue(assertThrows(IOException.class, () -> sameId.restore(archive, new RestoredRecords(true)))
                     .toString()
                     .contains("new id"));
-            RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(Set.of()));
+            RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(true));
             assertTrue(assertThrows(
                             IOException.class,
-                            () -> RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(Set.of())))
+                            () -> RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(true)))
                     .toString()
                     .contains("exists already"));
         }
@@ -217,7 +217,7 @@ class BackupProcessIT {
         }
         Path settings = settings("after", UUID.randomUUID());
         try (BackupArchive archive = at(target).openArchive()) {
-            RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(Set.of()));
+            RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(true));
         }
         try (var restored =
                 NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withFile(settings)))) {

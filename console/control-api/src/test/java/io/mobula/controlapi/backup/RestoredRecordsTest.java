@@ -1,8 +1,8 @@
 package io.mobula.controlapi.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.access.NamedToken;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +41,7 @@ class RestoredRecordsTest {
             Triggers.on(mobula).set(Trigger.once("late", Instant.parse("2999-01-01T00:00:00Z")), DAILY);
             workflows.start(DAILY, null).result();
 
-            var records = new RestoredRecords(pauses ? Set.of() : Set.of(RestoredRecords.Kept.TRIGGERS));
+            var records = new RestoredRecords(pauses);
             amend(mobula, records);
 
             assertEquals("daily-1000002", workflows.start(DAILY, null).id());
@@ -51,26 +51,21 @@ class RestoredRecordsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void namedTokensExpireUnlessTheyAreKept(boolean keeps, @TempDir Path folder) throws Exception {
+    @Test
+    void namesTheTokensThatStayValid(@TempDir Path folder) throws Exception {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             InstantSource clock = InstantSource.system();
             var tokens = new TokenStore(RunStorage.of(mobula)::wholeJournal, clock);
             List<String> values = List.of(
                     tokens.create("ci", Role.RUNNER, Caller.CLUSTER),
                     tokens.create("analyst", Grants.parse("sales=viewer"), Optional.empty(), Caller.CLUSTER));
-            var records = new RestoredRecords(keeps ? Set.of(RestoredRecords.Kept.TOKENS) : Set.of());
+            var records = new RestoredRecords(true);
 
             amend(mobula, records);
 
             var authenticator = new Authenticator(Authenticator.newToken(), tokens, clock);
-            for (String value : values)
-                assertEquals(keeps, authenticator.ofToken(value).isPresent());
-            assertEquals(keeps ? List.of() : List.of("analyst", "ci"), records.endedTokens());
-            assertEquals(
-                    List.of("analyst", "ci"),
-                    tokens.list().stream().map(NamedToken::name).toList());
+            for (String value : values) assertTrue(authenticator.ofToken(value).isPresent());
+            assertEquals(List.of("analyst", "ci"), records.validTokens());
         }
     }
 
