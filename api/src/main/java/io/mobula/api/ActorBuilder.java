@@ -32,6 +32,7 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
      *
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
     ActorBuilder maxTaskRetries(int count);
 
     /** How many calls may run at the same time in the default group. Default 1, so that the actor needs no locks. */

@@ -192,6 +192,7 @@ public final class Deployment<A> {
      *
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
     public Deployment<A> retries(int times) {
         return maxRetries(times);
     }

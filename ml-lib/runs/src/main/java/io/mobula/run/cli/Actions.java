@@ -35,9 +35,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * <p>Cost: picocli's model is built only for the chosen action.
  */
 public final class Actions<A> {
-    /** The description of the option {@code --json}. */
+    /** The description of the option {@code --dry-run}. */
     public static final String DRY_RUN = "Only say what would run, and why.";
 
+    /** The description of the option {@code --json}. */
     public static final String JSON = "Print JSON.";
 
     /** The description of the option {@code --label}. */

@@ -2,11 +2,9 @@ package io.mobula.run.exec;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.asset.ProducerFacts;
-import io.mobula.run.host.Threads;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
@@ -32,7 +30,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,8 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: one thread; others get a {@link #fork}.
  */
 public final class Scope {
-    private static final long SAVE_RETRY_MILLIS = 2_000;
-
     /** Undoes the effect of a step. */
     interface Undo {
         void run(Scope failed);
@@ -141,7 +136,7 @@ public final class Scope {
 
     /** Saves a value that is not the result of a step, and keeps its files with the run. */
     public Value save(@Nullable Object value, String name) {
-        return keep(() -> values().save(value, name));
+        return KeptValues.keep(this, () -> values().save(value, name));
     }
 
     /** The list of these values. It has no value itself if one of them stands for a marked step. */
@@ -149,7 +144,7 @@ public final class Scope {
         return items.stream()
                 .filter(StepMarks::isPlaceholder)
                 .findFirst()
-                .orElseGet(() -> keep(() -> values().gather(items, "the results of " + path)));
+                .orElseGet(() -> KeptValues.keep(this, () -> values().gather(items, "the results of " + path)));
     }
 
     /**
@@ -177,32 +172,6 @@ public final class Scope {
      */
     public Digest digest(Value value, boolean isDerived) {
         return run.digests.of(value, isDerived, values());
-    }
-
-    private Value keep(Supplier<Value> saving) {
-        try {
-            Value value = whenThereIsRoom(saving);
-            if (!value.saved().files().isEmpty())
-                run.writer.append(new RunEvent.Kept(path, value.saved().files()));
-            return value;
-        } catch (MobulaException unsaved) {
-            throw run.halt(values().failure(path, unsaved));
-        }
-    }
-
-    /** Repeats the save until the run is cancelled. Room is also lacking for a moment after the death of a node. */
-    private Value whenThereIsRoom(Supplier<Value> saving) {
-        for (boolean waited = false; ; waited = true) {
-            try {
-                Value value = saving.get();
-                if (waited) run.note("");
-                return value;
-            } catch (ObjectStoreFullException full) {
-                if (run.isCancelled() || run.hooks().isDryRun()) throw full;
-                if (!waited) run.note("waits to save a value. " + full.detail());
-                Threads.pause(SAVE_RETRY_MILLIS);
-            }
-        }
     }
 
     /** A scope for work that runs beside this one's. */
