@@ -103,6 +103,7 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
 
     /** Gives the candidate with this version number another share of the requests. */
     void promote(String name, long version, int percent) throws Exception {
+        checkModel(version);
         inLoop(Executors.callable(() -> {
             if (manager.promote(name, version, percent)) manager.runs().promoted(version, percent);
         }));
@@ -113,13 +114,17 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
      * the run has not seen all reports yet: those promotions are newer than its decision.
      */
     boolean promoteForRun(String name, long version, int percent, int seenReports) throws Exception {
-        DeployedModel.checkPromotion(mobula, modelVersions(name).get(version));
+        checkModel(version);
         inLoop(() -> manager.runs().written()).join(); // a restarted controller first counts its earlier reports
         return inLoop(() -> {
             boolean isNewest = manager.runs().reports(version) <= seenReports;
             if (isNewest) manager.promote(name, version, percent);
             return isNewest;
         });
+    }
+
+    private void checkModel(long version) throws Exception {
+        inLoop(() -> manager.model(version)).ifPresent(model -> DeployedModel.checkPromotion(mobula, model));
     }
 
     /** Starts the return from the version with this number to the one before it. */

@@ -59,14 +59,9 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
         });
     }
 
-    /**
-     * Throws {@link ServeException} if the model of a canary or a shadow has failed a blocking check since its deploy.
-     *
-     * @param reference null for a deployment without a registered model
-     */
-    static void checkPromotion(Mobula mobula, @Nullable String reference) {
-        if (reference != null && !isInMlflow(reference))
-            Models.on(mobula).find(reference).ifPresent(DeployedModel::refuseIfBlocked);
+    /** Throws {@link ServeException} if the model of a canary or a shadow has failed a blocking check since its deploy. */
+    static void checkPromotion(Mobula mobula, String reference) {
+        if (!isInMlflow(reference)) Models.on(mobula).find(reference).ifPresent(DeployedModel::refuseIfBlocked);
     }
 
     private static void refuseIfBlocked(ModelVersion version) {

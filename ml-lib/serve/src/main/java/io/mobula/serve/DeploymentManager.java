@@ -197,6 +197,10 @@ final class DeploymentManager {
         return versions.modelVersions(name);
     }
 
+    Optional<String> model(long version) {
+        return versions.find(version).flatMap(known -> ModelPins.modelOf(known.starter()));
+    }
+
     boolean isEmpty() {
         return fleet.deployments().isEmpty();
     }

@@ -73,30 +73,13 @@ final class OwnListeners {
         return Optional.of(own.current(controller));
     }
 
-    /** Ends a listener that belongs to an earlier controller, which has ended. Such a listener also ends by itself, but may not have noticed yet. Its port is free when this method returns. */
-    void endIfOutlived(ActorHandle<Ingress> ingress) {
-        String present = mobula.withNamespace(Serve.NAMESPACE)
-                .find(Controller.class, Controller.NAME)
-                .orElse(controller)
-                .id();
-        try {
-            if (ingress.call(i -> i.follows(present)).get()) return;
-            ingress.run(Ingress::close).get();
-            ingress.stop().get();
-        } catch (ActorDiedException ended) {
-            LOG.debug("The listener had already ended: {}", ended.getMessage());
-        }
-    }
-
-    /** Waits until all these listeners and the handles of this process use at least this version of the routing table. */
-    void reach(long table) {
+    /** Makes a call to each listener that can answer. */
+    void callEach(Consumer<ActorHandle<Ingress>> call) {
         List<ActorHandle<Ingress>> all;
         synchronized (lock) {
             all = List.copyOf(ingresses.values());
         }
-        for (ActorHandle<Ingress> ingress : all)
-            unlessAway(ingress, there -> RetriedCalls.get(() -> there.callAsync(i -> i.reached(table))));
-        Router.shared(controller).reached(table).join();
+        for (ActorHandle<Ingress> ingress : all) unlessAway(ingress, call);
     }
 
     /** Makes a call to a listener, unless the listener waits for its own node, which may never return. */

@@ -119,7 +119,7 @@ final class Serving implements Serve {
         }
         Mobula session = mobula;
         ActorHandle<Controller> to = controller;
-        namespace.find(Ingress.class, settings.actor()).ifPresent(listeners::endIfOutlived);
+        namespace.find(Ingress.class, settings.actor()).ifPresent(this::endIfOutlived);
         Optional<Cluster.Node> owner = ListenHosts.owner(host, mobula.cluster().nodes());
         ActorHandle<Ingress> ingress = ListenHosts.placed(namespace, host, owner)
                 .name(settings.actor())
@@ -193,7 +193,7 @@ final class Serving implements Serve {
                 .map(state -> DeployLog.replicas(namespace, state))
                 .orElse("ending"));
         try {
-            listeners.reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
+            reach(new VersionChanges(controller).await(facts.name(), version, "deployed"));
         } catch (ServeException failed) {
             giveUp(facts.name(), version);
             throw failed;
@@ -248,15 +248,35 @@ final class Serving implements Serve {
         return new RoutedHandle<>(name, controller, mobula, Optional.empty());
     }
 
+    /** Ends a listener that belongs to an earlier controller, which has ended. Such a listener also ends by itself, but may not have noticed yet. Its port is free when this method returns. */
+    private void endIfOutlived(ActorHandle<Ingress> ingress) {
+        String present = mobula.withNamespace(Serve.NAMESPACE)
+                .find(Controller.class, Controller.NAME)
+                .orElse(controller)
+                .id();
+        try {
+            if (ingress.call(i -> i.follows(present)).get()) return;
+            ingress.run(Ingress::close).get();
+            ingress.stop().get();
+        } catch (ActorDiedException ended) {
+            LOG.debug("The listener had already ended: {}", ended.getMessage());
+        }
+    }
+
+    /** Waits until the listeners and the handles of this process use at least this version of the routing table. */
+    private void reach(long table) {
+        listeners.callEach(ingress -> RetriedCalls.get(() -> ingress.callAsync(i -> i.reached(table))));
+        Router.shared(controller).reached(table).join();
+    }
+
     @Override
     public void promote(String name, int percent) {
-        listeners.reach(
-                new VersionChanges(controller).promote(mobula, name, Arguments.percent(100, "The share", percent)));
+        reach(new VersionChanges(controller).promote(name, Arguments.percent(100, "The share", percent)));
     }
 
     @Override
     public void rollback(String name) {
-        listeners.reach(pins().around(name, Optional.empty(), () -> new VersionChanges(controller).rollBack(name)));
+        reach(pins().around(name, Optional.empty(), () -> new VersionChanges(controller).rollBack(name)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
-import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetEffect.Reason;
@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Asks the controller for promotions and rollbacks, and waits for their results and for those of deploys. Each method returns the version of a routing table that contains the change. */
 record VersionChanges(ActorHandle<Controller> controller) {
-    long promote(Mobula mobula, String name, int percent) {
+    long promote(String name, int percent) {
         DeploymentState deployment = state(name);
         if (deployment.split().filter(Split::started).isEmpty())
             throw new ServeException(
@@ -21,9 +21,11 @@ record VersionChanges(ActorHandle<Controller> controller) {
                             + " cannot be promoted: it has no canary or shadow that is ready. Deploy one with canary(…) or shadow(…).",
                     null);
         long version = deployment.wanted().version();
-        DeployedModel.checkPromotion(
-                mobula, new ModelPins(mobula, controller).kept(name).get(version));
-        RetriedCalls.get(() -> controller.run(c -> c.promote(name, version, percent)));
+        try {
+            RetriedCalls.get(() -> controller.run(c -> c.promote(name, version, percent)));
+        } catch (TaskFailedException failure) {
+            throw failure.getCause() instanceof ServeException refusal ? refusal : failure;
+        }
         long table = await(name, version, "promoted");
         // A candidate that was given up before this call leaves the good result of its deploy behind.
         if (state(name).wanted().version() != version)

@@ -237,8 +237,8 @@ class DurableClusterIT {
         try (Mobula mobula = connect()) {
             ActorHandle<Index> index = mobula.actor()
                     .name("index")
-                    .maxRestarts(-1)
-                    .maxTaskRetries(-1)
+                    .maxRestarts(10)
+                    .maxRetries(10)
                     .detached()
                     .start(Index::new);
             for (int i = 1; i <= 3; i++) {

@@ -24,6 +24,7 @@ import io.mobula.session.TestActors.Account;
 import io.mobula.session.TestActors.CallLog;
 import io.mobula.session.TestActors.Closeable;
 import io.mobula.session.TestActors.Counter;
+import io.mobula.session.TestActors.Growing;
 import io.mobula.session.TestActors.Relay;
 import io.mobula.session.TestActors.Saved;
 import java.io.IOException;
@@ -224,6 +225,13 @@ interface ActorLivesContract extends ContractBase {
                 mobula().actor().snapshotEvery(Duration.ofHours(1)).start(Saved::new);
         seldom.call(Saved::increment).get();
         assertEquals(0, seldom.call(Saved::snapshots).get());
+    }
+
+    @Test
+    default void theStateOfARestorableActorMayOutgrowAMessage() {
+        ActorHandle<Growing> growing = mobula().start(Growing::new);
+        for (int mebibytes = 1; mebibytes <= 3; mebibytes++)
+            assertEquals(mebibytes << 20, growing.call(Growing::addMebibyte).get());
     }
 
     @Test

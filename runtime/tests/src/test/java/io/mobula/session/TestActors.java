@@ -192,6 +192,25 @@ final class TestActors {
         }
     }
 
+    static final class Growing implements Restorable<byte[]> {
+        private byte[] state = new byte[0];
+
+        int addMebibyte() {
+            state = new byte[state.length + (1 << 20)];
+            return state.length;
+        }
+
+        @Override
+        public byte[] snapshot() {
+            return state;
+        }
+
+        @Override
+        public void restore(byte[] saved) {
+            state = saved;
+        }
+    }
+
     /** A restorable actor whose calls wait for one another. */
     static final class Account implements Restorable<Long> {
         private final AtomicLong sum = new AtomicLong();

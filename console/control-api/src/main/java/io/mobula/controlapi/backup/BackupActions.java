@@ -62,6 +62,8 @@ record BackupActions(Console console) {
                 stopped().create(place);
                 return;
             }
+            if (!terminal().hasCluster())
+                console.warn("No cluster runs from this Mobula folder. To save a stopped cluster, add --stopped.");
             Backups store = place.openFolder();
             var written = new BackupWriter(terminal().mobula(), store)
                     .write(BackupName.Kind.MANUAL, withoutLost ? LiveBackup.IfLost.LEAVE_OUT : LiveBackup.IfLost.FAIL);

@@ -64,6 +64,6 @@ final class BackfillRules {
                 BackfillStatus.State.FAILED,
                 (isCutShort ? "It has stopped, because its first runs have all failed. " : "") + "`mobula runs list "
                         + plan.workflow() + " --state failed" + projectOption
-                        + "` lists the runs that are still failed. To repeat only those, start it again with --missing --failed");
+                        + "` lists the runs that are still failed. To repeat only those, start it again with --failed");
     }
 }

@@ -39,7 +39,7 @@ class KindExamplesTest extends FileTests {
 
     @Test
     void theEarlierSpellingOfAKeyWorksAndIsNotOffered() {
-        write("model.py", "");
+        write("model.py", "def fit(worker): pass");
         String file = "{name: job, steps: {t: {train: {python: 'model:fit', workers: 1, %s}}}}";
         assertEquals(1, load(file.formatted("restarts: 1")).graph().nodes().size());
         assertContains("give either", mistakes(write("w.yaml", file.formatted("restarts: 1, retry: 1"))));
