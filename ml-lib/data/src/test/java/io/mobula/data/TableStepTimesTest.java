@@ -53,9 +53,13 @@ class TableStepTimesTest extends FormatFixture {
                 "instant_text = $partition",
                 "day_text = $partition",
                 "instant::DATE = $partition",
+                "NOT instant NOT IN ($partition)",
+                "instant IS NOT DISTINCT FROM $partition",
+                "CASE wall WHEN $partition THEN true ELSE false END",
                 "NOT $partition <> day"));
         for (String time : TIMES) {
             tests.add(time + " = $partition");
+            tests.add(time + " IN ($partition, $partition_start)");
             tests.add(time + " >= $partition_start AND $partition_end > " + time);
         }
         tests.add("nanos BETWEEN $partition_start AND $partition_end AND wall <> $partition_end");

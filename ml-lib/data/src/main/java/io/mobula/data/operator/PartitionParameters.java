@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -37,6 +38,7 @@ record PartitionParameters(Session session, Schema input, Expression expression,
     private String bind() {
         ObjectNode tree = expression.tree();
         if (partition.isPeriod()) {
+            Expression.nodes(tree, "OPERATOR").reversed().forEach(this::expandIn);
             for (ObjectNode comparison : Expression.nodes(tree, "COMPARISON").reversed()) {
                 boolean isRight = !name(comparison.path("right")).isEmpty();
                 JsonNode parameter = comparison.path(isRight ? "right" : "left");
@@ -55,19 +57,38 @@ record PartitionParameters(Session session, Schema input, Expression expression,
         return expression.sqlWithAlias(session);
     }
 
+    /** Writes {@code x IN ($partition, y)} as {@code x = $partition OR x = y}, so that the rules of comparisons apply. */
+    private void expandIn(ObjectNode node) {
+        String operator = node.path("type").asString("");
+        List<JsonNode> children = node.path("children").valueStream().toList();
+        if (!operator.matches("COMPARE_(NOT_)?IN")
+                || children.stream().allMatch(child -> name(child).isEmpty())) return;
+        String test = children.stream()
+                .skip(1)
+                .map(item -> sql(children.getFirst()) + " = " + sql(item))
+                .collect(Collectors.joining(" OR "));
+        UserSql.replace(session, node, operator.equals("COMPARE_IN") ? test : "NOT (" + test + ")");
+    }
+
+    private String sql(JsonNode node) {
+        return "(" + Expression.sql(session, (ObjectNode) node) + ")";
+    }
+
     private void bindEquality(ObjectNode comparison, ObjectNode other) {
         String operator = comparison.path("type").asString("");
-        if (!operator.matches("COMPARE_(NOT)?EQUAL")) return;
+        if (!operator.matches("COMPARE_((NOT)?EQUAL|(NOT_)?DISTINCT_FROM)")) return;
         String type = typeOf(other);
         if (type.equals("DATE") && isHour()) return; // the key stands for its date
-        String value = "(" + Expression.sql(session, other) + ")";
+        String value = sql(other);
         String test;
         if (type.equals(TEXT))
             test = value + " = " + Sql.text(partition.key()) + " OR coalesce("
                     + within("TRY_CAST(" + value + " AS TIMESTAMPTZ)", INSTANT) + ", false)";
         else if (type.matches("DATE|TIMESTAMP.*")) test = within(value, type);
         else return;
-        UserSql.replace(session, comparison, operator.equals("COMPARE_EQUAL") ? test : "NOT (" + test + ")");
+        if (operator.endsWith("DISTINCT_FROM")) test = "coalesce(" + test + ", false)";
+        boolean isEqual = operator.matches("COMPARE_(EQUAL|NOT_DISTINCT_FROM)");
+        UserSql.replace(session, comparison, isEqual ? test : "NOT (" + test + ")");
     }
 
     private boolean isHour() {
