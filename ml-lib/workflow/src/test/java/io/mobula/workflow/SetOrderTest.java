@@ -228,6 +228,29 @@ class SetOrderTest {
     }
 
     @Test
+    void aListFromASortedCopyDoesNotStopTheRun() throws Exception {
+        Run<String> run = continueInOtherOrder((w, _) -> {
+            List<String> all = w.task("all", () -> new ArrayList<>(new TreeSet<>(REGIONS)));
+            List<String> keys = w.task("keys", () -> {
+                var sizes = new TreeMap<String, Integer>();
+                for (String region : new TreeSet<>(REGIONS)) sizes.put(region, region.length());
+                return List.copyOf(sizes.keySet());
+            });
+            return all + " " + keys + REGIONS.stream().count() + w.signal(GO);
+        });
+        assertEquals("[east, west] [east, west]21", finish(run));
+    }
+
+    @Test
+    void aListThatOnlyOneBranchSortsStopsTheRun() throws Exception {
+        Run<String> run = continueInOtherOrder((w, _) -> {
+            List<String> all = w.task("all", () -> List.copyOf(REGIONS.size() > 1 ? REGIONS : new TreeSet<>(REGIONS)));
+            return REGIONS.iterator().next() + all.getFirst() + w.signal(GO);
+        });
+        assertStops(run, "in the order of a static set");
+    }
+
+    @Test
     void theConstantSetsOfATaskAreFound() {
         Task<Integer> task = () -> REGIONS.size() + ORDER.size();
         assertEquals(List.of(REGIONS), SetUse.constants(Body.of(task)));

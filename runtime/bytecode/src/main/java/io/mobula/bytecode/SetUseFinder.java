@@ -8,6 +8,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -27,19 +28,28 @@ final class SetUseFinder {
     private static final Pattern BEFORE_SORT = Pattern.compile(
             "java/util/((Set|Collection)\\.stream|stream/Stream\\.(map|filter)\\(|Comparator\\.|Map\\$Entry\\.comparing).*");
 
+    /** The calls that leave a sorted collection on the stack. */
+    private static final Pattern GIVES_SORTED = Pattern.compile(
+            "java/util/(TreeSet\\.<init>\\(|(Tree|Sorted|Navigable)Map\\.(keySet|entrySet|values)\\().*");
+
     private static final Pattern TYPES = Pattern.compile("Ljava/util/((Hash)?(Set|Map)|Collection);");
 
     private SetUseFinder() {}
 
     static SetUse read(Class<?> owner, BodyCode code) {
         var calls = new ArrayList<String>();
+        var onSorted = new BitSet();
         var statics = new ArrayList<UsedCode.StaticField>();
         var reached = new ReachedCode(ProgramClasses.around(owner), new ReachedCode.Observer() {
             @Override
             public void hashed(List<Instruction> instructions, Set<Integer> jumpTargets) {
-                for (Instruction instruction : instructions) {
-                    if (instruction instanceof InvokeInstruction call)
-                        calls.add(call.owner().asInternalName() + "." + call.name() + call.type());
+                for (int index = 0; index < instructions.size(); index++) {
+                    Instruction instruction = instructions.get(index);
+                    if (instruction instanceof InvokeInstruction call) {
+                        if (index > 0 && !jumpTargets.contains(index) && givesSorted(instructions.get(index - 1)))
+                            onSorted.set(calls.size());
+                        calls.add(name(call));
+                    }
                     if (instruction instanceof FieldInstruction field
                             && field.opcode() == Opcode.GETSTATIC
                             && TYPES.matcher(field.type()).matches())
@@ -54,9 +64,18 @@ final class SetUseFinder {
         return new SetUse(
                 calls.stream().anyMatch(MAKES.asMatchPredicate()),
                 (int) IntStream.range(0, calls.size())
-                        .filter(i -> isUnsortedIteration(calls, i))
+                        .filter(i -> !onSorted.get(i) && isUnsortedIteration(calls, i))
                         .count(),
                 List.copyOf(statics));
+    }
+
+    private static String name(InvokeInstruction call) {
+        return call.owner().asInternalName() + "." + call.name() + call.type();
+    }
+
+    private static boolean givesSorted(Instruction instruction) {
+        return instruction instanceof InvokeInstruction call
+                && GIVES_SORTED.matcher(name(call)).matches();
     }
 
     private static boolean isUnsortedIteration(List<String> calls, int index) {
