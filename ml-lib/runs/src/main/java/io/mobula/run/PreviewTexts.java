@@ -105,6 +105,7 @@ final class PreviewTexts {
         Set<String> named = actions.keySet().stream()
                 .flatMap(path -> StepPaths.withOuterSteps(StepPaths.label(path)).stream())
                 .collect(Collectors.toSet());
+        notes.waitingItems().filter(item -> !before.containsKey(item)).forEach(item -> actions.put(item, IF_REACHED));
         graph.forEach((path, kind) -> {
             boolean isWork = kind.equals("WORKFLOW")
                     || SHOWN.stream().anyMatch(shown -> shown.name().equals(kind));

@@ -90,6 +90,8 @@ public record FanOut(int concurrency, double minSuccess) {
         boolean runsAllItems = scope.options.afterFailure().equals(Optional.of(FailureGuard.Mode.CONTINUE));
         int allowedFailures = count - (int) Math.ceil(minSuccess * count - 1e-9);
         var items = new Items<>(guard, count, allowedFailures, item);
+        Optional<PreviewNotes> preview = scope.run.hooks().preview();
+        preview.ifPresent(notes -> notes.noteItems(scope.path(), items.taken));
         boolean isRecorded = scope.run.generation == 0 && scope.run.history.has(StepPaths.item(scope.path(), 0));
         if (count > 0 && !isRecorded) scope.run.writer.append(new RunEvent.Items(scope.path(), count));
         String stopped = scope.path() + "!stopped";
@@ -98,7 +100,9 @@ public record FanOut(int concurrency, double minSuccess) {
         boolean isDry = scope.run.replay.isDry();
         if (isDry || hadStopped)
             items.runAll((int) Math.min(count, concurrency + (isDry ? SPARE_DRY_WORKERS : 0)), () -> false);
-        items.runAll(isDry ? 1 : concurrency, () -> !items.isCancelled && (runsAllItems || !items.hasFailed));
+        items.runAll(
+                isDry && preview.isEmpty() ? 1 : concurrency,
+                () -> !items.isCancelled && (runsAllItems || !items.hasFailed));
         if (items.hasFailed && !hadStopped) LocalSteps.remember(scope, stopped, "");
         return items.results();
     }

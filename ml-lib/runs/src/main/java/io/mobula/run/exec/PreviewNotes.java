@@ -3,12 +3,15 @@ package io.mobula.run.exec;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepPaths;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The facts that a dry run collects to say what would run. Thread safety: any thread. */
 public final class PreviewNotes {
@@ -34,6 +37,7 @@ public final class PreviewNotes {
 
     private final Map<String, Due> tasks = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, String> leftOut = new ConcurrentHashMap<>();
+    private final Map<String, boolean[]> begunItems = new ConcurrentHashMap<>();
 
     public Optional<Due> task(String path) {
         return Optional.ofNullable(tasks.get(path));
@@ -47,6 +51,19 @@ public final class PreviewNotes {
     /** For each step that is reached and does not run, the reason. */
     public Map<String, String> leftOut() {
         return leftOut;
+    }
+
+    /** The paths of the items that the maps have not begun. Call it after the dry run. */
+    public Stream<String> waitingItems() {
+        return begunItems.entrySet().stream()
+                .flatMap(map -> IntStream.range(0, map.getValue().length)
+                        .filter(index -> !map.getValue()[index])
+                        .mapToObj(index -> StepPaths.item(map.getKey(), index)));
+    }
+
+    /** @param begun is not copied, because the map sets an element when it begins that item */
+    void noteItems(String map, boolean[] begun) {
+        begunItems.put(map, begun);
     }
 
     /** @param identity has the number of the task's earlier successes */

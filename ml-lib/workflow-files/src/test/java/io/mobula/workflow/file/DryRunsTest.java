@@ -168,6 +168,29 @@ class DryRunsTest extends FileTests {
     }
 
     @Test
+    void everyItemOfAMapIsNamed() throws IOException {
+        String file = """
+                name: job
+                steps:
+                  each:
+                    for-each: [a, b, c]
+                    concurrency: 3
+                    steps: {one: {shell: 'echo $I >>LOG; test $I != a', env: {I: '${{ item }}'}, retry: 0}}
+                """;
+        String serial = file.replace("concurrency: 3", "concurrency: 1");
+        run(serial);
+        assertAnswer("""
+                A new run of job would:
+                  each[0]/one, each[1]/one, each[2]/one: run: it has not run yet
+                """, () -> run(file, "--dry-run").out());
+        assertAnswer("""
+                A retry of run job-1 would:
+                  each[0]/one: run: it has failed
+                  each[1], each[2]: run if it is reached
+                """, () -> run(serial, "--retry", "job-1", "--dry-run").out());
+    }
+
+    @Test
     void aKeyWhoseRunHasEndedRunsNothing() throws IOException {
         run(FIXED, "--key", "k");
         assertAnswer(
