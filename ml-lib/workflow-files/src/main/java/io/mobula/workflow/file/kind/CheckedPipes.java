@@ -3,7 +3,9 @@ package io.mobula.workflow.file.kind;
 import io.mobula.workflow.file.kind.ShellScanner.Token;
 import io.mobula.workflow.file.kind.ShellScanner.Unreadable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -13,27 +15,71 @@ import java.util.regex.Pattern;
  * subshell, which reports a failure to the main shell by a signal. The lines of the code keep their numbers.
  */
 final class CheckedPipes {
-    /** 141 is the end by SIGPIPE, as of {@code sort} in {@code sort | head}. The exit code 1 of some programs is an answer. */
-    private static final String PRELUDE = "trap 'exit 1' USR2; mobula_piped() { case $1:$2 in"
-            + " 0:*|141:*|1:*grep|1:rg|1:diff|1:cmp) ;; *) echo \"$2 ended with exit code $1 in a pipe."
-            + " If that is no failure, end the pipe with || true\" >&2; kill -s USR2 $$;; esac; }; ";
+    /**
+     * 141 is the end by SIGPIPE, as of {@code sort} in {@code sort | head}. The exit code 1 of some programs is an answer.
+     * {@code mobula_handled} counts the open {@link Call}s, and {@code mobula_failed} is set during a {@link Guarded} pipe.
+     */
+    private static final String PRELUDE = """
+            mobula_handled=0 mobula_failed=; \
+            trap '[ "$mobula_failed" ] || exit 1; mobula_failed=1' USR2; \
+            mobula_return() { return "$1"; }; \
+            mobula_call() { mobula_handled=$((mobula_handled + $2)); return "$1"; }; \
+            mobula_guard() { mobula_failed=0; return "$1"; }; \
+            mobula_guarded() { set -- "$(($1 ? $1 : mobula_failed))"; mobula_failed=; return "$1"; }; \
+            mobula_piped() { [ "$mobula_handled" = 0 ] || return 0; \
+            case $1:$2 in 0:*|141:*|1:*grep|1:rg|1:diff|1:cmp) ;; \
+            *) echo "$2 ended with exit code $1 in a pipe. If that is no failure, end the pipe with || true" >&2; \
+            kill -s USR2 $$;; esac; }; \
+            """;
 
     /** Code with these words has its own rules for failures, or needs the signal. */
     private static final Pattern OWN_RULES = Pattern.compile("\\bset +\\+\\w*e|\\bset [^\\n;]*pipefail|USR2");
 
-    private static final Pattern ENDS_SHELL = Pattern.compile("\\b(exit|return)\\b(?! +0)");
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w./+-]+");
+    private static final Pattern ANSWERS = Pattern.compile(".*grep|rg|diff|cmp");
+    /** Programs that end with the exit code of the program or subcommand that they name. */
+    private static final Pattern WRAPPERS = Pattern.compile("command|env|git|nice|nohup|stdbuf|sudo|time|timeout");
+
     private static final int MAX_DEPTH = 100;
 
-    /** A command before a {@code |}. */
-    private record Writer(String name, int start, int end) {}
+    /** A part of the code that gets text before and after it. That text leaves {@code $?} as it was. */
+    private sealed interface Part {
+        int start();
+
+        int end();
+    }
+
+    /**
+     * A command before a {@code |}.
+     *
+     * @param endsWithTest whether its exit code may be that of the test in {@code [ -f a ] && cat a}
+     */
+    private record Writer(String name, boolean endsWithTest, int start, int end) implements Part {}
+
+    /** A pipe that gets the exit code 1 if a writer fails, so that the code's own handler runs. */
+    private record Guarded(int start, int end) implements Part {}
+
+    /** A command that may call a function. If the code handles its failure, the function's pipes are not checked. */
+    private record Call(String name, boolean isHandled, int start, int end) implements Part {}
+
+    /** @param isInSubshells whether all its programs run in subshells, as those of {@code a | b} and {@code x=$(a)} do */
+    private record Pipe(String lastName, boolean isInSubshells, int start, int end) {}
 
     private final String code;
     private final ShellScanner scanner;
-    private final List<Writer> writers = new ArrayList<>();
+    /** An inner part comes before the part around it. */
+    private final List<Part> parts = new ArrayList<>();
+    /** For each function so far, whether it has a command that gives up. */
+    private final Map<String, Boolean> functions = new HashMap<>();
+
     private Token token = new Token("", 0, 0);
-    /** The number of writers before those within the present token. */
-    private int writersBeforeToken;
+    private int endOfPreviousToken;
+    /** The number of parts before those within the present token. */
+    private int partsBeforeToken;
+    /** The number of commands so far that give up, such as {@code exit 1}. */
+    private int exits;
+    /** Whether the latest chain has the form {@code TEST && COMMAND}. */
+    private boolean endsWithTest;
 
     private int depth;
 
@@ -52,24 +98,58 @@ final class CheckedPipes {
         } catch (Unreadable unknownForm) {
             return Optional.empty();
         }
-        return Optional.of(pipes.writers.isEmpty() ? code : pipes.withChecks());
+        return Optional.of(pipes.parts.stream().anyMatch(Writer.class::isInstance) ? pipes.withChecks() : code);
     }
 
     private String withChecks() {
         var insertions = new TreeMap<Integer, String>();
-        for (Writer writer : writers) {
-            insertions.put(writer.start(), " ( trap 'mobula_piped $? " + writer.name() + "' EXIT; ");
-            insertions.put(writer.end(), " ) ");
+        for (Part part : parts) {
+            if (part instanceof Call call && !(call.isHandled() && functions.containsKey(call.name()))) continue;
+            insertions.merge(part.start(), before(part), (inner, outer) -> outer + inner);
+            insertions.merge(part.end(), after(part), String::concat);
         }
         var text = new StringBuilder(code);
         insertions.descendingMap().forEach(text::insert);
         return PRELUDE + text;
     }
 
+    private static String before(Part part) {
+        return switch (part) {
+            case Writer writer ->
+                " ( mobula_status=$?; trap 'mobula_piped \"$?\" " + writer.name()
+                        + "' EXIT; mobula_return \"$mobula_status\" && :; ";
+            case Guarded _ -> " { mobula_guard \"$?\" && :; ";
+            case Call _ -> " { mobula_call \"$?\" 1 && :; ";
+        };
+    }
+
+    private static String after(Part part) {
+        return switch (part) {
+            case Writer writer -> writer.endsWithTest() ? "; : ) " : " ) ";
+            case Guarded _ -> "; mobula_guarded \"$?\"; } ";
+            case Call _ -> "; mobula_call \"$?\" -1; } ";
+        };
+    }
+
+    /** Takes the checks from these parts, because the code goes on after their failure. */
+    private void markHandled(int first, int last) {
+        List<Part> handled = parts.subList(first, last);
+        handled.removeIf(part -> !(part instanceof Call));
+        handled.replaceAll(
+                part -> part instanceof Call call ? new Call(call.name(), true, call.start(), call.end()) : part);
+    }
+
+    /** Any other pipe keeps its checks, which end the shell at once. */
+    private void guard(Pipe pipe) {
+        if (pipe.isInSubshells()) parts.add(new Guarded(pipe.start(), pipe.end()));
+    }
+
     private void advance() {
-        int before = writers.size();
+        int before = parts.size();
+        int end = token.end();
         token = scanner.next();
-        writersBeforeToken = before;
+        partsBeforeToken = before;
+        endOfPreviousToken = end;
     }
 
     private void substitution() {
@@ -82,7 +162,9 @@ final class CheckedPipes {
         if (++depth > MAX_DEPTH) throw new Unreadable();
         while (!token.is(ends)) {
             if (token.is("\n", ";", "&")) advance();
-            else chain();
+            else {
+                var _ = chain();
+            }
         }
         depth--;
     }
@@ -93,39 +175,51 @@ final class CheckedPipes {
     }
 
     /** Pipes that are joined by {@code &&} and {@code ||}. A failure before {@code ||} is handled, unless an exit follows. */
-    private void chain() {
-        int first = writersBeforeToken;
-        pipe();
-        while (token.is("&&", "||")) {
+    private List<Pipe> chain() {
+        int first = partsBeforeToken;
+        boolean beginsWithTest =
+                token.is("[", "test") || ANSWERS.matcher(token.text()).matches();
+        var pipes = new ArrayList<>(List.of(pipe()));
+        for (int decided = 0; token.is("&&", "||"); ) {
             boolean isFallback = token.is("||");
-            int start = token.end();
-            int last = writers.size();
+            int last = parts.size();
+            int exitsBefore = exits;
             advanceOverLines();
-            pipe();
-            if (isFallback
-                    && !ENDS_SHELL.matcher(code.substring(start, token.start())).find())
-                writers.subList(first, last).clear();
+            Pipe next = pipe();
+            if (isFallback) {
+                if (exits == exitsBefore) markHandled(first, last);
+                else pipes.subList(decided, pipes.size()).forEach(this::guard);
+                decided = pipes.size();
+            }
+            pipes.add(next);
+            endsWithTest = beginsWithTest && decided == 0;
         }
+        return pipes;
     }
 
-    private void pipe() {
-        int first = writersBeforeToken;
+    private Pipe pipe() {
+        int first = partsBeforeToken;
         boolean isNegated = token.is("!");
         if (isNegated) advance();
+        int startOfPipe = token.start();
         while (true) {
             int start = token.start();
+            boolean isLoopOrGroup = token.is("for", "while", "until", "{");
+            endsWithTest = false;
             String name = command();
-            if (!token.is("|")) break;
-            // The subshell would change $?.
-            if (!name.matches("echo|printf")
-                    && !code.substring(start, token.start()).contains("$?"))
-                writers.add(new Writer(name, start, token.start()));
+            if (!token.is("|")) {
+                if (isNegated) markHandled(first, parts.size());
+                return new Pipe(
+                        name, !isNegated && (start != startOfPipe || name.isEmpty()), startOfPipe, endOfPreviousToken);
+            }
+            if (!name.matches("echo|printf"))
+                parts.add(new Writer(
+                        name.isEmpty() ? "program" : name, isLoopOrGroup && endsWithTest, start, token.start()));
             advanceOverLines();
         }
-        if (isNegated) writers.subList(first, writers.size()).clear();
     }
 
-    /** Returns a name for messages. */
+    /** Returns a name for messages; empty for a command that only sets variables. */
     private String command() {
         String name = token.text();
         switch (name) {
@@ -134,15 +228,15 @@ final class CheckedPipes {
                 commandsThrough(name.equals("(") ? ")" : "}");
             }
             case "if" -> {
-                do {
-                    condition("then");
-                    commandsUpTo("elif", "else", "fi");
-                } while (token.is("elif"));
-                if (token.is("else")) advance();
-                commandsThrough("fi");
+                branches();
+                advance();
             }
             case "while", "until" -> {
-                condition("do");
+                int first = parts.size();
+                advance();
+                commandsUpTo("do");
+                markHandled(first, parts.size());
+                advance();
                 commandsThrough("done");
             }
             case "for" -> {
@@ -165,25 +259,83 @@ final class CheckedPipes {
     }
 
     private String simpleCommand() {
+        int start = token.start();
         while (token.text().matches("(?s)\\w+=.*")) advance();
-        String name = PLAIN_NAME.matcher(token.text()).matches() ? token.text() : "program";
-        skipWords();
-        if (token.is("(")) { // defines a function
-            advance();
-            if (!token.is(")")) throw new Unreadable();
-            advanceOverLines();
-            var _ = command();
+        var words = new ArrayList<String>();
+        for (; !token.is("", "\n", ";", ";;", "&", "&&", "||", "|", "(", ")"); advance()) words.add(token.text());
+        if (words.isEmpty()) {
+            if (token.is("(")) throw new Unreadable(); // an array
+            return "";
         }
-        return name.replaceFirst(".*/(?=.)", "");
+        String name = words.getFirst();
+        if (token.is("(")) function(name);
+        else {
+            if (givesUp(words)) exits++;
+            parts.add(new Call(name, false, start, endOfPreviousToken));
+        }
+        return program(words);
     }
 
-    /** The code tests the pipes of a condition itself. */
-    private void condition(String end) {
-        int first = writers.size();
+    private void function(String name) {
         advance();
-        commandsUpTo(end);
-        writers.subList(first, writers.size()).clear();
+        if (!token.is(")")) throw new Unreadable();
+        advanceOverLines();
+        int exitsBefore = exits;
+        var _ = command();
+        functions.put(name, exits > exitsBefore);
+        exits = exitsBefore;
+    }
+
+    private boolean givesUp(List<String> words) {
+        String name = words.getFirst();
+        if (name.matches("exit|return"))
+            return words.size() == 1 || !words.get(1).equals("0");
+        return functions.getOrDefault(name, name.equals("false"));
+    }
+
+    /** For {@code timeout 5 grep a}, it is {@code grep}. */
+    private static String program(List<String> words) {
+        List<String> names = words.stream()
+                .filter(word -> !word.matches("(?s)-.*|\\w+=.*|[\\d.]+[smhd]?"))
+                .map(word -> PLAIN_NAME.matcher(word).matches() ? word.replaceFirst(".*/(?=.)", "") : "program")
+                .toList();
+        return names.stream()
+                .dropWhile(WRAPPERS.asMatchPredicate())
+                .findFirst()
+                .filter(ANSWERS.asMatchPredicate())
+                .orElse(names.isEmpty() ? "program" : names.getFirst());
+    }
+
+    /**
+     * Reads from {@code if} or {@code elif} up to {@code fi}. A failure in the condition is handled, unless the condition is
+     * one pipe, and the branch for its failure has an exit. A pipe that ends with a program such as {@code grep} is a question.
+     */
+    private void branches() {
+        if (++depth > MAX_DEPTH) throw new Unreadable();
+        int first = parts.size();
+        advanceOverLines();
+        boolean isNegated = token.is("!");
+        if (isNegated) advance();
+        List<Pipe> pipes = chain();
+        while (token.is("\n", ";")) advance();
+        boolean isOnePipe = pipes.size() == 1 && token.is("then");
+        commandsUpTo("then");
+        int last = parts.size();
+        int exitsBefore = exits;
         advance();
+        commandsUpTo("elif", "else", "fi");
+        int exitsAfterThen = exits;
+        boolean hasElse = token.is("else");
+        if (hasElse) {
+            advance();
+            commandsUpTo("fi");
+        } else if (token.is("elif")) branches();
+        boolean failureExits = isNegated ? exitsAfterThen > exitsBefore : hasElse && exits > exitsAfterThen;
+        if (isOnePipe
+                && failureExits
+                && !ANSWERS.matcher(pipes.getFirst().lastName()).matches()) guard(pipes.getFirst());
+        else markHandled(first, last);
+        depth--;
     }
 
     private void cases() {
@@ -195,10 +347,6 @@ final class CheckedPipes {
             commandsUpTo(";;", "esac");
         }
         advance();
-    }
-
-    private void skipWords() {
-        while (!token.is("", "\n", ";", ";;", "&", "&&", "||", "|", "(", ")")) advance();
     }
 
     private void skipThrough(String end) {

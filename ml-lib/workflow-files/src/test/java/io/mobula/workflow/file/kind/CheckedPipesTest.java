@@ -36,6 +36,18 @@ class CheckedPipesTest {
                 "false | cat && true",
                 "false | cat || exit 2",
                 "true || true; false | cat",
+                "false | cat || false",
+                "die() { exit 2; }; false | cat || die",
+                "die() { exit 2; }; n=$(false | cat || die)",
+                "if ! false | cat; then exit 2; fi",
+                "if false; then :; elif false | cat; then :; else exit 2; fi",
+                "f() { false | cat; }; f || true; f",
+                "f() { false | cat; echo reached; }; f || exit 2",
+                "seq 1 | cat || exit 2; false | cat",
+                "false \"$?\" | cat",
+                "for a in 1 2; do [ $a = 1 ] && false; done | cat",
+                "{ false && true; } | cat",
+                "env false grep | cat",
                 "for a in 1 2; do false; done | cat",
                 "for a in 1 2; do false | cat; done",
                 "if true; then false | cat; fi",
@@ -71,12 +83,39 @@ class CheckedPipesTest {
                 "a=$(seq 2 | cat | wc -l); echo \"$a $(seq 3 | tail -1) $0 $#\"",
                 "seq 2 \\\n | cat >|/dev/null; echo 'a\\nb' | cat",
                 "false || sh -c \"echo $?\" | cat",
+                "false || cat <<E | cat\n$?\nE",
+                "for a in 1 2; do [ $a = 1 ] && echo $a; done | sort",
+                "seq 2 | while read -r n; do test $n = 1 && echo $n; done | sort",
+                "seq 1 | env A=1 grep 2 | command grep 3 | wc -l",
+                "up() { false | grep -q ok; }; if up; then echo up; else echo down; fi",
+                "up() { false | grep -q $1; }; n=0; until up ok # wait\ndo n=$((n+1)); [ $n = 1 ] || break; done; echo $n",
+                "f() { false | cat; echo $1; return 3; }; false || f $? || echo $?; x=$(f a) || echo $?",
+                "if false | cat; then echo yes; exit 2; fi",
+                "if ! false | grep -q ok; then echo down; [ 1 = 1 ] || exit 2; fi",
+                "false | cat || echo no exit here",
+                "seq 2 | cat || exit 2; seq 1 | (cat; exit 3) || exit",
                 "if true; then { seq 1 | cat; } fi",
                 "trap 'echo bye' EXIT; seq 1 | cat; exit 4",
                 "seq 1 | cat & wait; echo done fi | cat"
             })
     void correctCodeDoesTheSameAsBefore(String code) throws Exception {
         assertEquals(run(code), run(CheckedPipes.rewrite(code).orElseThrow()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "false | cat || { echo cleaned; exit 7; }",
+                "false | false || { echo cleaned; exit 7; }",
+                "n=$(false | cat) || { echo cleaned; exit 7; }",
+                "false | cat && echo published || { echo cleaned; exit 7; }",
+                "if false | cat # copy\nthen echo published; else echo cleaned; exit 7; fi",
+                "for n in 1 2; do false | cat || { [ $n = 1 ] || exit 7; echo cleaned; }; done"
+            })
+    void aHandlerThatMayExitSeesTheFailure(String code) throws Exception {
+        End checked = run(CheckedPipes.rewrite(code).orElseThrow());
+        assertEquals(7, checked.exitCode());
+        assertTrue(checked.output().contains("cleaned") && !checked.output().contains("published"), checked.output());
     }
 
     @ParameterizedTest
