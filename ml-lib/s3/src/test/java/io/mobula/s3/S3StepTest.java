@@ -131,6 +131,20 @@ class S3StepTest {
     }
 
     @Test
+    void itemsMayWriteTheSameDataToOneFile() throws IOException {
+        String file = """
+                each:
+                  for-each: [{day: mon, n: 1}, {day: mon, n: 2}]
+                  steps: {put: {s3: {put: "s3://bucket/same/${{ item.day }}/done", content: "%s", ACCESS}}}
+                all: {s3: {list: s3://bucket/same/, ACCESS}, after: each}
+                size: {value: "${{ steps.all[0].size }}"}
+                """;
+        assertEquals(2L, run(file.formatted("ok")));
+        assertEquals(3L, run(file.formatted("${{ item.day }}")));
+        assertFails(WorkflowException.class, "would both write", () -> run(file.formatted("${{ item.n }}")));
+    }
+
+    @Test
     void aStarIsPartOfANameAndDeletesOnlyThatFile() throws IOException {
         assertEquals(List.of(Map.of("url", "s3://bucket/stars/a", "name", "a", "path", "a", "size", 7L)), run("""
                 plain: {s3: {put: s3://bucket/stars/a, content: {n: 1}, ACCESS}}

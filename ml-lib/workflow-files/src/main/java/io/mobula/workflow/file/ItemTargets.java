@@ -17,24 +17,36 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the items of a {@code for-each} if two of them would write the same file with a step {@code s3}. It judges only
+ * Refuses the items of a {@code for-each} if two of them would write different data to one file with a step {@code s3}. It judges only
  * the targets and conditions that are known before the first item starts.
  *
  * @param item the name of the item in expressions
  * @param targets the file that each step writes, by the name of the step
+ * @param sources the source of each of these files, if it is known before the first item starts
  * @param conditions an item is judged only if all of them hold
  */
-record ItemTargets(String item, Map<String, Expression> targets, List<Expression> conditions)
+record ItemTargets(
+        String item, Map<String, Expression> targets, Map<String, Expression> sources, List<Expression> conditions)
         implements FileSteps.ItemCheck {
 
-    /** The URL or path that a step writes; empty unless it is a step {@code s3} that writes a file. */
-    static Optional<Expression> targetOf(String key, Recipe recipe) {
+    /**
+     * The work of a step that writes a file.
+     *
+     * @param file its URL or path
+     * @param source the content, or the file that the step copies
+     */
+    record Write(Expression file, Expression source) {}
+
+    /** Empty unless it is a step {@code s3} that writes a file. */
+    static Optional<Write> targetOf(String key, Recipe recipe) {
         if (!key.equals("s3") || !(recipe instanceof KindRecipe kind)) return Optional.empty();
         List<String> keys = kind.settings().keys();
-        int position = keys.indexOf(keys.contains("put") ? "put" : "file");
-        return position < 0
-                ? Optional.empty()
-                : Optional.of(kind.settings().parts().get(position));
+        boolean isPut = keys.contains("put");
+        int file = keys.indexOf(isPut ? "put" : "file");
+        int source = keys.indexOf(!isPut ? "get" : keys.contains("file") ? "file" : "content");
+        if (file < 0 || source < 0) return Optional.empty();
+        List<Expression> values = kind.settings().parts();
+        return Optional.of(new Write(values.get(file), values.get(source)));
     }
 
     /** Empty if no step has a target that can be judged. */
@@ -43,23 +55,26 @@ record ItemTargets(String item, Map<String, Expression> targets, List<Expression
                 steps.values().stream().flatMap(step -> step.when().stream()).toList();
         if (!Set.of(item).containsAll(Expression.reads(conditions))) return Optional.empty();
         var targets = new TreeMap<String, Expression>();
-        steps.forEach((name, step) -> step.target()
-                .flatMap(target -> knownParts(target, item, steps.keySet()))
-                .ifPresent(known -> targets.put(name, known)));
-        return targets.isEmpty() ? Optional.empty() : Optional.of(new ItemTargets(item, targets, conditions));
+        var sources = new TreeMap<String, Expression>();
+        steps.forEach((name, step) -> step.target().ifPresent(write -> {
+            if (!Expression.reads(List.of(write.file())).contains(item)) return;
+            knownParts(write.file(), item, steps.keySet()).ifPresent(known -> targets.put(name, known));
+            knownParts(write.source(), item, steps.keySet()).ifPresent(known -> sources.put(name, known));
+        }));
+        return targets.isEmpty() ? Optional.empty() : Optional.of(new ItemTargets(item, targets, sources, conditions));
     }
 
-    /** The target, with "…" for each part that is the same for all items. Empty if more than the item lets it differ. */
+    /** The text, with "…" for each part that is the same for all items. Empty if more than the item lets it differ. */
     private static Optional<Expression> knownParts(Expression target, String item, Set<String> innerSteps) {
         Set<String> all = Expression.reads(List.of(target));
-        if (!all.contains(item) || all.stream().anyMatch(innerSteps::contains)) return Optional.empty();
+        if (all.stream().anyMatch(innerSteps::contains)) return Optional.empty();
         List<Expression> parts = Template.parts(target).stream()
                 .map(part -> {
                     Set<String> reads = Expression.reads(List.of(part));
                     return reads.isEmpty() || reads.contains(item) ? part : new Expression.Literal("…");
                 })
                 .toList();
-        return Expression.reads(parts).size() == 1 ? Optional.of(new Expression.Text(parts)) : Optional.empty();
+        return Expression.reads(parts).size() <= 1 ? Optional.of(new Expression.Text(parts)) : Optional.empty();
     }
 
     @Override
@@ -67,9 +82,9 @@ record ItemTargets(String item, Map<String, Expression> targets, List<Expression
         for (var target : targets.entrySet()) {
             var writers = new HashMap<String, Integer>();
             for (int i = 0; i < items.size(); i++) {
-                Optional<String> file = fileOf(target.getValue(), items.get(i));
+                Optional<String> file = textOf(target.getValue(), items.get(i));
                 Integer first = file.isPresent() ? writers.putIfAbsent(file.get(), i) : null;
-                if (first != null && !Objects.deepEquals(items.get(first), items.get(i)))
+                if (first != null && !writeTheSame(target.getKey(), items.get(first), items.get(i)))
                     return Optional.of(PrintableText.of(
                             "items %d and %d would both write %s in %s, so one would be lost. Give each item its own file, for a listed folder with \"%s.path\". If the last item is meant to win, set \"concurrency: 1\""
                                     .formatted(first, i, file.orElseThrow(), target.getKey(), item)));
@@ -78,12 +93,20 @@ record ItemTargets(String item, Map<String, Expression> targets, List<Expression
         return Optional.empty();
     }
 
+    private boolean writeTheSame(String step, @Nullable Object one, @Nullable Object other) {
+        if (Objects.deepEquals(one, other)) return true;
+        Expression source = sources.get(step);
+        if (source == null) return false;
+        Optional<String> text = textOf(source, one);
+        return text.isPresent() && text.equals(textOf(source, other));
+    }
+
     /** Empty if the item is skipped, or does not fit the expressions: its own step reports that. */
-    private Optional<String> fileOf(Expression target, @Nullable Object value) {
-        Sources sources = _ -> value;
+    private Optional<String> textOf(Expression target, @Nullable Object value) {
+        Sources values = _ -> value;
         try {
-            return conditions.stream().allMatch(condition -> condition.holds(sources))
-                    ? Optional.of(target.text(sources))
+            return conditions.stream().allMatch(condition -> condition.holds(values))
+                    ? Optional.of(target.text(values))
                     : Optional.empty();
         } catch (IllegalArgumentException _) {
             return Optional.empty();

@@ -15,7 +15,7 @@ record Step(
         Shape shape,
         Outs.Part wiring,
         Optional<String> otherWorkflow,
-        Optional<Expression> target,
+        Optional<ItemTargets.Write> target,
         Optional<Expression> when) {
     /** Stands for a step with a mistake. A file with mistakes is never wired. */
     static final Step BROKEN = new Step(Shape.ANY, _ -> {
@@ -30,7 +30,7 @@ record Step(
         return new Step(shape, wiring, workflow, target, when);
     }
 
-    Step writing(Optional<Expression> file) {
+    Step writing(Optional<ItemTargets.Write> file) {
         return new Step(shape, wiring, otherWorkflow, file, when);
     }
 
