@@ -18,10 +18,11 @@ final class CheckedPipes {
     /**
      * 141 is the end by SIGPIPE, as of {@code sort} in {@code sort | head}. The exit code 1 of some programs is an answer.
      * {@code mobula_handled} counts the open {@link Call}s, and {@code mobula_failed} is set during a {@link Guarded} pipe.
+     * The trap sets it within a pattern, because bash may give any command of a trap the exit code of the running pipe.
      */
     private static final String PRELUDE = """
             mobula_handled=0 mobula_failed=; \
-            trap '[ "$mobula_failed" ] || exit 1; mobula_failed=1' USR2; \
+            trap 'case $mobula_failed in "") exit 1;; $((mobula_failed = 1))) ;; esac' USR2; \
             mobula_return() { return "$1"; }; \
             mobula_call() { mobula_handled=$((mobula_handled + $2)); return "$1"; }; \
             mobula_guard() { mobula_failed=0; return "$1"; }; \
@@ -32,7 +33,7 @@ final class CheckedPipes {
             kill -s USR2 $$;; esac; }; \
             """;
 
-    /** Code with these words has its own rules for failures, or needs the signal. */
+    /** Code with these words in a command has its own rules for failures, or needs the signal. */
     private static final Pattern OWN_RULES = Pattern.compile("\\bset +\\+\\w*e|\\bset [^\\n;]*pipefail|USR2");
 
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w./+-]+");
@@ -90,7 +91,6 @@ final class CheckedPipes {
 
     /** The same text if no pipe needs a check. Empty if the code cannot be read, or has its own rules. */
     static Optional<String> rewrite(String code) {
-        if (OWN_RULES.matcher(code).find()) return Optional.empty();
         var pipes = new CheckedPipes(code);
         try {
             pipes.advance();
@@ -152,9 +152,9 @@ final class CheckedPipes {
         endOfPreviousToken = end;
     }
 
-    private void substitution() {
+    private void substitution(String end) {
         advance();
-        commandsUpTo(")");
+        commandsUpTo(end);
     }
 
     /** Stops at one of these tokens. */
@@ -267,6 +267,7 @@ final class CheckedPipes {
             if (token.is("(")) throw new Unreadable(); // an array
             return "";
         }
+        if (OWN_RULES.matcher(String.join(" ", words)).find()) throw new Unreadable();
         String name = words.getFirst();
         if (token.is("(")) function(name);
         else {

@@ -3,6 +3,7 @@ package io.mobula.workflow.file.kind;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,19 +25,23 @@ final class ShellScanner {
     private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||;;|<<-?|>>|[<>]&|>\\||<>|[|&;()<>\\n]");
     private static final Pattern FOREIGN = Pattern.compile("\\|&|&>|;;?&|<<<|[<>(]\\(|\\[\\[\\s|function\\s");
     private static final Pattern SIMPLE_SPAN =
-            Pattern.compile("'[^']*+'|`[^`\\\\]*+`|\\$\\{(?:[^{}'\"`\\\\(]|\\$\\{\\w++})*+}|\\\\.", Pattern.DOTALL);
+            Pattern.compile("'[^']*+'|\\$\\{(?:[^{}'\"`\\\\(]|\\$\\{\\w++})*+}|\\\\.", Pattern.DOTALL);
+    private static final Pattern UNCLEAR_IN_BACKQUOTES = Pattern.compile("\\\\|<<");
     private static final String WORD_ENDS = " \t\n|&;()<>";
 
     private record HereDocument(String lastLine, boolean dropsTabs) {}
 
     private final String code;
-    private final Runnable substitution;
+    private final Consumer<String> substitution;
     private final Deque<HereDocument> documents = new ArrayDeque<>();
     private int position;
+    /** The end of the code, or of the present text in backquotes. */
+    private int limit;
 
-    /** @param substitution is called after {@code $(}, and reads the tokens up to the closing parenthesis */
-    ShellScanner(String code, Runnable substitution) {
+    /** @param substitution is called after {@code $(} or a backquote, and reads up to the token that it is given */
+    ShellScanner(String code, Consumer<String> substitution) {
         this.code = code;
+        this.limit = code.length();
         this.substitution = substitution;
     }
 
@@ -55,7 +60,7 @@ final class ShellScanner {
     }
 
     private void skipWord() {
-        while (position < code.length() && WORD_ENDS.indexOf(code.charAt(position)) < 0) {
+        while (position < limit && WORD_ENDS.indexOf(code.charAt(position)) < 0) {
             if (code.startsWith("$'", position)) throw new Unreadable();
             if (code.charAt(position) == '"') skipQuoted();
             else skipPart();
@@ -74,9 +79,20 @@ final class ShellScanner {
         if (code.startsWith("$((", position)) skipArithmetic();
         else if (code.startsWith("$(", position)) {
             position += 2;
-            substitution.run();
-        } else if ("'`\\".indexOf(current()) < 0 && !code.startsWith("${", position)) position++;
+            substitution.accept(")");
+        } else if (current() == '`') skipBackquoted();
+        else if ("'\\".indexOf(current()) < 0 && !code.startsWith("${", position)) position++;
         else if (!skip(SIMPLE_SPAN)) throw new Unreadable();
+    }
+
+    /** A backslash has other rules there, and so have the lines of a here-document. */
+    private void skipBackquoted() {
+        int end = code.indexOf('`', ++position);
+        if (end < 0 || UNCLEAR_IN_BACKQUOTES.matcher(code).region(position, end).find()) throw new Unreadable();
+        limit = end;
+        substitution.accept("");
+        limit = code.length();
+        position = end + 1;
     }
 
     private void skipArithmetic() {
@@ -98,12 +114,12 @@ final class ShellScanner {
     }
 
     private char current() {
-        if (position == code.length()) throw new Unreadable();
+        if (position >= limit) throw new Unreadable();
         return code.charAt(position);
     }
 
     private boolean skip(Pattern pattern) {
-        Matcher found = pattern.matcher(code).region(position, code.length());
+        Matcher found = pattern.matcher(code).region(position, limit);
         if (!found.lookingAt()) return false;
         position = found.end();
         return true;
