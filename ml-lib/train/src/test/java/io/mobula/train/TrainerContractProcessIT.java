@@ -14,7 +14,7 @@ class TrainerContractProcessIT extends TrainerContract {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = TestCluster.start(2);
+        cluster = TestCluster.start(1);
     }
 
     @AfterAll

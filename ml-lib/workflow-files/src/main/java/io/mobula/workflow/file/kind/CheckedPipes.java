@@ -19,6 +19,7 @@ final class CheckedPipes {
      * 141 is the end by SIGPIPE, as of {@code sort} in {@code sort | head}. The exit code 1 of some programs is an answer.
      * {@code mobula_handled} counts the open {@link Call}s, and {@code mobula_failed} is set during a {@link Guarded} pipe.
      * The trap sets it within a pattern, because bash may give any command of a trap the exit code of the running pipe.
+     * A third argument of {@code mobula_piped} makes it write to the pipe, which fails if the reader has all that it wants.
      */
     private static final String PRELUDE = """
             mobula_handled=0 mobula_failed=; \
@@ -29,7 +30,8 @@ final class CheckedPipes {
             mobula_guarded() { set -- "$(($1 ? $1 : mobula_failed))"; mobula_failed=; return "$1"; }; \
             mobula_piped() { [ "$mobula_handled" = 0 ] || return 0; \
             case $1:$2 in 0:*|141:*|1:*grep|1:rg|1:diff|1:cmp) ;; \
-            *) echo "$2 ended with exit code $1 in a pipe. If that is no failure, end the pipe with || true" >&2; \
+            *) if [ -n "${3:-}" ] && ! (echo) 2>/dev/null; then return 0; fi; \
+            echo "$2 ended with exit code $1 in a pipe. If that is no failure, end the pipe with || true" >&2; \
             kill -s USR2 $$;; esac; }; \
             """;
 
@@ -38,6 +40,7 @@ final class CheckedPipes {
 
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\w./+-]+");
     private static final Pattern ANSWERS = Pattern.compile(".*grep|rg|diff|cmp");
+    private static final Pattern EARLY_READERS = Pattern.compile("head|.*grep|rg");
     /** Programs that end with the exit code of the program or subcommand that they name. */
     private static final Pattern WRAPPERS = Pattern.compile("command|env|git|nice|nohup|stdbuf|sudo|time|timeout");
 
@@ -54,8 +57,13 @@ final class CheckedPipes {
      * A command before a {@code |}.
      *
      * @param endsWithTest whether its exit code may be that of the test in {@code [ -f a ] && cat a}
+     * @param mayBeCut whether a later program may stop reading, which Python and {@code curl} report as their own failure
      */
-    private record Writer(String name, boolean endsWithTest, int start, int end) implements Part {}
+    private record Writer(String name, boolean endsWithTest, boolean mayBeCut, int start, int end) implements Part {
+        Writer beforeEarlyEnd() {
+            return new Writer(name, endsWithTest, true, start, end);
+        }
+    }
 
     /** A pipe that gets the exit code 1 if a writer fails, so that the code's own handler runs. */
     private record Guarded(int start, int end) implements Part {}
@@ -116,7 +124,7 @@ final class CheckedPipes {
     private static String before(Part part) {
         return switch (part) {
             case Writer writer ->
-                " ( mobula_status=$?; trap 'mobula_piped \"$?\" " + writer.name()
+                " ( mobula_status=$?; trap 'mobula_piped \"$?\" " + writer.name() + (writer.mayBeCut() ? " cut" : "")
                         + "' EXIT; mobula_return \"$mobula_status\" && :; ";
             case Guarded _ -> " { mobula_guard \"$?\" && :; ";
             case Call _ -> " { mobula_call \"$?\" 1 && :; ";
@@ -202,19 +210,26 @@ final class CheckedPipes {
         boolean isNegated = token.is("!");
         if (isNegated) advance();
         int startOfPipe = token.start();
+        var writers = new ArrayList<Integer>();
         while (true) {
             int start = token.start();
             boolean isLoopOrGroup = token.is("for", "while", "until", "{");
             endsWithTest = false;
             String name = command();
+            if (EARLY_READERS.matcher(name).matches()) {
+                writers.forEach(index -> parts.set(index, ((Writer) parts.get(index)).beforeEarlyEnd()));
+                writers.clear();
+            }
             if (!token.is("|")) {
                 if (isNegated) markHandled(first, parts.size());
                 return new Pipe(
                         name, !isNegated && (start != startOfPipe || name.isEmpty()), startOfPipe, endOfPreviousToken);
             }
-            if (!name.matches("echo|printf"))
+            if (!name.matches("echo|printf")) {
+                writers.add(parts.size());
                 parts.add(new Writer(
-                        name.isEmpty() ? "program" : name, isLoopOrGroup && endsWithTest, start, token.start()));
+                        name.isEmpty() ? "program" : name, isLoopOrGroup && endsWithTest, false, start, token.start()));
+            }
             advanceOverLines();
         }
     }

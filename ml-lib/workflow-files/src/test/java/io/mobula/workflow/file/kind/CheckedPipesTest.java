@@ -28,6 +28,7 @@ class CheckedPipesTest {
                 "false | cat",
                 "echo a | false | cat",
                 "(exit 3) | cat",
+                "false | head -5",
                 "A=1 false 2>&1 |\n cat",
                 "n=\"$(false | wc -l)\"",
                 "true \"$(false | wc -l)\"",
@@ -73,6 +74,8 @@ class CheckedPipesTest {
     @ValueSource(
             strings = {
                 "yes | head -1",
+                "sh -c 'yes; exit 3' | head -1",
+                "sh -c 'yes; exit 3' | cat | grep -q y",
                 "seq 200000 | sort | head -1",
                 "seq 3|grep 9|wc -l",
                 "false | cat || true",
