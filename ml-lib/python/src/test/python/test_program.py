@@ -2,9 +2,13 @@
 
 import json
 import logging
+import os
+import re
+import subprocess
 import sys
 import textwrap
 import types
+from pathlib import Path
 
 import pytest
 
@@ -62,11 +66,13 @@ def started_by_another(server, tmp_path, monkeypatch):
         ("job.RATE", "RATE: float = 0.1\ndef parse():\n  global RATE; RATE = 1", "return RATE", "parse()"),
         ("config.RATE", "", "return config.RATE", "config.RATE = 0.5"),
         ("config.RATE", "", "from config import RATE; return RATE", "config.RATE = 0.5"),
-        ("config.LIMITS", "", "return LIMITS['rows']", "LIMITS.update(rows=2)"),
+        ("config.LIMITS['rows']", "", "return LIMITS['rows']", "LIMITS.update(rows=2)"),
+        ("config.LIMITS", "", "return [LIMITS[key] for key in ['rows']]", "LIMITS.update(rows=2)"),
+        ("config.RATE", "", "return config.RATE", "import config as other; other.RATE = 0.5"),
     ],
 )
 def test_a_global_that_the_main_program_has_changed_is_refused(start, server, name, top, task, main):
-    with pytest.raises(ValueError, match=f"reads {name}, which this program has changed"):
+    with pytest.raises(ValueError, match=re.escape(f"reads {name}, which this program has changed")):
         start(task, top, main)
     assert server.to("/definitions") == []
 
@@ -81,6 +87,7 @@ def test_a_global_that_the_main_program_has_changed_is_refused(start, server, na
         ("MODEL = None", "global MODEL; MODEL = MODEL or 1", "task()"),
         ("ALL = []\ndef known(f): ALL.append(f)\n@known\ndef other(): pass", "return ALL", "pass"),
         ("config.RATE = 0.5", "return config.RATE", "pass"),
+        ("", "return LIMITS['rows'], LIMITS.get('columns')", "LIMITS['verbose'] = True"),
         ("", "return os.environ['HOME'], os.getenv('NOT_SET_ANYWHERE')", "os.getenv('STAGE')"),
     ],
 )
@@ -91,8 +98,69 @@ def test_code_that_a_worker_runs_alike_starts_without_a_word(start, monkeypatch,
 
 
 def test_a_change_that_cannot_be_proved_is_named(start, capsys):
-    start("return RATE", "RATE = float('0.1')", "RATE = 0.5")
-    assert "reads job.RATE, which this program may have changed" in capsys.readouterr().err
+    start("return LOCK", "import threading\nLOCK = threading.Lock()", "LOCK = threading.RLock()")
+    assert "reads job.LOCK, which this program may have changed" in capsys.readouterr().err
+
+
+SETTINGS = """
+import dataclasses, pathlib
+@dataclasses.dataclass
+class Settings:
+    rate: float = 0.1
+    verbose: bool = False
+    data: pathlib.Path = pathlib.Path(__file__).parent / "data"
+settings = Settings()
+"""
+PARSER = """
+import argparse
+parser = argparse.ArgumentParser()
+parser.add_argument("--rate", default="0.1")
+parser.add_argument("--out", default="a")
+args, _ = parser.parse_known_args()
+"""
+
+
+@pytest.mark.parametrize(
+    ("name", "top", "task", "main"),
+    [
+        ("job.RATE", "RATE = 1 / 10", "return RATE", "RATE = 0.5"),
+        ("job.Settings.rate", "class Settings: rate = 0.1", "return Settings.rate", "Settings.rate = 0.5"),
+        ("job.settings.rate", SETTINGS, "return settings.rate", "settings.rate = 0.5"),
+        ("job.settings", SETTINGS, "return str(settings)", "settings.rate = 0.5"),
+        ("job.ALL['a']", "ALL = {}\nALL['a'] = 1", "return ALL['a']", "ALL['a'] = 2"),
+        ("job.one", "def one(): pass\ndef two(): pass", "return one()", "one = two"),
+        ("job.args.rate", PARSER, "return args.rate", "pass"),
+        ("job.RATE", "import sys\nRATE = sys.argv[2] if sys.argv[2:] else 0.1", "return RATE", "pass"),
+        (None, "RATE = 1 / 10", "return RATE", "RATE = 0.1"),
+        (None, SETTINGS, "return settings.rate", "settings.verbose = True"),
+        (None, SETTINGS, "return str(settings)", "settings.rate = 0.1"),
+        (None, PARSER + "import time\nSTART = time.time()", "return args.out, START", "pass"),
+    ],
+)
+def test_a_worker_refuses_a_global_that_its_import_has_made_otherwise(
+    start, server, monkeypatch, tmp_path, capsys, name, top, task, main
+):
+    monkeypatch.setattr(sys, "argv", ["job.py", "--rate", "0.5"])
+    start(task, top, main)
+    assert capsys.readouterr().err == ""
+    copy = tmp_path / "worker"
+    for file, content in server.to("/definitions")[-1].files().items():
+        (copy / file).parent.mkdir(parents=True, exist_ok=True)
+        (copy / file).write_bytes(content)
+
+    worker = subprocess.run(
+        [sys.executable, "-c", "from mobula._worker.targets import resolve; resolve('job:flow')"],
+        cwd=copy,
+        env=os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parent.parent)},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+    if name is None:
+        assert (worker.returncode, worker.stderr) == (0, "")
+    else:
+        assert f"reads {name}, which has another value in the program" in worker.stderr
 
 
 @pytest.mark.parametrize(

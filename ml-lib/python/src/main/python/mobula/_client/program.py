@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
+from mobula import _globals
 from mobula._client.archive import listed
 from mobula._client.reads import Reads, reads_of
 from mobula._client.starter import Starter, is_setting
@@ -19,7 +20,6 @@ _VARIABLE_REMEDY = (
     'Send a value with connect(env={"NAME": value}). Store a password with `mobula secret set`,'
     ' and send it with connect(secrets={"NAME": "its-name"})'
 )
-_GLOBAL_REMEDY = "Workers import the module anew, and do not run the main program. Pass the value as an argument"
 
 
 class Program(NamedTuple):
@@ -39,11 +39,11 @@ class Program(NamedTuple):
             raise ValueError(f"Both env and secrets have {listed(sorted(both))}. Leave out one of them")
 
     def files_for(self, target: str | None, folder: Path) -> dict[str, bytes]:
-        """The file with the settings, if there are any. The target is `module:name`, or None for a YAML file."""
+        """The files with the settings, if there are any. The target is `module:name`, or None for a YAML file."""
         named = {*self.env, *self.secrets}
         if target is None and named:
             raise ValueError("A file names its own variables and secrets. Use a client without env and secrets for it")
-        reads = Reads(set(), [], []) if target is None else reads_of(target, folder)
+        reads = Reads(set(), [], [], []) if target is None else reads_of(target, folder)
         self._check_reads(reads, named)
         settings: dict[str, object] = {"env": dict(self.env), "secrets": dict(self.secrets)}
         if self.starter is not None:
@@ -54,7 +54,8 @@ class Program(NamedTuple):
         if target is not None and logging.root.level < logging.WARNING:
             settings["logLevel"] = max(1, logging.root.level)
         settings = {key: value for key, value in settings.items() if value}
-        return {_FILE: json.dumps(settings, sort_keys=True).encode()} if settings else {}
+        files = {_FILE: settings, _globals.FILE: {str(target): reads.expected} if reads.expected else {}}
+        return {name: json.dumps(content, sort_keys=True).encode() for name, content in files.items() if content}
 
     def _check_reads(self, reads: Reads, named: Collection[str]) -> None:
         own = {name for name in os.environ if is_setting(name) and name not in named}
@@ -62,9 +63,11 @@ class Program(NamedTuple):
         read = sorted(reads.variables & staying)
         refusals = []
         if reads.changed:
-            refusals.append(f"The code reads {listed(reads.changed)}, which this program has changed. {_GLOBAL_REMEDY}")
+            refusals.append(
+                f"The code reads {listed(reads.changed)}, which this program has changed. {_globals.REMEDY}"
+            )
         if reads.doubtful:
-            note(f"The code reads {listed(reads.doubtful)}, which this program may have changed. {_GLOBAL_REMEDY}")
+            note(f"The code reads {listed(reads.doubtful)}, which this program may have changed. {_globals.REMEDY}")
         if read and self.starter is None:
             note(f"The code gets {listed(read)} from its node, and not from this program. {_VARIABLE_REMEDY}")
         elif read:

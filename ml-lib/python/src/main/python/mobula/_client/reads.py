@@ -6,12 +6,16 @@ from collections import defaultdict
 from collections.abc import Iterator
 from importlib.util import resolve_name
 from pathlib import Path
+from types import ModuleType
 from typing import NamedTuple
+
+from mobula._globals import checksum, name_of, part_of
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
 _IMPORTS = (ast.Import, ast.ImportFrom)
 _CHANGES = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "sort", "update"}
+_ARGUMENTS = {"argv", "parse_args", "parse_known_args"}
 
 _Global = tuple[str, str]
 """A module and a name in it."""
@@ -23,7 +27,9 @@ class Reads(NamedTuple):
     changed: list[str]
     """The globals that the main program has certainly changed."""
     doubtful: list[str]
-    """The globals that it may have changed."""
+    """The globals that it may have changed, and that cannot be compared."""
+    expected: list[tuple[str, tuple[str, ...], str]]
+    """The other globals that it may have changed: the module, the path and the checksum that a worker must find."""
 
 
 def reads_of(target: str, folder: Path) -> Reads:
@@ -38,17 +44,26 @@ def reads_of(target: str, folder: Path) -> Reads:
                 imports.scan(loaded, part)
     if project.main is not None and (main := project.read(project.main)):
         is_imported = project.main in project.imported_by(module)
-        for statement in main.guarded + ([] if is_imported else main.body):
-            if not isinstance(statement, _DEFINITIONS):
-                program.scan(project.main, statement, assigns=True)
-    changed, doubtful = [], []
-    for one in sorted(code.read - code.written - imports.written):
-        differs = project.differs(one)
-        if differs and one in program.written:
-            changed.append(".".join(one))
-        elif differs or (differs is None and one in program.written and project.modules[one[0]].by_name[one[1]]):
-            doubtful.append(".".join(one))
-    return Reads(code.variables - code.own_variables - imports.own_variables, changed, doubtful)
+        statements = main.guarded + ([] if is_imported else main.body)
+        run = ast.Module([statement for statement in statements if not isinstance(statement, _DEFINITIONS)], [])
+        program.scan(project.main, run, assigns=True)
+    has_arguments = imports.reads_arguments and len(sys.argv) > 1
+    reads = Reads(code.variables - code.own_variables - imports.own_variables, [], [], [])
+    for one in sorted(code.read.keys() - code.written):
+        own = project.loaded(one)
+        if own is None or not project.modules[one[0]].by_name[one[1]]:
+            continue
+        is_set = one in program.written or (has_arguments and project.comes_from_arguments(one))
+        for path in sorted(code.read[one]):
+            differs = None if one in imports.written else project.differs(one, path)
+            if differs:
+                (reads.changed if is_set else reads.doubtful).append(name_of(one[0], path))
+            elif differs is None and is_set:
+                if (expected := checksum(own, path, folder.resolve())) is None:
+                    reads.doubtful.append(name_of(one[0], path))
+                else:
+                    reads.expected.append((one[0], path, expected))
+    return reads
 
 
 class _Module:
@@ -93,7 +108,7 @@ class _Project:
         """None for a module outside the project, and for one with a mistake, which the upload reports."""
         path = name.replace(".", "/")
         for file in (root / end for root in self._roots for end in (f"{path}/__init__.py", f"{path}.py")):
-            if name not in self.modules and path and file.is_file():
+            if name not in self.modules and path and "[" not in path and file.is_file():
                 try:
                     self.modules[name] = _Module(name, file)
                 except (SyntaxError, ValueError):
@@ -111,21 +126,32 @@ class _Project:
                     due += [loaded for statement in module.body for _, _, loaded in module.imports_in(statement)]
         return found
 
-    def differs(self, one: _Global) -> bool | None:
-        """Whether a global now differs from the literal that defines it. None if it has no such definition."""
-        module, name = one
-        loaded = sys.modules.get("__main__" if module == self.main else module)
+    def loaded(self, one: _Global) -> ModuleType | None:
+        """The module in this program, if it has the global."""
+        loaded = sys.modules.get("__main__" if one[0] == self.main else one[0])
         file = getattr(loaded, "__file__", None)
-        if file is None or name not in vars(loaded) or not Path(file).resolve().is_relative_to(self._roots[1]):
-            return False
-        match self.modules[module].by_name[name]:
+        is_own = file is not None and one[1] in vars(loaded) and Path(file).resolve().is_relative_to(self._roots[1])
+        return loaded if is_own else None
+
+    def differs(self, one: _Global, path: tuple[str, ...]) -> bool | None:
+        """Whether a part of a global now differs from the literal that defines it. None without such a definition."""
+        match self.modules[one[0]].by_name[one[1]]:
             case [ast.Assign([ast.Name()], value) | ast.AnnAssign(ast.Name(), _, ast.expr() as value)]:
                 try:
-                    literal, now = ast.literal_eval(value), vars(loaded)[name]
+                    literal = part_of(ast.literal_eval(value), path[1:])
+                    now = part_of(vars(self.loaded(one))[one[1]], path[1:])
                     return type(now) is not type(literal) or bool(now != literal)
                 except (ValueError, TypeError):
                     return None
         return None
+
+    def comes_from_arguments(self, one: _Global) -> bool:
+        """Whether the import computes the global from the command line."""
+        walk = _Walk(self)
+        for statement in self.modules[one[0]].by_name[one[1]]:
+            if not isinstance(statement, _DEFINITIONS):
+                walk.scan(one[0], statement)
+        return walk.reads_arguments
 
 
 class _Walk:
@@ -135,7 +161,9 @@ class _Walk:
         self._project = project
         self._followed: set[tuple[str, tuple[str, ...], bool]] = set()
         self._scanned: set[ast.AST] = set()
-        self.read: set[_Global] = set()
+        self.read: dict[_Global, set[tuple[str, ...]]] = defaultdict(set)
+        """The paths by which each global is read. Each begins with its name."""
+        self.reads_arguments = False
         self.written: set[_Global] = set()
         self.variables: set[str] = set()
         self.own_variables: set[str] = set()
@@ -157,11 +185,12 @@ class _Walk:
         imported = {name: path for name, path, _ in self._project.modules[module].imports_in(node)}
         for one in ast.walk(node):
             self._note_variable(one)
-            for path, writes in _uses(one):
-                if path[0] in imported:
-                    self.follow(imported[path[0]] + path[1:], writes=writes)
-                elif path[0] not in local:
-                    self._use(module, path, writes)
+            self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in _ARGUMENTS
+        for path, writes in _uses(node):
+            if path[0] in imported:
+                self.follow(imported[path[0]] + path[1:], writes=writes)
+            elif path[0] not in local:
+                self._use(module, path, writes)
 
     def _use(self, module: str, path: list[str], writes: bool) -> None:
         if (module, tuple(path[:8]), writes) in self._followed:  # the length ends a circle of imports
@@ -169,7 +198,7 @@ class _Walk:
         self._followed.add((module, tuple(path[:8]), writes))
         source = self._project.modules[module]
         statements = source.by_name[path[0]]
-        self.read.add((module, path[0]))
+        self.read[module, path[0]].add(tuple(path))
         if writes and not any(isinstance(statement, _IMPORTS) for statement in statements):
             self.written.add((module, path[0]))
         for statement in statements:
@@ -192,24 +221,40 @@ class _Walk:
                     self.own_variables.add(name)
 
 
-def _uses(node: ast.AST) -> Iterator[tuple[list[str], bool]]:
-    """The name with attributes that the node reads or changes, if there is one."""
-    if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in _CHANGES:
-        path, writes = _path(node.func.value), True
-    elif isinstance(node, ast.Attribute | ast.Subscript):
-        path, writes = _path(node), not isinstance(node.ctx, ast.Load)
-    else:
-        path, writes = [node.id] if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Load) else [], False
-    if path:
-        yield path, writes
+def _uses(code: ast.AST) -> Iterator[tuple[list[str], bool]]:
+    """The longest paths in the code, and whether it changes them."""
+    covered: set[ast.AST] = set()
+    for node in ast.walk(code):  # gives a node before its parts
+        path, writes = [], False
+        match node:
+            case ast.Call(ast.Attribute(owner, method)) if method in _CHANGES:
+                path, writes = _path(owner), True
+            case ast.Call(ast.Attribute(owner, "get") as method, [key, *_]) if _path(owner) and _key(key) != "[]":
+                yield [*_path(owner), _key(key)], False
+                covered.add(method)
+            case ast.Attribute(owner, _, context) | ast.Subscript(owner, _, context):
+                path, writes = _path(node), not isinstance(context, ast.Load)
+                covered.add(owner)
+            case ast.Name(name, ast.Load()):
+                path = [name]
+        if path and (writes or node not in covered):
+            yield path, writes
 
 
 def _path(node: ast.AST) -> list[str]:
-    """`a.b[0].c` gives a, b and c. Empty unless it begins with a name."""
-    if isinstance(node, ast.Name):
-        return [node.id]
-    inner = _path(node.value) if isinstance(node, ast.Attribute | ast.Subscript) else []
-    return [*inner, node.attr] if inner and isinstance(node, ast.Attribute) else inner
+    """`a.b[0][i]` gives `a`, `b`, `[0]` and `[]`. Empty unless it begins with a name."""
+    match node:
+        case ast.Name(name):
+            return [name]
+        case ast.Attribute(owner, name) if inner := _path(owner):
+            return [*inner, name]
+        case ast.Subscript(owner, key) if inner := _path(owner):
+            return [*inner, _key(key)]
+    return []
+
+
+def _key(node: ast.AST) -> str:
+    return repr([node.value] if isinstance(node, ast.Constant) and isinstance(node.value, str | int) else [])
 
 
 def _bound_in(node: ast.AST) -> set[str]:

@@ -5,6 +5,7 @@ import importlib
 import os
 from typing import Any
 
+from mobula import _globals
 from mobula._worker import libraries
 from mobula._worker.errors import TargetError
 
@@ -46,6 +47,10 @@ def resolve(target: str) -> Any:
         raise TargetError(
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
+    if names := _globals.differing(target, found):
+        raise ValueError(
+            f"The code reads {', '.join(names)}, which has another value in the program. {_globals.REMEDY}"
+        )
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()
     return member(found, path, f"The module {module_name} ({getattr(found, '__file__', None) or 'no file'})")
