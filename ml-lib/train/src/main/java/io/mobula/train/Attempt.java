@@ -34,6 +34,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -265,13 +266,14 @@ final class Attempt<R extends @Nullable Object> {
                 step, reports.values().stream().map(RankReport::metrics).toList());
     }
 
-    /** The rows that each rank's current report stands for. Empty unless all ranks read data sets. */
-    List<Long> rows() {
-        return reports.values().stream().allMatch(report -> report.rows().isPresent())
-                ? reports.values().stream()
-                        .map(report -> report.rows().getAsLong())
-                        .toList()
-                : List.of();
+    /** For each data set, the rows of each rank in the current step. Empty unless all ranks read equally many data sets. */
+    List<List<Long>> rows() {
+        List<List<Long>> ofRanks =
+                reports.values().stream().map(RankReport::rows).toList();
+        if (ofRanks.stream().map(List::size).distinct().count() != 1) return List.of();
+        return IntStream.range(0, ofRanks.getFirst().size())
+                .mapToObj(set -> ofRanks.stream().map(rows -> rows.get(set)).toList())
+                .toList();
     }
 
     /** How each rank has spent its time before the current report. */

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +36,10 @@ final class RankWorker implements Worker {
     private boolean hasRead;
     /** The number of the report that the loop waits in; 0 if it does not wait. Other threads read it. */
     private volatile long waiting;
-    /** The rows that the loop has read since its last report. A step that reads none keeps the earlier number. */
-    private OptionalLong rows = OptionalLong.empty();
 
-    private boolean hasReportedRows;
+    private final RowCounts batchedRows = new RowCounts();
+    /** Counted apart, because a share that was loaded once stays in use while the loop reads batches. */
+    private final RowCounts sharedRows = new RowCounts();
 
     RankWorker(Assignment assignment, Membership member, Mobula mobula) {
         this.assignment = assignment;
@@ -98,19 +99,14 @@ final class RankWorker implements Worker {
 
     @Override
     public <T> Batches<T> batches(Dataset<T> data, int batchRows) {
-        return Worker.super.batches(data, batchRows).counting(this::countRows);
+        return Worker.super.batches(data, batchRows).counting(rows -> batchedRows.add(data, rows));
     }
 
     @Override
     public <T> List<T> share(Dataset<T> data) {
         List<T> share = Worker.super.share(data);
-        countRows(share.size());
+        sharedRows.add(data, share.size());
         return share;
-    }
-
-    private void countRows(int more) {
-        rows = OptionalLong.of((hasReportedRows ? 0 : rows.orElse(0)) + more);
-        hasReportedRows = false;
     }
 
     private <T> T timeCheckpoint(Supplier<T> work) {
@@ -153,9 +149,10 @@ final class RankWorker implements Worker {
         long collectiveNanos = member.spentNanos();
         long computeNanos = Math.max(0, nowNanos - startNanos - collectiveNanos - checkpointNanos - reportNanos);
         var time = new TimeShares(computeNanos, collectiveNanos, checkpointNanos, reportNanos);
+        List<Long> rows = Stream.concat(batchedRows.report().stream(), sharedRows.report().stream())
+                .toList();
         var report = new RankReport(
                 rank(), step, Objects.requireNonNull(metrics, "The metrics of a report are null"), value, time, rows);
-        hasReportedRows = true;
         waiting = step;
         try {
             assignment.mailbox().callAsync(mailbox -> mailbox.report(report)).get();

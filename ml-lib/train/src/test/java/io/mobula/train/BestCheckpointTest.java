@@ -1,6 +1,7 @@
 package io.mobula.train;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -88,6 +89,35 @@ class BestCheckpointTest {
                 worker.report(mean(batch.rows(), SCORES[batch.epoch()]), 0);
             return 0;
         });
+    }
+
+    /** Trains on batches that give all ranks equally many rows, and validates on its share of three rows. */
+    private static TrainLoop<Integer> validating(double[]... steps) {
+        Dataset<Integer> training =
+                Dataset.ofRows(IntStream.range(0, 40).boxed().toList());
+        return worker -> {
+            List<Integer> rows = worker.share(THREE_ROWS);
+            for (double[] scores : steps) {
+                worker.batches(training, 20).epoch(0).forEach(_ -> {});
+                worker.report(mean(rows, scores), 0);
+            }
+            return 0;
+        };
+    }
+
+    @Test
+    void theRowsOfTrainingDoNotDecideAboutAMetricOfValidation() {
+        assertEquals(Optional.empty(), best(2, validating(SCORES)));
+        assertTrue(kept().contains(2L), kept().toString());
+
+        assertEquals(
+                5,
+                best(2, validating(new double[] {0.9, 0.8, 0.7})).orElseThrow().step());
+    }
+
+    @Test
+    void aRankWithRowsOnlyForTrainingDoesNotCount() {
+        assertBestOfAllRows(4, validating(SCORES));
     }
 
     @Test

@@ -9,8 +9,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ObjectReleasedException;
 import io.mobula.train.progress.TimeShares;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,7 +24,7 @@ class MailboxTest {
             var mailbox = new Mailbox();
             ObjectRef<byte[]> value = mobula.put(new byte[] {1});
             var waits = mailbox.report(new RankReport(
-                            0, 1, new Epoch(1), Optional.of(value), new TimeShares(0, 0, 0, 0), OptionalLong.empty()))
+                            0, 1, new Epoch(1), Optional.of(value), new TimeShares(0, 0, 0, 0), List.of()))
                     .toCompletableFuture();
             assertEquals(1, value.get().length);
             mailbox.release(1);

@@ -190,7 +190,7 @@ public final class CheckpointStore implements AutoCloseable {
         if (steps.size() <= 1)
             return all.stream().filter(one -> steps.contains(one.step())).findFirst();
         LOG.warn(
-                "Run {} has no best checkpoint: its ranks disagree about the steps {}, and their numbers of rows are unknown. These checkpoints are in {}. Combine the metric with collective() before the report, or read the rows from a Dataset",
+                "Run {} has no best checkpoint: its ranks disagree about the steps {}, and the numbers of rows behind the metric are unknown. These checkpoints are in {}. Combine the metric with collective() before the report",
                 run,
                 steps,
                 folder);

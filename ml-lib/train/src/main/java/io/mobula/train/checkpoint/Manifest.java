@@ -15,7 +15,8 @@ import java.util.zip.CRC32C;
  * <p>The first word of a line names its field. A reader skips the lines that it does not know. A field that a reader must
  * not miss needs another number in the title.
  *
- * @param metricOfRanks the value of each rank, if the values differ and their weights are unknown; otherwise empty
+ * @param metricOfRanks the values between which the metric lies if the weights of the ranks are unknown: that of each
+ *     rank, or the mean for each data set. Otherwise empty
  * @param parts in the order of their ranks
  */
 record Manifest(

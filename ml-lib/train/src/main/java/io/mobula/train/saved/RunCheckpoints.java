@@ -93,19 +93,24 @@ public final class RunCheckpoints implements AutoCloseable {
     /**
      * Keeps a checkpoint in memory and writes it to the folder. Returns the error if the folder does not accept it.
      *
-     * @param rows the weight of each rank's metrics; empty if the weights are unknown
+     * @param rows for each data set, the weight of each rank's metrics; empty if the weights are unknown
      */
     public Optional<CheckpointException> commit(
-            long step, List<Record> metrics, List<Long> rows, SortedMap<Integer, byte[]> parts) {
+            long step, List<Record> metrics, List<List<Long>> rows, SortedMap<Integer, byte[]> parts) {
         OptionalDouble metric =
                 policy.isEmpty() ? OptionalDouble.empty() : policy.get().rank(metrics);
         List<Double> values = metric.isEmpty() ? List.of() : differentValues(metrics);
-        if (!values.isEmpty() && rows.stream().distinct().count() > 1) metric = OptionalDouble.of(mean(values, rows));
+        if (!values.isEmpty() && !rows.isEmpty()) {
+            List<Double> means = finiteMeans(values, rows);
+            if (!means.isEmpty())
+                metric = means.stream().mapToDouble(Double::doubleValue).average();
+            values = means.stream().distinct().count() > 1 ? means : List.of();
+        }
         metric.ifPresent(mean -> warnOnce(step, mean));
         newest = new Saved(step, parts);
         if (store == null) return Optional.empty();
         try {
-            store.commit(step, metric, rows.isEmpty() ? values : List.of(), parts);
+            store.commit(step, metric, values, parts);
             return Optional.empty();
         } catch (CheckpointException e) {
             return Optional.of(e);
@@ -118,6 +123,14 @@ public final class RunCheckpoints implements AutoCloseable {
                 .map(own -> policy.orElseThrow().rank(List.of(own)).orElseThrow())
                 .toList();
         return values.stream().distinct().count() > 1 ? values : List.of();
+    }
+
+    /** The metric may be about any of the data sets. A rank without rows of that one often reports NaN, which rules out the others. */
+    private static List<Double> finiteMeans(List<Double> values, List<List<Long>> rows) {
+        return rows.stream()
+                .map(set -> mean(values, set))
+                .filter(Double::isFinite)
+                .toList();
     }
 
     /** Ignores a rank without rows, whose value is often NaN. */
