@@ -168,6 +168,24 @@ class ChangedSweepTest {
     }
 
     @Test
+    void aFileAlsoCountsIfARelativeTextOrAUriNamesIt() throws IOException {
+        Path first = Files.writeString(folder.resolve("first.csv"), "1");
+        Path second = Files.writeString(folder.resolve("second"), "1");
+        String text = Path.of("").toAbsolutePath().relativize(first).toString();
+        var uri = second.toUri();
+        Trainable<Config, Epoch> code =
+                (_, trial) -> trial.report(new Epoch(0, (double) Files.size(Path.of(text)) + Files.size(Path.of(uri))));
+        grid(1).resume().fit(mobula, "s", code);
+        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
+
+        Files.writeString(first, "22");
+        assertEquals(List.of("trial-00: the file " + text + " has changed"), grid(1).changes(mobula, "s", code));
+        Files.writeString(first, "1");
+        Files.writeString(second, "22");
+        assertEquals(List.of("trial-00: the file " + second + " has changed"), grid(1).changes(mobula, "s", code));
+    }
+
+    @Test
     void anEditedChoiceRepeatsOnlyItsTrials() {
         var code = scaled(trace, 1);
         grid(1, 2, 9).resume().fit(mobula, "s", code);

@@ -20,6 +20,7 @@ import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,9 @@ final class WorkReader {
 
     private static final int MAX_PATH_CHARS = 300;
 
+    /** A text such as {@code data/train.csv}. */
+    private static final Pattern FILE_NAME = Pattern.compile("[^\\n:\\x00]*\\.[A-Za-z][A-Za-z0-9]{0,9}");
+
     private final Mobula mobula;
     private final ContentDigests digests;
     private final Method function;
@@ -52,6 +57,9 @@ final class WorkReader {
     private final Set<Class<?>> classes = new HashSet<>();
     private final NavigableMap<String, String> files = new TreeMap<>();
     private final Set<File> paths = new TreeSet<>();
+    /** The texts that may be relative paths. */
+    private final Set<File> fileNames = new TreeSet<>();
+
     private final Map<String, String> labels = new HashMap<>();
     private StoredFingerprint facts = StoredFingerprint.EMPTY;
     private int captured;
@@ -71,6 +79,9 @@ final class WorkReader {
             if (Body.isBody(work)) addBody(Body.of(work));
             else addValue("the object that has the code", work);
             addCode();
+            // Many such texts are data, such as addresses. Named parts are for Python, which has its own working
+            // folder.
+            if (paths.size() + fileNames.size() <= MAX_NAMED_FILES) paths.addAll(fileNames);
         }
         addFiles();
         addPaths();
@@ -124,9 +135,17 @@ final class WorkReader {
             case Path path -> paths.add(new File(path.toString()));
             case File file -> paths.add(file);
             case String text when text.startsWith("/") && text.length() <= MAX_PATH_CHARS -> paths.add(new File(text));
+            case String text when mayBeRelativePath(text) -> fileNames.add(new File(text));
+            case URI uri when "file".equals(uri.getScheme()) && !uri.isOpaque() -> paths.add(new File(uri.getPath()));
             default -> {}
         }
         return part;
+    }
+
+    private boolean mayBeRelativePath(String text) {
+        return fileNames.size() <= MAX_NAMED_FILES
+                && text.length() <= MAX_PATH_CHARS
+                && FILE_NAME.matcher(text).matches();
     }
 
     /** The analysis does not follow calls through Mobula's interfaces, so each class with the function is a root too. */
