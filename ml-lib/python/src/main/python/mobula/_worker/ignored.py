@@ -3,6 +3,7 @@
 `IgnoredPaths` lists them in Java. A project without that list pays nothing.
 """
 
+import contextlib
 import os
 import sys
 from collections.abc import Iterator, Sequence
@@ -16,6 +17,9 @@ _EVENTS = frozenset((*_LISTINGS, "open", "glob.glob/2", "pathlib.Path.glob", "pa
 
 _paths: dict[str, list[str]] = {}
 """The ignored paths for each copy of the project. That of a folder ends with a slash."""
+
+_cleared: set[str] = set()
+"""The folders that the code has removed, and so would be empty on the user's machine too."""
 
 
 class IgnoredFileError(RuntimeError):
@@ -36,6 +40,9 @@ def guard(folder: str) -> None:
 
 
 def _check(event: str, arguments: tuple[Any, ...]) -> None:
+    if event == "shutil.rmtree":
+        with contextlib.suppress(OSError, TypeError):
+            _cleared.add(os.path.realpath(os.fsdecode(arguments[0])))
     if event not in _EVENTS or isinstance(arguments[0], int):
         return
     if event == "open" and arguments[2] & (os.O_CREAT | os.O_WRONLY):
@@ -46,16 +53,31 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         return  # the working folder is gone
     for parts, path, folder in _candidates(wanted):
         names = path.rstrip("/").split("/")
+        is_inside = parts[: len(names)] == names
         if event == "open" or event in _LISTINGS:
             is_beside = event != "open" and parts == names[:-1] and _is_called_by_project(sys._getframe(1))
-            is_reached = is_beside or parts[: len(names)] == names
+            is_reached = is_beside or is_inside
         else:
             is_reached = _reaches(parts, names, path.endswith("/"))
-        if is_reached and not os.path.lexists(folder + path):  # the run may have made it anew
+        is_missing = is_reached and not os.path.lexists(folder + path)  # the run may have made it anew
+        searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
+        if is_missing or (searches and _is_empty_stand_in(folder + path)):
             raise IgnoredFileError(
                 f"The code looks for {path}, which was not sent because .gitignore names it. In .mobulaignore,"
                 f" the line !/{path} sends it, and the line /{path} lets the code run without it"
             )
+
+
+def _is_empty_stand_in(folder: str) -> bool:
+    """Whether the folder is only there because of a call such as `makedirs(folder, exist_ok=True)`."""
+    if not os.path.isdir(folder) or os.path.realpath(folder) in _cleared:
+        return False
+    descriptor = os.open(folder, os.O_RDONLY)  # listing the path would call the hook again
+    try:
+        with os.scandir(descriptor) as entries:
+            return next(entries, None) is None
+    finally:
+        os.close(descriptor)
 
 
 def _wanted(event: str, arguments: tuple[Any, ...]) -> str:
