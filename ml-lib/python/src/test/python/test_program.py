@@ -14,6 +14,7 @@ import pytest
 
 import mobula
 from mobula._client import cluster, starter
+from mobula._worker.flow import describe
 
 STARTED = {"id": "job-1", "state": "succeeded", "run": "flow-1", "mistakes": [], "notes": [], "output": []}
 FLOW = """
@@ -236,3 +237,10 @@ def test_a_workflow_from_a_notebook_is_refused_with_the_remedy(server, monkeypat
     cell = "import mobula\n@mobula.workflow\ndef flow(w): pass\nmobula.connect().start(flow)"
     with pytest.raises(TypeError, match="Code from a notebook or a prompt cannot be imported"):
         exec(cell, vars(sys.modules["__main__"]))
+
+
+def test_a_missing_package_names_the_file_that_lists_the_packages(project, monkeypatch):
+    folder = project({"needy.py": "import not_installed", "requirements.txt": "six"})
+    monkeypatch.chdir(folder)
+    monkeypatch.syspath_prepend(folder)
+    assert "from the requirements.txt in or above" in describe("needy:flow")["mistake"]["message"]

@@ -23,6 +23,9 @@ from typing import Any
 FILE = ".mobula-globals.json"
 REMEDY = "Workers import the module anew, without the main program and its arguments. Pass the value as an argument"
 
+Expected = tuple[str, tuple[str, ...], str]
+"""A module, a path that begins with one of its globals, and the checksum of the value there."""
+
 _MISSING = ("missing",)
 _MODULES_WITH_EXACT_REPR = ("datetime", "decimal", "fractions", "uuid")
 _CHECKSUM_DIGITS = 4
@@ -58,7 +61,7 @@ def _text(value: Any, folder: str) -> str:
     if isinstance(value, enum.Enum):
         return f"{kind.__name__}.{value.name}"
     if isinstance(value, str | os.PathLike):
-        return repr(os.fspath(value)).replace(folder, "")  # a worker has the project in another folder
+        return _without_folder(os.fsdecode(value), folder)
     if kind in (type(None), bool, int, float, complex, bytes, range) or kind.__module__ in _MODULES_WITH_EXACT_REPR:
         return repr(value)
     if kind.__module__ == "numpy" and hasattr(value, "tobytes") and not value.dtype.hasobject:
@@ -71,6 +74,12 @@ def _text(value: Any, folder: str) -> str:
     if isinstance(value, types.FunctionType):
         return value.__qualname__
     return f"{value.__name__ if isinstance(value, type) else kind.__name__}{_text(_fields(value, folder), folder)}"
+
+
+def _without_folder(text: str, folder: str) -> str:
+    """A worker has the project in another folder."""
+    real = os.path.realpath(text) if os.path.isabs(text) and "\0" not in text else text
+    return repr(real if real.startswith(folder) else text).replace(folder, "")
 
 
 def _fields(value: Any, folder: str) -> Mapping[str, Any]:
@@ -94,18 +103,20 @@ def name_of(module: str, path: Sequence[str]) -> str:
 
 
 @functools.cache
-def differing(target: str, imported: types.ModuleType) -> list[str]:
+def differing(target: str, file: str | None) -> list[str]:
     """The globals that the target reads, and that have another value here than in the program that has sent it.
 
-    Only the first call for a target compares, because the code may change its globals later.
+    The file is that of the target's module. Only the first call compares, because the code may change them later.
     """
-    file = getattr(imported, "__file__", None)
     folders = Path(file).resolve().parents[: target.partition(":")[0].count(".") + 3] if file else ()
     folder = next((one for one in folders if (one / FILE).is_file()), None)
-    if folder is None:
-        return []
+    return [] if folder is None else unlike(json.loads((folder / FILE).read_bytes()).get(target, []), folder)
+
+
+def unlike(expected: Sequence[Expected], folder: Path) -> list[str]:
+    """The names of the globals that have another value in this process."""
     return [
         name_of(module, path)
-        for module, path, expected in json.loads((folder / FILE).read_bytes()).get(target, [])
-        if checksum(importlib.import_module(module), path, folder) != expected
+        for module, path, wanted in expected
+        if checksum(importlib.import_module(module), path, folder) != wanted
     ]

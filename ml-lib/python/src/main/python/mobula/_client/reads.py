@@ -9,7 +9,7 @@ from pathlib import Path
 from types import ModuleType
 from typing import NamedTuple
 
-from mobula._globals import checksum, name_of, part_of
+from mobula._globals import Expected, checksum, name_of, part_of
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
@@ -28,20 +28,15 @@ class Reads(NamedTuple):
     """The globals that the main program has certainly changed."""
     doubtful: list[str]
     """The globals that it may have changed, and that cannot be compared."""
-    expected: list[tuple[str, tuple[str, ...], str]]
+    expected: list[Expected]
     """The other globals that it may have changed: the module, the path and the checksum that a worker must find."""
 
 
 def reads_of(target: str, folder: Path) -> Reads:
     """Follows the names in the function `module:name` through the modules in the folder. Runs none of their code."""
     project = _Project(folder)
-    module, _, name = target.partition(":")
-    code, imports, program = _Walk(project), _Walk(project), _Walk(project)
-    code.follow([*module.split("."), *name.split(".")])
-    for loaded in project.imported_by(module):
-        for statement in project.modules[loaded].body:
-            for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
-                imports.scan(loaded, part)
+    module = target.partition(":")[0]
+    (code, imports), program = _walks(project, target), _Walk(project)
     if project.main is not None and (main := project.read(project.main)):
         is_imported = project.main in project.imported_by(module)
         statements = main.guarded + ([] if is_imported else main.body)
@@ -64,6 +59,50 @@ def reads_of(target: str, folder: Path) -> Reads:
                 else:
                     reads.expected.append((one[0], path, expected))
     return reads
+
+
+class WorkflowGlobals:
+    """The globals that a workflow changes, in its function or in an import that a task's worker does not repeat."""
+
+    def __init__(self, target: str, folder: Path) -> None:
+        """Call it before the function runs."""
+        self._project, self._folder = _Project(folder), folder
+        code, self._imports = _walks(self._project, target)
+        self._at_start = {(one, path): self._checksum(one, path) for one in code.written for path in code.read[one]}
+        self._suspects: dict[str, list[tuple[_Global, tuple[str, ...], bool]]] = {}
+
+    def expected_by(self, task: str) -> list[Expected]:
+        """The values that the task's worker must have."""
+        if task not in self._suspects:
+            code, imports = _walks(self._project, task)
+            by_import = self._imports.written - imports.written
+            self._suspects[task] = [
+                (one, path, one in by_import)
+                for one in sorted(code.read.keys() - code.written)
+                for path in sorted(code.read[one])
+                if one in by_import or (one, path) in self._at_start
+            ]
+        return [
+            (one[0], path, now)
+            for one, path, is_by_import in self._suspects[task]
+            if (now := self._checksum(one, path)) and (is_by_import or now != self._at_start[one, path])
+        ]
+
+    def _checksum(self, one: _Global, path: tuple[str, ...]) -> str | None:
+        module = self._project.loaded(one)
+        return None if module is None else checksum(module, path, self._folder)
+
+
+def _walks(project: "_Project", target: str) -> tuple["_Walk", "_Walk"]:
+    """The code of `module:name`, and the code that the import of the module runs."""
+    module, _, name = target.partition(":")
+    code, imports = _Walk(project), _Walk(project)
+    code.follow([*module.split("."), *name.split(".")])
+    for loaded in project.imported_by(module):
+        for statement in project.modules[loaded].body:
+            for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
+                imports.scan(loaded, part)
+    return code, imports
 
 
 class _Module:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime, timedelta, timezone
 from typing import Any, Concatenate, NoReturn, ParamSpec, TypeVar
 
+from mobula._client.reads import WorkflowGlobals
 from mobula._errors import StepFailed
 from mobula._flow.code_hash import code_hash, project_roots
 from mobula._flow.digest import digest
@@ -28,9 +29,12 @@ class Steps:
     its recorded result. So the code between steps must do the same each time.
     """
 
-    def __init__(self, run_id: str, options: Mapping[str, object] | None = None) -> None:
+    def __init__(
+        self, run_id: str, options: Mapping[str, object] | None = None, changed: WorkflowGlobals | None = None
+    ) -> None:
         self.run_id = run_id
         self._options = dict(options or {})
+        self._changed = changed
         self._thread = threading.get_ident()
 
     def options(
@@ -66,7 +70,7 @@ class Steps:
             concurrency,
         )
         changes = {name: value for name, value in zip(_OPTIONS, given, strict=True) if value is not None}
-        return Steps(self.run_id, self._options | changes)
+        return Steps(self.run_id, self._options | changes, self._changed)
 
     def task(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Calls the function on a node, at least once. Raises StepFailed if no attempt succeeds."""
@@ -129,7 +133,9 @@ class Steps:
             "itemDigests": [digest(item, roots) for item in items],
         }
         may_share = bool(items) and arguments != ((), {})
-        return self._step(kind, name, {"call": call}, *(pickled(value, may_share) for value in (arguments, *items)))
+        expected = self._changed.expected_by(target) if self._changed else []
+        sent = (*arguments, expected) if expected else arguments
+        return self._step(kind, name, {"call": call}, *(pickled(value, may_share) for value in (sent, *items)))
 
     def _step(self, kind: str, name: str, facts: Mapping[str, object], *values: object) -> Any:
         self._check_thread()

@@ -1,19 +1,23 @@
 """The roles of durable workflows: the workflow's function, and one of its tasks."""
 
+import functools
 import inspect
 import os
 import traceback
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from mobula import _globals
+from mobula._client.reads import WorkflowGlobals
 from mobula._errors import StepFailed
 from mobula._flow.code_hash import project_roots
 from mobula._flow.plain import for_any_language, for_python, is_json
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
-from mobula._worker import ask, resolve
+from mobula._worker import ask, folders, resolve
 
+_LISTS = ("pyproject.toml", "requirements.txt")
 _TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
 
 
@@ -31,16 +35,34 @@ def describe(target: str) -> dict[str, object]:
 
 def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
     project_roots()  # before the user's code can change the working folder
+    workflow = _load(target)
     try:
-        return for_any_language(_load(target)(Steps(run_id), **(inputs or {})))
+        return for_any_language(workflow(Steps(run_id, None, _changed_by(target)), **(inputs or {})))
     except StepFailed as failure:
         if "_number" in failure.__dict__:
             ask("rethrow", failure.__dict__["_number"])  # Java's own exception tells a retry which steps to repeat
         raise
 
 
-def task(target: str, arguments: tuple[Sequence[object], Mapping[str, object]], *item: object) -> object:
-    result = resolve(target)(*item, *arguments[0], **arguments[1])
+@functools.cache
+def _changed_by(workflow: str) -> WorkflowGlobals:
+    """A code replay in the same worker must still know the values of the import."""
+    return WorkflowGlobals(workflow, _project_folder())
+
+
+def _project_folder() -> Path:
+    return Path(folders.current or ".").resolve()
+
+
+def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
+    """The arguments are those by position, those by name, and perhaps the globals that the workflow has changed."""
+    function = resolve(target)
+    if arguments[2:] and (names := _globals.unlike(arguments[2], _project_folder())):
+        raise ValueError(
+            f"The task reads {', '.join(names)}, which has another value in the workflow. A task runs in another"
+            " process, and imports only its own module. Pass the value as an argument"
+        )
+    result = function(*item, *arguments[0], **arguments[1])
     if inspect.iscoroutine(result):
         import asyncio
 
@@ -75,5 +97,9 @@ def _mistake(error: BaseException | None) -> dict[str, object] | None:
         if Path(file).is_file() and Path(file).resolve().is_relative_to(Path.cwd()) and "/mobula/_" not in file:
             message = error.msg if isinstance(error, SyntaxError) else error
             text = f"{type(error).__name__}: {message}"
+            if isinstance(error, ModuleNotFoundError) and (lists := [one for one in _LISTS if os.path.isfile(one)]):
+                text += (
+                    f". The packages come from the {' or '.join(lists)} in or above the project's folder. Add it there"
+                )
             return {"file": os.path.relpath(file), "line": line or 1, "column": column, "message": text}
     return _mistake(error.__cause__ or error.__context__)

@@ -47,7 +47,7 @@ def resolve(target: str) -> Any:
         raise TargetError(
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
-    if names := _globals.differing(target, found):
+    if names := _globals.differing(target, getattr(found, "__file__", None)):
         raise ValueError(
             f"The code reads {', '.join(names)}, which has another value in the program. {_globals.REMEDY}"
         )

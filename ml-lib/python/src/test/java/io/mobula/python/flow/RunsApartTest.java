@@ -107,6 +107,36 @@ class RunsApartTest {
     }
 
     @Test
+    void aTaskFailsIfItWouldMissAGlobalThatItsWorkflowHasChanged() throws IOException {
+        Path project = Files.createDirectory(folder.resolve("project"));
+        Files.writeString(project.resolve("config.py"), "RATE = 1\nSIZE = 1");
+        Files.writeString(project.resolve("tasks.py"), """
+                import config
+                def rate(): return config.RATE
+                def size(): return config.SIZE
+                """);
+        Files.writeString(project.resolve("job.py"), """
+                import config, mobula, tasks
+                config.RATE = 5
+                def own_rate(): return config.RATE
+                def outcome(w, name, task):
+                    try: return w.options(retry=0).task(name, task)
+                    except mobula.StepFailed as failure: return str(failure).partition("reads ")[2].partition(",")[0]
+                @mobula.workflow
+                def flow(w):
+                    before = [outcome(w, "rate", tasks.rate), outcome(w, "own", own_rate), outcome(w, "a", tasks.size)]
+                    config.SIZE = 7
+                    return before + [outcome(w, "b", tasks.size)]
+                """);
+        try (Mobula mobula = connect("home")) {
+            var run = Workflows.on(mobula)
+                    .start(Python.project(project, "python3").workflow("job:flow"), Map.of());
+
+            assertEquals(List.of("config.RATE", 5L, 1L, "config.SIZE"), run.result());
+        }
+    }
+
+    @Test
     void aFileThatATaskKeepsOpenHasItsTextWhenTheTaskEnds() throws Exception {
         for (String name : List.of("first", "second")) {
             CODE.function("apart:note").call(Void.class, folder.resolve(name).toString());
