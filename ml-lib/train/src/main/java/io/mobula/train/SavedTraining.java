@@ -57,7 +57,7 @@ final class SavedTraining<R extends @Nullable Object> {
         NamedRun shared = NamedRun.shared(mobula, TrainProgress.KIND, name);
         this.run = mode == Trainer.Mode.DETACHED ? shared : shared.inCurrentStep();
         this.ifChanged = ifChanged;
-        this.facts = WorkFacts.of(mobula, loop, TrainLoop.class);
+        this.facts = WorkFacts.of(mobula, loop, TrainLoop.class).against(run.find());
     }
 
     List<String> changes() {

@@ -67,13 +67,14 @@ final class SavedSweeps<C, M> {
     }
 
     List<String> changes(Trainable<C, M> trainable) {
-        return named().find()
-                .map(run -> read(run.data()))
+        Optional<FoundRun> saved = named().find();
+        return saved.map(run -> read(run.data()))
                 .map(history -> new SweepChanges<>(
                         mobula,
                         history,
-                        Optional.of(
-                                WorkFacts.of(mobula, trainable, Trainable.class).after(history.fingerprint()))))
+                        Optional.of(WorkFacts.of(mobula, trainable, Trainable.class)
+                                .against(saved)
+                                .after(history.fingerprint()))))
                 .map(SweepChanges::lines)
                 .orElse(List.of());
     }
@@ -85,8 +86,9 @@ final class SavedSweeps<C, M> {
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
     WatchedSweep<C, M> start(SweepSetup<C, M> given) {
         NamedRun named = named();
-        WorkFacts trainable = WorkFacts.of(mobula, given.trainable(), Trainable.class);
+        WorkFacts facts = WorkFacts.of(mobula, given.trainable(), Trainable.class);
         Optional<FoundRun> run = named.find();
+        WorkFacts trainable = facts.against(run);
         if (DryStart.isOn()) run.ifPresent(found -> endDryStartIfChanged(found, trainable));
         // The checks come before the claim, so that a refused program changes nothing.
         Optional<Decision<C, M>> known = run.map(found -> decide(found, read(found.data()), trainable));

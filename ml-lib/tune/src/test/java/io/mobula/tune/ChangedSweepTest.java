@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -183,6 +184,39 @@ class ChangedSweepTest {
         Files.writeString(first, "1");
         Files.writeString(second, "22");
         assertEquals(List.of("trial-00: the file " + second + " has changed"), grid(1).changes(mobula, "s", code));
+    }
+
+    @Test
+    void aCapturedFolderCountsByItsFilesOfData() throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        Path first = Files.writeString(data.resolve("1.csv"), "1");
+        Trainable<Config, Epoch> code =
+                (_, trial) -> trial.report(new Epoch(0, (double) Files.size(data.resolve("1.csv"))));
+        grid(1).resume().fit(mobula, "s", code);
+        var changed = List.of("trial-00: the folder " + data + " has changed");
+
+        Files.writeString(first, "1");
+        Files.writeString(data.resolve("report.txt"), "best");
+        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
+        Files.writeString(first, "2");
+        assertEquals(changed, grid(1).changes(mobula, "s", code));
+        grid(1).ifChanged(IfChanged.REPEAT).fit(mobula, "s", code);
+        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
+        Files.writeString(data.resolve("2.csv"), "3");
+        assertEquals(changed, grid(1).changes(mobula, "s", code));
+    }
+
+    @Test
+    void aFolderToWhichTheTrialsWriteDoesNotCount() throws IOException {
+        Path results = Files.createDirectory(folder.resolve("results"));
+        Files.setLastModifiedTime(Files.writeString(results.resolve("old.bin"), "0"), FileTime.fromMillis(0));
+        Trainable<Config, Epoch> code = (_, trial) -> {
+            Files.setLastModifiedTime(Files.writeString(results.resolve("new.bin"), "1"), FileTime.fromMillis(1));
+            trial.report(new Epoch(0, 1.0));
+        };
+        grid(1).resume().fit(mobula, "s", code);
+        Files.writeString(results.resolve("best.bin"), "1");
+        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
     }
 
     @Test

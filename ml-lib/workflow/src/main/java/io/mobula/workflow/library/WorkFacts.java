@@ -1,6 +1,7 @@
 package io.mobula.workflow.library;
 
 import io.mobula.api.Mobula;
+import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import java.io.Serializable;
@@ -8,25 +9,55 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The fingerprint of a trainable or a training loop: its code, its captured values and their files.
- *
- * @param labels the words for facts whose stored names must not depend on the compiler's options or show a text
  */
-public record WorkFacts(StoredFingerprint fingerprint, Map<String, String> labels) {
+public final class WorkFacts {
     /** The text of a captured path without contents. The work may write that file itself, so it never counts. */
     static final String NO_INPUT = "no input";
 
     /** Begins the name of the fact of a captured path. */
     static final String PATH = "the path ";
 
+    private final StoredFingerprint fingerprint;
+    /** The words for facts whose stored names must not depend on the compiler's options or show a text. */
+    private final Map<String, String> labels;
+    /** By the names of their facts. */
+    private final Map<String, CapturedFolder> folders;
+    /** When the saved work last ended, if that is known. */
+    private final OptionalLong endMillis;
+
+    WorkFacts(
+            StoredFingerprint fingerprint,
+            Map<String, String> labels,
+            Map<String, CapturedFolder> folders,
+            OptionalLong endMillis) {
+        this.fingerprint = fingerprint;
+        this.labels = labels;
+        this.folders = folders;
+        this.endMillis = endMillis;
+    }
+
     /** @param function the interface with the method that runs the work */
     public static WorkFacts of(Mobula mobula, Serializable work, Class<?> function) {
         return new WorkReader(mobula, work.getClass().getClassLoader(), function).read(work);
+    }
+
+    public StoredFingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    /** These facts, to be compared with those of a saved run. Find the run before a claim changes its state. */
+    public WorkFacts against(Optional<FoundRun> saved) {
+        Optional<RunSummary> ended =
+                saved.map(FoundRun::whenFound).filter(run -> run.state().hasEnded());
+        return ended.map(run -> new WorkFacts(fingerprint, labels, folders, OptionalLong.of(run.changedMillis())))
+                .orElse(this);
     }
 
     /** These facts for a later start. A captured path counts only if it had contents before, and has them now. */
@@ -35,11 +66,15 @@ public record WorkFacts(StoredFingerprint fingerprint, Map<String, String> label
         for (Fact before : lastStart.orElse(StoredFingerprint.EMPTY).facts()) {
             if (!before.name().startsWith(PATH)) continue;
             for (Fact now : fingerprint.facts())
-                if (now.name().equals(before.name())
-                        && (now.text().equals(NO_INPUT) || before.text().equals(NO_INPUT)))
-                    aligned = aligned.with(before);
+                if (now.name().equals(before.name()) && !mayDiffer(before, now)) aligned = aligned.with(before);
         }
-        return new WorkFacts(aligned, labels);
+        return new WorkFacts(aligned, labels, folders, endMillis);
+    }
+
+    private boolean mayDiffer(Fact before, Fact now) {
+        if (now.text().equals(NO_INPUT) || before.text().equals(NO_INPUT)) return false;
+        CapturedFolder folder = folders.get(now.name());
+        return folder == null || folder.differsFrom(before.text(), endMillis);
     }
 
     /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. */

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the {@link WorkFacts} of one trainable or loop. The names of the facts are stored, so they never change. */
 final class WorkReader {
     /** More files of one kind share one fact, so that the fingerprint fits into a transaction. */
-    private static final int MAX_NAMED_FILES = 200;
+    static final int MAX_NAMED_FILES = 200;
 
     private static final int MAX_PATH_CHARS = 300;
 
@@ -61,6 +62,7 @@ final class WorkReader {
     private final Set<File> fileNames = new TreeSet<>();
 
     private final Map<String, String> labels = new HashMap<>();
+    private final Map<String, CapturedFolder> folders = new HashMap<>();
     private StoredFingerprint facts = StoredFingerprint.EMPTY;
     private int captured;
 
@@ -85,7 +87,7 @@ final class WorkReader {
         }
         addFiles();
         addPaths();
-        return new WorkFacts(facts, labels);
+        return new WorkFacts(facts, labels, folders, OptionalLong.empty());
     }
 
     private void addBody(Body body) {
@@ -194,10 +196,13 @@ final class WorkReader {
         }
         for (File file : paths) {
             String name = WorkFacts.PATH + ValueText.hash(file.toString());
-            labels.put(name, "the file " + file);
-            facts = contents(file)
-                    .map(hash -> facts.withDigest(name, hash))
-                    .orElseGet(() -> facts.with(new StoredFingerprint.Fact("", name, false, WorkFacts.NO_INPUT)));
+            Optional<CapturedFolder> folder =
+                    file.isDirectory() ? CapturedFolder.at(RunStorage.of(mobula), file.toPath()) : Optional.empty();
+            folder.ifPresent(found -> folders.put(name, found));
+            labels.put(name, (folder.isPresent() ? "the folder " : "the file ") + file);
+            Optional<String> text =
+                    folder.map(CapturedFolder::text).or(() -> contents(file).map(ValueText::hash));
+            facts = facts.with(new StoredFingerprint.Fact("", name, text.isPresent(), text.orElse(WorkFacts.NO_INPUT)));
         }
     }
 

@@ -1,0 +1,102 @@
+package io.mobula.workflow.library;
+
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.ValueText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files of a folder that a trainable or a training loop has captured. The folder may hold data or get results, so a
+ * difference counts only if it has come about while the work was not running (ADR 107).
+ *
+ * <p>Its stored text has a hash of the files, the time of the newest one, and their types.
+ */
+record CapturedFolder(RunStorage storage, Path folder, List<Entry> files) {
+    private static final int MAX_ENTRIES = 20_000;
+    private static final int MAX_TYPES = 50;
+
+    /** The clock of a file system may be behind by one tick of the kernel. */
+    private static final long TICK_MILLIS = 10;
+
+    record Entry(String name, long sizeBytes, long changedMillis) {
+        /** The suffix of the name, such as {@code .csv}; only the dot if the name has none. */
+        String type() {
+            String suffix = name.substring(name.lastIndexOf('.') + 1);
+            return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
+        }
+    }
+
+    /** Empty unless the path is a readable folder with files, and within the limit. Hidden files do not count. */
+    static Optional<CapturedFolder> at(RunStorage storage, Path folder) {
+        if (!Files.isDirectory(folder) || folder.getFileName() == null) return Optional.empty();
+        try (Stream<Path> walk = Files.walk(folder.toRealPath())) {
+            List<Path> paths = walk.limit(MAX_ENTRIES + 1L).sorted().toList();
+            if (paths.size() > MAX_ENTRIES) return Optional.empty();
+            var files = new ArrayList<Entry>();
+            for (Path path : paths) {
+                String name = paths.getFirst().relativize(path).toString();
+                if (Files.isRegularFile(path) && !("/" + name).contains("/."))
+                    files.add(new Entry(
+                            name,
+                            Files.size(path),
+                            Files.getLastModifiedTime(path).toMillis()));
+            }
+            return files.isEmpty() ? Optional.empty() : Optional.of(new CapturedFolder(storage, folder, files));
+        } catch (IOException | UncheckedIOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    String text() {
+        Set<String> types = files.stream().map(Entry::type).collect(Collectors.toCollection(TreeSet::new));
+        List<String> stored = types.stream().limit(MAX_TYPES).toList();
+        long newestMillis = files.stream().mapToLong(Entry::changedMillis).max().orElseThrow();
+        return hash(stored) + " " + newestMillis + " " + String.join(" ", stored);
+    }
+
+    /**
+     * Whether the data differs from the stored text. Files of new types do not count, such as a report beside the data.
+     *
+     * @param endMillis when the work last ended; empty if it was killed or is running, so that it may have written any new file
+     */
+    boolean differsFrom(String text, OptionalLong endMillis) {
+        List<String> words = List.of(text.split(" ", -1));
+        if (words.size() < 3) return true; // it was a file
+        long newestMillis = Long.parseLong(words.get(1));
+        long lastWriteMillis = endMillis.orElse(Long.MAX_VALUE) - TICK_MILLIS;
+        List<String> types = words.subList(2, words.size());
+        boolean getsResults = ofTypes(types).stream()
+                .anyMatch(file -> file.changedMillis > newestMillis && file.changedMillis <= lastWriteMillis);
+        return !getsResults && !hash(types).equals(words.getFirst());
+    }
+
+    private List<Entry> ofTypes(List<String> types) {
+        return files.stream().filter(file -> types.contains(file.type())).toList();
+    }
+
+    private String hash(List<String> types) {
+        List<Entry> counted = ofTypes(types);
+        boolean isRead = counted.size() <= WorkReader.MAX_NAMED_FILES;
+        return ValueText.hash(counted.stream()
+                .map(file -> file.name + "\0" + file.sizeBytes + "\0" + (isRead ? contents(file) : ""))
+                .collect(Collectors.joining("\0")));
+    }
+
+    private String contents(Entry file) {
+        try {
+            return storage.hashFile(folder.resolve(file.name));
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+}
