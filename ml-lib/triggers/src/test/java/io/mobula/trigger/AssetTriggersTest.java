@@ -152,7 +152,7 @@ class AssetTriggersTest {
     @Test
     void aTriggerNamesASourceThatItCannotReadAndFollowsTheRecords() throws InterruptedException {
         RunClient client = RunClient.of(rig.program);
-        VersionReport files = new Located("other://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
+        VersionReport files = new Located("s3://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
         new AssetStore(client.journal()).addSource("raw", Optional.empty(), files, client.now());
         rig.workflows.register(COPY);
         rig.set(Trigger.stale("fresh", "copy"), COPY);
@@ -163,8 +163,10 @@ class AssetTriggersTest {
         rig.advance("fresh", Duration.ofMinutes(6));
 
         String problem = rig.triggers.status("fresh").problem();
-        assertTrue(problem.startsWith("It cannot see changes of asset raw"), problem);
+        assertTrue(problem.startsWith("The files of asset raw were not checked"), problem);
         assertEquals(1, refreshes.list().size());
+        String fired = rig.triggers.fire("fresh").cause();
+        assertTrue(fired.contains("nothing to make (The files of asset raw were not checked"), fired);
     }
 
     private int runsAfter(String asset, String version) {

@@ -26,6 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and changes the records of the {@linkplain Asset assets} of a cluster or, in an embedded program, of the user's
@@ -34,6 +37,8 @@ import java.util.function.Consumer;
  * <p>Delivery: a method that changes an asset returns when the change is on disk. Thread safety: any thread.
  */
 public final class Assets {
+    private static final Logger LOG = LoggerFactory.getLogger(Assets.class);
+
     private final RunClient client;
     private final AssetStore store;
 
@@ -63,15 +68,18 @@ public final class Assets {
 
     /** All assets that have a version, sorted by name. */
     public List<AssetStatus> list() {
-        AssetReader reader = statusReader();
-        List<String> names = reader.readAll();
-        var states = new AssetStates(reader, names);
-        return names.stream().flatMap(name -> states.status(name).stream()).toList();
+        return status(reader -> {
+            List<String> names = reader.readAll();
+            var states = new AssetStates(reader, names);
+            return names.stream().flatMap(name -> states.status(name).stream()).toList();
+        });
     }
 
     /** Empty if the asset has no version. Reads only the asset and those that it was made from. */
     public Optional<AssetStatus> find(String name) {
-        return name.contains("\t") ? Optional.empty() : new AssetStates(statusReader(), List.of(name)).status(name);
+        return name.contains("\t")
+                ? Optional.empty()
+                : status(reader -> new AssetStates(reader, List.of(name)).status(name));
     }
 
     /**
@@ -79,10 +87,9 @@ public final class Assets {
      * yet. Partitions by file appear with the asset's first version, share its newest one, and are read from its store.
      */
     public Optional<AssetPartitions> partitions(String name) {
-        AssetReader reader = statusReader();
-        return new AssetStates(reader, List.of(AssetTexts.checkAsset(name)))
+        return status(reader -> new AssetStates(reader, List.of(AssetTexts.checkAsset(name)))
                 .partitions(name)
-                .or(() -> FilePartitionStates.of(reader, name));
+                .or(() -> FilePartitionStates.of(reader, name)));
     }
 
     /** The names of the assets that have partitions by time or name, sorted. Unlike {@link #list}, it has those without a version too. */
@@ -179,8 +186,10 @@ public final class Assets {
     @CanIgnoreReturnValue
     public List<String> observe() {
         try {
-            return new FileLook(client.storage(), client.now(), FileLook.Reach.ALL)
-                    .record().stream().map(StoredVersion::asset).distinct().toList();
+            return FileLook.record(client).stream()
+                    .map(StoredVersion::asset)
+                    .distinct()
+                    .toList();
         } catch (IOException failure) {
             throw new UncheckedIOException("Could not hash the files of an asset: " + failure, failure);
         }
@@ -265,12 +274,13 @@ public final class Assets {
         return store.forget(AssetTexts.checkAsset(name));
     }
 
-    private AssetReader statusReader() {
-        return looksAtFiles
-                ? new FileLook(client.storage(), client.now(), FileLook.Reach.OUTPUTS)
-                        .reader()
-                        .forStatus()
-                : reader();
+    private <T> T status(Function<AssetReader, T> question) {
+        if (!looksAtFiles) return question.apply(reader());
+        return FileLook.ask(client, FileLook.Reach.OUTPUTS, reader -> {
+            T answer = question.apply(reader.forStatus());
+            reader.uncheckedNote().ifPresent(LOG::warn);
+            return answer;
+        });
     }
 
     private AssetReader reader() {

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param subject the asset and the chosen partitions in words
  * @param running the ids of the runs that are under way
- * @param problems about the first ten jobs that have failed or were left out
+ * @param problems about the first ten jobs that have failed or were left out, and the assets whose files were not checked
  * @param note why no run can start at the moment, or why the refresh has stopped; may be empty
  */
 public record RefreshStatus(

@@ -26,6 +26,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and watches {@linkplain Refresh refreshes}. The workflows that produce the asset and its inputs must be graphs, and
@@ -49,6 +51,8 @@ public final class Refreshes {
             Optional<String> partition,
             boolean isDue,
             Optional<String> obstacle) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(Refreshes.class);
 
     private final RunClient client;
     private final RefreshStore store;
@@ -83,6 +87,7 @@ public final class Refreshes {
                             Optional.ofNullable(obstacles.get(job.id()))),
                     reasons);
         }
+        plan.reader().uncheckedNote().ifPresent(LOG::warn);
         return jobs;
     }
 
@@ -107,10 +112,11 @@ public final class Refreshes {
     }
 
     private RefreshPlan plan(Refresh refresh, RefreshRequest request) {
-        var plan = new RefreshPlan(
-                new FileLook(client.storage(), client.now(), FileLook.Reach.OUTPUTS).reader(),
-                request,
-                refresh.isForced ? RefreshPlan.Mode.FORCED : RefreshPlan.Mode.ASKED);
+        var plan = FileLook.ask(
+                client,
+                FileLook.Reach.OUTPUTS,
+                reader -> new RefreshPlan(
+                        reader, request, refresh.isForced ? RefreshPlan.Mode.FORCED : RefreshPlan.Mode.ASKED));
         boolean hasDates =
                 request.selection().from().or(request.selection()::to).isPresent();
         if (hasDates && request.addresses(plan.reader()).isEmpty())
@@ -140,6 +146,7 @@ public final class Refreshes {
                     + (obstacles.containsKey(job.id())
                             ? "leave out: " + obstacles.get(job.id())
                             : RefreshJob.action(job.reasons(plan.reader()))));
+        plan.reader().uncheckedNote().ifPresent(note -> lines.add(note + "."));
         return lines;
     }
 

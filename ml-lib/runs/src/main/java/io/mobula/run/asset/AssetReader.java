@@ -30,8 +30,8 @@ public final class AssetReader implements Staleness.Records {
 
     /** Compares a newest version with its files. */
     public interface Look {
-        /** The version that is true of the files. */
-        StoredVersion at(StoredVersion made) throws IOException;
+        /** The version that is true of the files. Empty if they are in S3, and no module for S3 is within reach. */
+        Optional<StoredVersion> at(StoredVersion made) throws IOException;
     }
 
     private final AssetStore store;
@@ -46,6 +46,7 @@ public final class AssetReader implements Staleness.Records {
     private final WantedFacts wanted;
     private final Look look;
     private final Map<String, String> unreadable = new TreeMap<>();
+    private final Set<String> unchecked = new TreeSet<>();
 
     private boolean isForStatus;
 
@@ -54,7 +55,7 @@ public final class AssetReader implements Staleness.Records {
 
     /** A reader of the records alone. */
     public AssetReader(RecordJournal journal, long nowMillis) {
-        this(journal, nowMillis, made -> made);
+        this(journal, nowMillis, Optional::of);
     }
 
     /** A reader whose methods throw {@link IllegalArgumentException} if they need files that the look cannot read. */
@@ -180,12 +181,14 @@ public final class AssetReader implements Staleness.Records {
 
     private StoredVersion lookAt(StoredVersion made) {
         try {
-            return look.at(made);
+            Optional<StoredVersion> found = look.at(made);
+            if (found.isEmpty()) unchecked.add(made.asset());
+            return found.orElse(made);
         } catch (IOException | RuntimeException failure) {
             String cause = failure instanceof IllegalArgumentException ? failure.getMessage() : failure.toString();
             if (!isForStatus)
                 throw new IllegalArgumentException(
-                        "The files of asset %s cannot be read, so nobody knows whether they have changed: %s. Give this process access to them"
+                        "The files of asset %s cannot be read, so nobody knows whether they have changed: %s. Restore the access to them"
                                 .formatted(AssetAddress.describe(made.address()), cause),
                         failure);
             unreadable.put(made.address(), String.valueOf(cause));
@@ -196,6 +199,14 @@ public final class AssetReader implements Staleness.Records {
     @Override
     public Map<String, String> unreadable() {
         return unreadable;
+    }
+
+    /** Names the assets for which this reader has followed the records, because nothing could look at their files. */
+    public Optional<String> uncheckedNote() {
+        if (unchecked.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "The files of %s %s were not checked for changes, because this process has no module for S3. `mobula --with s3 assets observe` checks them"
+                        .formatted(unchecked.size() == 1 ? "asset" : "assets", String.join(", ", unchecked)));
     }
 
     private Optional<StoredVersion> recorded(String address) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param subject the request in words
  * @param total the number of jobs
  * @param note why no run can start at the moment, or why the refresh has stopped; may be empty
- * @param problems about the first jobs that have failed or were left out; failures come first
+ * @param problems about the first jobs that have failed or were left out, and about files that were not checked; failures come first
  */
 @StoredRecord(71)
 public record RefreshProgress(
@@ -74,9 +74,9 @@ public record RefreshProgress(
             @Field(3) boolean isOwn) {}
 
     /** A refresh without jobs has succeeded at once. */
-    static RefreshProgress begin(String subject, long nowMillis, int jobs) {
+    static RefreshProgress begin(String subject, long nowMillis, int jobs, List<String> problems) {
         State state = jobs == 0 ? State.SUCCEEDED : State.RUNNING;
-        return new RefreshProgress(subject, nowMillis, jobs, state, "", List.of(), new Counts(0, 0, 0, 0), List.of());
+        return new RefreshProgress(subject, nowMillis, jobs, state, "", problems, new Counts(0, 0, 0, 0), List.of());
     }
 
     boolean hasEnded() {

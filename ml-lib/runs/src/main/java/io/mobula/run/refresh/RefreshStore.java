@@ -81,8 +81,11 @@ public record RefreshStore(RecordJournal journal) {
         long number = Counter.last(counter) + 1;
         String id = KIND + "-" + number;
         counter.replace(change, new Counter(number));
-        var progress =
-                RefreshProgress.begin(request.toString(), nowMillis, plan.jobs().size());
+        var progress = RefreshProgress.begin(
+                request.toString(),
+                nowMillis,
+                plan.jobs().size(),
+                plan.reader().uncheckedNote().stream().toList());
         Header.absent(stream(id)).replace(change, progress);
         if (!progress.hasEnded()) change.setHeader(Duty.stream(KIND, id), new byte[0]);
         RecordJournal.append(change, stream(id), request);

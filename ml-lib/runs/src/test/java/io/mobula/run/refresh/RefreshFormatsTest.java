@@ -27,7 +27,7 @@ class RefreshFormatsTest {
 
     @Test
     void theProgressKeepsItsBytes() {
-        assertTranslates("01 0173 05 14 00 00 00  00 00 00 00  00", RefreshProgress.begin("s", 5, 20));
+        assertTranslates("01 0173 05 14 00 00 00  00 00 00 00  00", RefreshProgress.begin("s", 5, 20, List.of()));
         List<Running> running = List.of(new Running("j", "r", true), new Running("k", "q", false));
         assertTranslates(
                 "01 0173 05 14 03 016e 01 0170  01 02 03 04  02 016a 0172 01 016b 0171 00",

@@ -159,7 +159,7 @@ class RefreshPlanTest {
             RecordJournal.setHeader(
                     earlier,
                     RefreshStore.stream("refresh-" + n),
-                    RefreshProgress.begin("daily", startedMillis, n == 1 ? 1 : 0));
+                    RefreshProgress.begin("daily", startedMillis, n == 1 ? 1 : 0, List.of()));
         }
         journal.commit(RecordJournal.setHeader(earlier, Streams.SETTING.of("refresh-number"), new Counter(203)));
 

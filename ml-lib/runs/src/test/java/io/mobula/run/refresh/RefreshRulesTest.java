@@ -21,7 +21,7 @@ class RefreshRulesTest {
     private static final RefreshJob OTHER = job("other");
     private static final RefreshJob REPORT = job("report", RAW.id());
     private static final Running OWN = new Running(RAW.id(), "w-1", true);
-    private static final RefreshProgress NEW = RefreshProgress.begin("report", 0, 3);
+    private static final RefreshProgress NEW = RefreshProgress.begin("report", 0, 3, List.of());
 
     private final JobQueue queue = new JobQueue(List.of(RAW, OTHER, REPORT), Map.of());
 

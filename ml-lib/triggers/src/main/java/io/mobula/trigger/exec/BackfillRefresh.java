@@ -47,10 +47,8 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
 
     /** Throws {@link IllegalArgumentException} if the request cannot be carried out. */
     public static BackfillRefresh of(RunClient client, String workflow, RefreshRequest request) {
-        var plan = new RefreshPlan(
-                new FileLook(client.storage(), client.now(), FileLook.Reach.OUTPUTS).reader(),
-                request,
-                RefreshPlan.Mode.ASKED);
+        var plan = FileLook.ask(
+                client, FileLook.Reach.OUTPUTS, reader -> new RefreshPlan(reader, request, RefreshPlan.Mode.ASKED));
         if (request.addresses(plan.reader()).isEmpty())
             throw new IllegalArgumentException("No period of " + request + " has ended. Choose other dates");
         RefreshStore.checkStartable(client, plan);
@@ -106,8 +104,14 @@ public record BackfillRefresh(RunClient client, String workflow, RefreshRequest 
                 0,
                 counts,
                 from.running().stream().map(RefreshProgress.Running::run).toList(),
-                refresh.hasEnded() && !from.problems().isEmpty()
-                        ? "`mobula assets refreshes " + refresh.id() + "` says what was not made"
-                        : from.note());
+                note(refresh));
+    }
+
+    private static String note(RefreshStore.Stored refresh) {
+        RefreshProgress from = refresh.progress();
+        if (!refresh.hasEnded() || from.problems().isEmpty()) return from.note();
+        return from.counts().failed() + from.counts().leftOut() == 0
+                ? from.problems().getFirst()
+                : "`mobula assets refreshes " + refresh.id() + "` says what was not made";
     }
 }

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 final class StaleAsset implements CauseFinder {
     private static final Duration RETRY_PAUSE = Duration.ofMinutes(15);
 
-    /** A look at S3 costs a request for each partition. */
+    /** A look at S3 costs a request for each partition, and on a cluster the start of a job. */
     private static final Duration S3_PAUSE = Duration.ofMinutes(5);
 
     private final RunClient client;
@@ -98,9 +98,10 @@ final class StaleAsset implements CauseFinder {
     /** Starts a refresh now, also of the jobs that have just failed. Empty if the trigger has changed since it was read. */
     Optional<Firing> fire(StoredTrigger trigger, Optional<String> inputJson) {
         RefreshRequest request = request(inputJson.or(trigger.definition()::inputJson));
-        RefreshPlan plan = new RefreshPlan(reader(FileLook.Reach.OUTPUTS), request, RefreshPlan.Mode.ASKED);
+        RefreshPlan plan = FileLook.ask(
+                client, FileLook.Reach.OUTPUTS, reader -> new RefreshPlan(reader, request, RefreshPlan.Mode.ASKED));
         if (!plan.jobs().isEmpty()) return start(trigger, request, plan, Set.of());
-        Firing firing = firing("asset " + source.asset() + " has nothing to make", Firing.Outcome.NOT_NEEDED);
+        Firing firing = firing("asset " + source.asset() + " has nothing to make", plan, Firing.Outcome.NOT_NEEDED);
         return Optional.of(firing)
                 .filter(_ -> new TriggerStore(refreshes.journal())
                         .update(trigger, trigger.state().after(firing)));
@@ -113,13 +114,15 @@ final class StaleAsset implements CauseFinder {
                 .causedAt(client.now());
         var change = new Transaction();
         String id = refreshes.add(change, request, plan, leftOut);
-        Firing firing = firing(id + " of " + source.asset(), Firing.Outcome.STARTED);
+        Firing firing = firing(id + " of " + source.asset(), plan, Firing.Outcome.STARTED);
         trigger.write(change, state.after(firing).withLastRun(id));
         return refreshes.journal().commit(change).isPresent() ? Optional.of(firing) : Optional.empty();
     }
 
-    private Firing firing(String cause, Firing.Outcome outcome) {
-        return new Firing(Instant.ofEpochMilli(client.now()), cause, outcome, "");
+    private Firing firing(String cause, RefreshPlan plan, Firing.Outcome outcome) {
+        String unchecked =
+                plan.reader().uncheckedNote().map(note -> " (" + note + ")").orElse("");
+        return new Firing(Instant.ofEpochMilli(client.now()), cause + unchecked, outcome, "");
     }
 
     private RefreshRequest request(Optional<String> inputJson) {
@@ -129,24 +132,23 @@ final class StaleAsset implements CauseFinder {
 
     /**
      * It does not look at outputs, because a run may be writing them. A source that it cannot read is its problem, but
-     * does not hold back the work that the records ask for: the server of a cluster has no module for S3.
+     * does not hold back the work that the records ask for.
      */
     private RefreshPlan watch(RefreshRequest request) {
         boolean looksAtS3 = client.now() >= nextLookAtS3Millis;
         if (looksAtS3) nextLookAtS3Millis = client.now() + S3_PAUSE.toMillis();
-        AssetReader reader = reader(looksAtS3 ? FileLook.Reach.SOURCES : FileLook.Reach.LOCAL_SOURCES);
-        var plan = new RefreshPlan(reader.forStatus(), request, RefreshPlan.Mode.WATCHING);
-        if (looksAtS3) unseen = "";
+        RefreshPlan plan = FileLook.ask(
+                client,
+                looksAtS3 ? FileLook.Reach.SOURCES : FileLook.Reach.LOCAL_SOURCES,
+                assets -> new RefreshPlan(assets.forStatus(), request, RefreshPlan.Mode.WATCHING));
+        AssetReader reader = plan.reader();
+        if (looksAtS3) unseen = reader.uncheckedNote().orElse("");
         reader.unreadable().entrySet().stream()
                 .findFirst()
                 .ifPresent(source -> unseen =
                         "It cannot see changes of asset %s, whose files cannot be read: %s. `mobula assets observe` records them"
                                 .formatted(AssetAddress.describe(source.getKey()), source.getValue()));
         return plan;
-    }
-
-    private AssetReader reader(FileLook.Reach reach) {
-        return new FileLook(client.storage(), client.now(), reach).reader();
     }
 
     @Override

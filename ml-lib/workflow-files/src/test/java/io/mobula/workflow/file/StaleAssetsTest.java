@@ -242,7 +242,12 @@ class StaleAssetsTest extends FileTests {
     void aRefreshStopsAtFilesThatItCannotRead() throws Exception {
         apply("{name: copy, steps: {copy: {shell: 'echo copy >>LOG', reads: raw, produces: copied}}}");
         RunClient client = RunClient.of(mobula);
-        VersionReport files = new Located("other://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
+        // Unlike a file without permissions, a loop of links cannot be read by root either.
+        String path = Files.createSymbolicLink(
+                        Files.createDirectory(folder.resolve("raw")).resolve("loop"), folder.resolve("raw"))
+                .getParent()
+                .toString();
+        VersionReport files = new Located(path, "csv", "", "1").addTo(VersionReport.EMPTY);
         new AssetStore(client.journal()).addSource("raw", Optional.empty(), files, client.now());
         Workflows.on(mobula)
                 .start(WorkflowFile.load(folder.resolve("w.yaml")), Map.of())
@@ -255,6 +260,26 @@ class StaleAssetsTest extends FileTests {
         assertContains(
                 "unknown, because its files cannot be read", reasons("raw").getFirst());
         assertEquals(List.of("raw"), reasons("copied"));
+    }
+
+    @Test
+    void aRefreshWithoutAModuleForS3FollowsTheRecordsAndSaysSo() throws Exception {
+        apply("{name: copy, steps: {copy: {shell: 'echo copy >>LOG', reads: raw, produces: copied}}}");
+        RunClient client = RunClient.of(mobula);
+        VersionReport files = new Located("s3://bucket/raw.csv", "csv", "", "1").addTo(VersionReport.EMPTY);
+        new AssetStore(client.journal()).addSource("raw", Optional.empty(), files, client.now());
+        assertEquals(List.of("copy"), refresh(Refresh.of("copied")));
+
+        RefreshStatus again = assets.refresh("copied");
+
+        assertEquals(RefreshStatus.State.SUCCEEDED, again.state());
+        assertEquals(0, again.jobs().total());
+        assertContains(
+                "The files of asset raw were not checked", again.problems().getFirst());
+        assertEquals(List.of(), reasons("copied"));
+        assertContains(
+                "needs the S3 module",
+                assertThrows(IllegalArgumentException.class, assets::observe).getMessage());
     }
 
     @Test

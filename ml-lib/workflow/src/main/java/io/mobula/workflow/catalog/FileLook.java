@@ -1,25 +1,27 @@
 package io.mobula.workflow.catalog;
 
-import io.mobula.api.spi.RunStorage;
+import io.mobula.files.Location;
+import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.StoredVersion.Flaw;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.spi.Glob;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Compares the newest versions of assets with the files at their locations. A changed source gets a new version, and an
- * output that is changed or gone gets a flaw.
+ * output that is changed or gone gets a flaw. If this process cannot read S3, a {@link BorrowedModule} does.
  */
-public record FileLook(RunStorage storage, long nowMillis, Reach reach) {
+public final class FileLook {
     /** Stands for the contents of a source whose files are deleted. */
     private static final String GONE = "gone";
 
@@ -35,39 +37,89 @@ public record FileLook(RunStorage storage, long nowMillis, Reach reach) {
         ALL
     }
 
-    /** A reader that believes the files. */
-    public AssetReader reader() {
-        return new AssetReader(RecordJournal.of(storage), nowMillis, this::at);
+    private final RunClient client;
+    private final long nowMillis;
+    private final Reach reach;
+    private final BorrowedModule borrowed;
+
+    private boolean isAnswered;
+    private boolean usesTasks;
+
+    private FileLook(RunClient client, Reach reach) {
+        this.client = client;
+        this.nowMillis = client.now();
+        this.reach = reach;
+        this.borrowed = new BorrowedModule(client);
+    }
+
+    /** Answers a question with a reader that believes the files. Later, the reader may start a job for each new look. */
+    public static <T> T ask(RunClient client, Reach reach, Function<AssetReader, T> question) {
+        var look = new FileLook(client, reach);
+        try (look.borrowed) {
+            return question.apply(new AssetReader(client.journal(), look.nowMillis, look::at));
+        } finally {
+            look.isAnswered = true;
+        }
     }
 
     /** Records the findings for all assets, and returns the versions whose files have changed. */
-    public List<StoredVersion> record() throws IOException {
-        var store = new AssetStore(RecordJournal.of(storage));
+    public static List<StoredVersion> record(RunClient client) throws IOException {
+        var look = new FileLook(client, Reach.ALL);
+        var store = new AssetStore(client.journal());
         var changed = new ArrayList<StoredVersion>();
-        for (StoredVersion made : store.newest()) {
-            StoredVersion found = at(made);
-            if (found.equals(made)) continue;
-            store.correct(made, found);
-            changed.add(made);
+        try (look.borrowed) {
+            for (StoredVersion made : store.newest()) {
+                StoredVersion found = look.at(made)
+                        .orElseThrow(
+                                () -> new IllegalArgumentException(
+                                        "Asset " + made.asset()
+                                                + " needs the S3 module. Start with `mobula --with s3`, or add the dependency io.mobula:mobula-s3"));
+                if (found.equals(made)) continue;
+                store.correct(made, found);
+                changed.add(made);
+            }
         }
         return changed;
     }
 
-    private StoredVersion at(StoredVersion made) throws IOException {
+    private Optional<StoredVersion> at(StoredVersion made) throws IOException {
         Located before = made.report().location().orElse(null);
-        if (before == null || made.isForced()) return made;
-        if (made.producer().isPresent()) return reaches(Reach.OUTPUTS) ? atOutput(made, before) : made;
-        if (CatalogPaths.isUrl(before.path()) && !reaches(Reach.SOURCES)) return made;
+        if (before == null || made.isForced()) return Optional.of(made);
+        String path = before.path();
+        boolean isUrl = CatalogPaths.isUrl(path);
+        boolean isOutput = made.producer().isPresent();
+        if (!reaches(isOutput ? Reach.OUTPUTS : isUrl ? Reach.SOURCES : Reach.LOCAL_SOURCES)) return Optional.of(made);
+        try {
+            boolean needsTask =
+                    isUrl && (usesTasks || StorageModule.find(Location.of(path)).isEmpty());
+            if (needsTask && !borrowed.open(made.asset(), path)) return Optional.empty();
+            Optional<String> now = needsTask ? borrowed.hash(path) : hash(made.asset(), path);
+            return Optional.of(isOutput ? atOutput(made, before, now) : atSource(made, before, now));
+        } finally {
+            if (isAnswered) borrowed.close();
+        }
+    }
+
+    /** A program with the module may lack the region or the credentials that the nodes have. */
+    private Optional<String> hash(String asset, String path) throws IOException {
+        try {
+            return ContentHash.of(path, client.storage());
+        } catch (IOException | IllegalArgumentException failure) {
+            if (!CatalogPaths.isUrl(path) || !borrowed.open(asset, path)) throw failure;
+            usesTasks = true;
+            return borrowed.hash(path);
+        }
+    }
+
+    private StoredVersion atSource(StoredVersion made, Located before, Optional<String> hash) {
         boolean seesDeletion = reaches(made.partition().isEmpty() ? Reach.OUTPUTS : Reach.ALL);
-        return ContentHash.of(before.path(), storage)
-                .or(() -> Optional.of(GONE).filter(_ -> seesDeletion && hasFolder(before.path())))
+        return hash.or(() -> Optional.of(GONE).filter(_ -> seesDeletion && hasFolder(before.path())))
                 .filter(now -> !now.equals(before.contents()))
                 .map(now -> made.withFiles(before.withContents(now), nowMillis))
                 .orElse(made);
     }
 
-    private StoredVersion atOutput(StoredVersion made, Located before) throws IOException {
-        Optional<String> now = ContentHash.of(before.path(), storage);
+    private StoredVersion atOutput(StoredVersion made, Located before, Optional<String> now) {
         if (now.isEmpty()) return isOfThisMachine(before.path()) ? made.withFlaw(Optional.of(Flaw.FILES_GONE)) : made;
         return made.withFlaw(now.filter(hash -> !hash.equals(before.contents())).map(_ -> Flaw.FILES_CHANGED));
     }
@@ -78,7 +130,7 @@ public record FileLook(RunStorage storage, long nowMillis, Reach reach) {
 
     /** A whole folder of outputs may be deleted. But a path of which only {@code /mnt} or {@code /home} exists is another machine's. */
     private boolean isOfThisMachine(String path) {
-        if (storage.isEmbedded() || hasFolder(path)) return true;
+        if (client.storage().isEmbedded() || hasFolder(path)) return true;
         Path file = Path.of(path);
         return file.getNameCount() > 2 && Files.isDirectory(file.resolve("/").resolve(file.subpath(0, 2)));
     }

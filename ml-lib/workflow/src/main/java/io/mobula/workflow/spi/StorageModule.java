@@ -4,6 +4,7 @@ import io.mobula.files.Disk;
 import io.mobula.files.FileSystem;
 import io.mobula.files.Location;
 import io.mobula.workflow.ArtifactStore;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
@@ -27,17 +28,22 @@ public interface StorageModule {
     static StorageModule of(Location url) {
         // The message does not repeat the URL, which might contain a password.
         String scheme = url.scheme();
-        return Stream.of(Thread.currentThread().getContextClassLoader(), StorageModule.class.getClassLoader())
-                .flatMap(loader -> Stream.concat(
-                        ServiceLoader.load(StorageModule.class, loader).stream(),
-                        ServiceLoader.load(RemoteStorage.class, loader).stream()))
-                .<StorageModule>map(ServiceLoader.Provider::get)
-                .filter(module -> module.scheme().equals(scheme))
-                .findFirst()
+        return find(url)
                 .orElseThrow(() -> new IllegalArgumentException(
                         scheme.equals("s3")
                                 ? "An s3:// location needs the S3 module. Start with `mobula --with s3`, or add the dependency io.mobula:mobula-s3"
                                 : "Cannot use a location that begins with " + scheme
                                         + "://. Give a path or an s3:// URL"));
+    }
+
+    /** Empty if no module on the class path reads this kind of URL. */
+    static Optional<StorageModule> find(Location url) {
+        return Stream.of(Thread.currentThread().getContextClassLoader(), StorageModule.class.getClassLoader())
+                .flatMap(loader -> Stream.concat(
+                        ServiceLoader.load(StorageModule.class, loader).stream(),
+                        ServiceLoader.load(RemoteStorage.class, loader).stream()))
+                .<StorageModule>map(ServiceLoader.Provider::get)
+                .filter(module -> module.scheme().equals(url.scheme()))
+                .findFirst();
     }
 }
