@@ -47,8 +47,8 @@ class RefreshWithoutModuleProcessIT {
             assertPlan(WITHOUT_MODULE, "Nothing needs to be made");
 
             put(server, "second");
-            assertPlan(WITHOUT_MODULE, "raw has changed");
-            assertPlan(WITH_MODULE, "raw has changed");
+            assertPlan(WITHOUT_MODULE, "raw has a newer version");
+            assertPlan(WITH_MODULE, "raw has a newer version");
         }
     }
 
