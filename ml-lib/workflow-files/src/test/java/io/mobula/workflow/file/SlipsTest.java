@@ -79,8 +79,10 @@ class SlipsTest extends FileTests {
             {for-each: [+7], steps: {b: {sleep: 1s}}} → would be written as 7
             {workflow: inner.yaml, input: {note: null}} → this is passed as the text "null"
             {workflow: inner.yaml, input: {note: "${{ null }}"}} → -
-            {steps: {b: {sleep: 1s}}, finally: {c: {value: "${{ outcome.state == 'success' }}"}}} → is never "success"
-            {value: "${{ 'cron' != cause.kind }}"} → Its values are none, schedule
+            {steps: {b: {sleep: 1s}}, finally: {c: {value: "${{ outcome.state == 'success' }}"}}} → ✗ is never "success"
+            {value: "${{ 'cron' != cause.kind }}"} → ✗ Its values are none, schedule
+            {value: "${{ cause.state == 'error' or cause.state == 'failed' }}"} → is never "error"
+            {value: "${{ cause.state == 'error' and cause.kind == 'run' }}"} → ✗ is never "error"
             {value: "${{ cause.kind == 'run' and cause.state == 'failed' }}"} → -
             {command: ls, cache: {for: 1d, files: [/data/*.csv]}} → Name the folder
             {command: [echo, "${{ secrets.token }}"]} → ✗ an expression cannot read secrets

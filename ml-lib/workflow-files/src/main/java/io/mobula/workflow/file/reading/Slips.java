@@ -16,6 +16,7 @@ import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ public record Slips(Problems problems) {
     void inText(YamlNode node, Expression value) {
         for (Matcher found = PLACEHOLDER.matcher(node.text()); found.find(); )
             problems.warn(node.mistake(found.start(), quote(found.group()) + " stays text. " + advice(found.group())));
-        inExpression(node, value);
+        inExpression(node, value, Optional.empty());
         if (value instanceof Expression.Text) value.parts().forEach(part -> refuseNull(node, part));
     }
 
@@ -77,7 +78,8 @@ public record Slips(Problems problems) {
                 + placeholder.charAt(0) + "' }}";
     }
 
-    private void inExpression(YamlNode node, Expression value) {
+    /** @param around the operator that has this value as an operand */
+    private void inExpression(YamlNode node, Expression value, Optional<Operator> around) {
         if (value instanceof Expression.Call(Builtin function, List<Expression> parts) && function == Builtin.DATE) {
             var pattern = new DatePattern(parts.get(1).text(Sources.NONE));
             // The pattern of a variable is reported where the variable is defined.
@@ -92,20 +94,26 @@ public record Slips(Problems problems) {
                 && ORDERING.contains(operator)) inOrdering(node, parts);
         if (value instanceof Expression.Operation(Operator operator, List<Expression> parts)
                 && (operator == Operator.EQUAL || operator == Operator.UNEQUAL)) {
-            inChoice(node, parts.get(0), parts.get(1));
-            inChoice(node, parts.get(1), parts.get(0));
+            // As in `state == 'error' or state == 'failed'`, where the other operand decides.
+            boolean isSpare = around.equals(Optional.of(operator == Operator.EQUAL ? Operator.OR : Operator.AND));
+            unknownWord(node, parts.get(0), parts.get(1))
+                    .or(() -> unknownWord(node, parts.get(1), parts.get(0)))
+                    .ifPresent(isSpare ? problems::warn : problems::addUnlessStored);
         }
-        value.parts().forEach(part -> inExpression(node, part));
+        Optional<Operator> own =
+                value instanceof Expression.Operation operation ? Optional.of(operation.operator()) : Optional.empty();
+        value.parts().forEach(part -> inExpression(node, part, own));
     }
 
-    private void inChoice(YamlNode node, Expression field, Expression other) {
+    private static Optional<Mistake> unknownWord(YamlNode node, Expression field, Expression other) {
         List<String> choices = CHOICES.get(field.title());
         if (choices != null
                 && other instanceof Expression.Literal(String word)
                 && !word.isEmpty()
                 && !choices.contains(word))
-            problems.warn(node.mistake(
+            return Optional.of(node.mistake(
                     field.title() + " is never " + quote(word) + ". Its values are " + String.join(", ", choices)));
+        return Optional.empty();
     }
 
     /** The texts of {@code date} pass, because their digits have a fixed width. */
