@@ -71,7 +71,7 @@ public final class Checkpoint {
     }
 
     Retention.Entry entry() {
-        return new Retention.Entry(step(), metric(), manifest.metricOfRanks());
+        return new Retention.Entry(step(), metric(), manifest.valuesOfRanks());
     }
 
     /** The ranks that have a value in this checkpoint, in ascending order. Rank 0 always has one. */

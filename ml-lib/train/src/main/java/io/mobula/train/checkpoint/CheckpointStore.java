@@ -224,7 +224,7 @@ public final class CheckpointStore implements AutoCloseable {
                 entries.add(entry);
             }
             var manifest = new Manifest(
-                    run, step, metric, metricOfRanks, policy.format().id(), entries);
+                    run, step, metric, policy.format().id(), entries, metricOfRanks);
             disk.write(partial.resolve(Manifest.FILE), manifest.encoded());
             disk.force(partial);
             remove(whole);

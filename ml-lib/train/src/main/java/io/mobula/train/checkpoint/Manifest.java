@@ -1,5 +1,6 @@
 package io.mobula.train.checkpoint;
 
+import io.mobula.api.spi.AddedField;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a checkpoint and its files. It is stored as a text file whose last line is the checksum of the lines before.
@@ -15,12 +17,12 @@ import java.util.zip.CRC32C;
  * <p>The first word of a line names its field. A reader skips the lines that it does not know. A field that a reader must
  * not miss needs another number in the title.
  *
- * @param metricOfRanks the values between which the metric lies if the weights of the ranks are unknown: that of each
- *     rank, or the mean for each data set. Otherwise empty
  * @param parts in the order of their ranks
+ * @param metricOfRanks the values between which the metric lies if the weights of the ranks are unknown: that of each
+ *     rank, or the mean for each data set. Otherwise null
  */
 record Manifest(
-        String run, long step, OptionalDouble metric, List<Double> metricOfRanks, String format, List<Part> parts) {
+        String run, long step, OptionalDouble metric, String format, List<Part> parts, @AddedField @Nullable List<Double> metricOfRanks) {
     static final String FILE = "manifest";
 
     private static final String TITLE = "mobula-checkpoint 1";
@@ -46,8 +48,12 @@ record Manifest(
     }
 
     Manifest {
-        metricOfRanks = List.copyOf(metricOfRanks);
+        metricOfRanks = metricOfRanks == null || metricOfRanks.isEmpty() ? null : List.copyOf(metricOfRanks);
         parts = List.copyOf(parts);
+    }
+
+    List<Double> valuesOfRanks() {
+        return metricOfRanks == null ? List.of() : metricOfRanks;
     }
 
     static long checksum(byte[] content) {
@@ -61,7 +67,7 @@ record Manifest(
         text.append("run ").append(run).append('\n');
         text.append("step ").append(step).append('\n');
         metric.ifPresent(value -> text.append("metric ").append(value).append('\n'));
-        for (double value : metricOfRanks)
+        for (double value : valuesOfRanks())
             text.append("metric-of-rank ").append(value).append('\n');
         text.append("format ").append(format).append('\n');
         for (Part part : parts) {
@@ -109,6 +115,6 @@ record Manifest(
                 default -> {} // a field of a later release
             }
         }
-        return new Manifest(run, step, metric, metricOfRanks, format, parts);
+        return new Manifest(run, step, metric, format, parts, metricOfRanks);
     }
 }
