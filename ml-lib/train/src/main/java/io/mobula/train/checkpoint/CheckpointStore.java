@@ -223,8 +223,7 @@ public final class CheckpointStore implements AutoCloseable {
                 disk.write(partial.resolve(entry.file()), part.getValue());
                 entries.add(entry);
             }
-            var manifest = new Manifest(
-                    run, step, metric, policy.format().id(), entries, metricOfRanks);
+            var manifest = new Manifest(run, step, metric, policy.format().id(), entries, metricOfRanks);
             disk.write(partial.resolve(Manifest.FILE), manifest.encoded());
             disk.force(partial);
             remove(whole);

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  *     rank, or the mean for each data set. Otherwise null
  */
 record Manifest(
-        String run, long step, OptionalDouble metric, String format, List<Part> parts, @AddedField @Nullable List<Double> metricOfRanks) {
+        String run,
+        long step,
+        OptionalDouble metric,
+        String format,
+        List<Part> parts,
+        @AddedField @Nullable List<Double> metricOfRanks) {
     static final String FILE = "manifest";
 
     private static final String TITLE = "mobula-checkpoint 1";

@@ -29,9 +29,9 @@ class ManifestFormatTest {
             "digits",
             12,
             OptionalDouble.of(0.25),
-            List.of(),
             "standard-1",
-            List.of(Manifest.Part.of(0, new byte[] {1, 2}), Manifest.Part.of(1, new byte[] {3})));
+            List.of(Manifest.Part.of(0, new byte[] {1, 2}), Manifest.Part.of(1, new byte[] {3})),
+            null);
 
     @TempDir
     private Path folder;
