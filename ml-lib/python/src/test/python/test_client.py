@@ -34,9 +34,14 @@ def flows(project, server):
         (lambda c, f: c.start_once("a&b", f, words=[]), {"action": "start", "key": "a&b"}, {"words": []}),
         (lambda c, f: c.retry("a-1", f), {"action": "start", "retry": "a-1"}, None),
         (lambda c, f: c.retry("a-1", f, from_step="b"), {"action": "start", "retry": "a-1", "from": "b"}, None),
+        (
+            lambda c, f: c.retry("a-1", f, if_changed="keep"),
+            {"action": "start", "retry": "a-1", "ifChanged": "keep"},
+            None,
+        ),
         (lambda c, f: c.register(f), {"action": "register"}, None),
     ],
-    ids=["start", "start_once", "retry", "retry from", "register"],
+    ids=["start", "start_once", "retry", "retry from", "retry if changed", "register"],
 )
 def test_a_function_is_uploaded_with_the_folder_of_its_package(server, flows, call, query, input):
     call(mobula.connect(), flows.letters)
@@ -46,6 +51,16 @@ def test_a_function_is_uploaded_with_the_folder_of_its_package(server, flows, ca
     assert upload.query == query | {"file": "shop.flows:letters"}
     assert json.loads(files.pop(".mobula-input.json", "null")) == input
     assert sorted(files) == ["files/daily.yaml", "shop/__init__.py", "shop/flows.py"]
+
+
+def test_a_retry_names_its_own_arguments_and_no_options_of_a_command(server, flows, capsys):
+    server.answers["/definitions"] = STARTED | {"notes": ["To run it again, retry with --from fit[1]/load."]}
+    mobula.connect().retry("a-1", flows.letters)
+    assert capsys.readouterr().err == "mobula: To run it again, retry with from_step='fit[1]/load'.\n"
+
+    server.answers["/definitions"] = STARTED | {"state": "failed", "code": "X", "message": "Add `--from STEP` to run"}
+    with pytest.raises(mobula.DefinitionError, match="Add `from_step='STEP'` to run"):
+        mobula.connect().retry("a-1", flows.letters)
 
 
 def test_wrong_arguments_of_a_workflow_upload_nothing(server, flows):

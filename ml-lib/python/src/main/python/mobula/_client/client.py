@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Mapping
 from os import PathLike
 from pathlib import Path
-from typing import Any, ParamSpec, TypeVar
+from typing import Any, Literal, ParamSpec, TypeVar
 
 from mobula._client import cluster
 from mobula._client.api import Api, path_of
@@ -85,10 +85,17 @@ class Client:
         files = {} if input is None else {INPUT_FILE: json_file(to_json(dict(input), "The input", converts=True))}
         return self._start(file, files, key=key)
 
-    def retry(self, id: str, workflow: Workflow[..., Any] | File, *, from_step: str | None = None) -> Run[Any]:
+    def retry(
+        self,
+        id: str,
+        workflow: Workflow[..., Any] | File,
+        *,
+        from_step: str | None = None,
+        if_changed: Literal["stop", "keep", "repeat"] | None = None,
+    ) -> Run[Any]:
         """Continues an ended run with the code as it is now. Finished steps keep their results, except `from_step`
-        and those after it."""
-        return self._start(workflow, {}, **{"retry": id, "from": from_step})
+        and those after it. `if_changed` chooses for the saved work of a sweep or training run that has changed."""
+        return self._start(workflow, {}, **{"retry": id, "from": from_step, "ifChanged": if_changed})
 
     def register(self, workflow: Workflow[..., Any] | File) -> None:
         """Stores a workflow under its name, with the triggers of its file, so that anybody can start it."""
@@ -186,6 +193,9 @@ class Client:
                 print(f"mobula: Waiting for {outcome['id']} to {action} {what}.{last}", file=sys.stderr, flush=True)
                 told_at = time.monotonic()
             outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
+        if "retry" in query:
+            outcome |= {key: list(map(_in_python, outcome[key])) for key in ("notes", "output") if key in outcome}
+            outcome |= {"message": _in_python(outcome["message"])} if "message" in outcome else {}
         if outcome["state"] == "failed":
             raise _refusal(outcome, extra.get(_OWN_FILE, b""))
         for line in outcome.get("notes", outcome["output"]):
@@ -226,6 +236,12 @@ def _code(workflow: Workflow[..., Any] | File) -> Code | None:
 
 def _target(code: Code) -> str:
     return code if isinstance(code, str) else target_of(code)
+
+
+def _in_python(text: str) -> str:
+    """The cluster retries with a command. This spells the options in its messages as arguments of `Client.retry`."""
+    text = re.sub(r"--from ([^\s`]*[^\s`.,])", lambda option: f"from_step={option[1]!r}", text)
+    return text.replace("--if-changed", "if_changed")
 
 
 def _refusal(outcome: Mapping[str, Any], own_file: bytes) -> DefinitionError:

@@ -98,6 +98,19 @@ public final class AttachedRuns {
                 .toList();
     }
 
+    /** Gives a run another name. Does nothing if no run has the old name, or one has the new name. */
+    public void rename(SavedName old, SavedName wanted) {
+        while (true) {
+            Header<RunId> from = store.journal().header(old.stream(), RunId.class);
+            Header<RunId> to = store.journal().header(wanted.stream(), RunId.class);
+            if (from.value().isEmpty() || namedBy(to).isPresent()) return;
+            var change = new Transaction();
+            from.expect(change);
+            to.replace(change, from.value().get());
+            if (store.journal().commit(change.delete(old.stream())).isPresent()) return;
+        }
+    }
+
     private Optional<Stored> namedBy(Header<RunId> link) {
         return link.value().flatMap(run -> store.find(run.id()));
     }

@@ -42,12 +42,13 @@ record RunPreview(
         implements Task<List<String>> {
 
     /** Calls the body of a step {@code sweep} or {@code train} up to its start. */
-    private record OfSavedWork(PreviewNotes.SavedWork work, Optional<String> ifChanged) implements Task<List<String>> {
+    private record OfSavedWork(PreviewNotes.SavedWork work, List<String> from, Optional<String> ifChanged)
+            implements Task<List<String>> {
         @Override
         public List<String> call() {
             var values = new Values(RunStorage.of(Mobula.current()), contextClasses());
             try {
-                return DryStart.<Throwable>of(ifChanged, () -> {
+                return DryStart.<Throwable>ofRetry(from, ifChanged, () -> {
                     var _ = work.body().run(values, work.attempt());
                 });
             } catch (Throwable failure) {
@@ -95,6 +96,7 @@ record RunPreview(
         boolean isRetry = stored.filter(run -> run.commands().restarts().size()
                         < copy.commands().restarts().size())
                 .isPresent();
+        List<String> from = isRetry ? copy.commands().restarts().getLast().from() : List.of();
 
         Class<?> owner = setup.classes().apply(code().ownerClass());
         var values = new Values(setup.storage(), owner.getClassLoader());
@@ -105,13 +107,13 @@ record RunPreview(
                         .task()
                         .name("dry run")
                         .cpus(0)
-                        .submit(new OfSavedWork(work, ifChanged))
+                        .submit(new OfSavedWork(work, from, ifChanged))
                         .get()
                 : List.of();
         return new PreviewTexts(
                         outcome,
                         before,
-                        isRetry ? copy.commands().restarts().getLast().from() : List.of(),
+                        from,
                         (String) Objects.requireNonNull(values.load(code().outline())),
                         savedWork)
                 .lines(subject);

@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.ShellWords;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Value;
@@ -19,6 +20,7 @@ import io.mobula.tune.state.SweepHistory;
 import io.mobula.tune.state.SweepJournal;
 import io.mobula.tune.view.WatchedSweep;
 import io.mobula.workflow.IfChanged;
+import io.mobula.workflow.StepContext;
 import io.mobula.workflow.library.ChosenChange;
 import io.mobula.workflow.library.DetachedRuns;
 import io.mobula.workflow.library.FoundRun;
@@ -84,7 +86,7 @@ final class SavedSweeps<C, M> {
 
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
     WatchedSweep<C, M> start(SweepSetup<C, M> given) {
-        NamedRun named = named();
+        NamedRun named = named().continuingEarlier(options.ifChanged);
         WorkFacts trainable = WorkFacts.of(mobula, given.trainable(), Trainable.class);
         Optional<FoundRun> run = named.find();
         if (DryStart.isOn()) run.ifPresent(found -> endDryStartIfChanged(found, trainable));
@@ -146,10 +148,19 @@ final class SavedSweeps<C, M> {
     }
 
     private String previewOfUnchanged(Optional<SweepHistory<C, M>> saved, int trials) {
-        if (saved.isEmpty()) return "Sweep " + name + " would run all its trials: nothing is saved under this name.";
+        if (saved.isEmpty())
+            return "Sweep " + name + " would run all its trials: "
+                    + named().findEarlier().map(SavedSweeps::whyNew).orElse("nothing is saved under this name.");
         long kept = finished(saved.get()) - saved.get().toRetry().size();
         return "Sweep " + name + " has not changed. It would keep " + kept + " finished trials, and run up to "
                 + Math.max(0, trials - kept) + ".";
+    }
+
+    private static String whyNew(FoundRun earlier) {
+        return "--from starts a new sweep. To keep the unaffected trials of %s, retry with `--from %s --if-changed repeat`."
+                .formatted(
+                        earlier.id(),
+                        ShellWords.quoteIfNeeded(StepContext.current().path()));
     }
 
     private static long finished(SweepHistory<?, ?> history) {

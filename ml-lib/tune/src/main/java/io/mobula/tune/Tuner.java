@@ -268,6 +268,8 @@ public final class Tuner<C, M> {
      * Like {@link #resume}, and sets what happens if the saved sweep has changed: the code of the trainable, its captured values and their files, or the search space, objective, seed, search, scheduler or number of repeats. More trials, more choices and other limits are no change. Default {@link IfChanged#STOP}.
      *
      * <p>Each trial remembers what it ran with. So {@code REPEAT} runs only the trials that the change affects, and {@code KEEP} is needed at every start that has trials of earlier code. {@code KEEP} cannot accept other settings.
+     *
+     * <p>With {@code REPEAT}, a step that {@link Run#retryFrom} names continues its earlier sweep, and starts no new one.
      */
     public Tuner<C, M> ifChanged(IfChanged choice) {
         return resume().with(o -> o.ifChanged = choice);

@@ -51,7 +51,11 @@ public final class StepContext {
      * meant to have its effect again: after its undo, or after {@link Run#retryFrom}.
      */
     public String idempotencyKey() {
-        return UUID.nameUUIDFromBytes((effectId + " " + run() + " " + path()).getBytes(UTF_8))
+        return keyOf(effectId);
+    }
+
+    private String keyOf(String effect) {
+        return UUID.nameUUIDFromBytes((effect + " " + run() + " " + path()).getBytes(UTF_8))
                 .toString();
     }
 
@@ -72,6 +76,14 @@ public final class StepContext {
             @Override
             public boolean repeatsStep() {
                 return effectId.matches(".* [1-9]\\d*");
+            }
+
+            @Override
+            public Optional<String> earlierStepKey() {
+                if (!repeatsStep()) return Optional.empty();
+                int start = effectId.lastIndexOf(' ') + 1;
+                int successes = Integer.parseInt(effectId.substring(start));
+                return Optional.of(keyOf(effectId.substring(0, start) + (successes - 1)));
             }
         };
         return ScopedValue.where(CURRENT, this).where(CurrentRun.VALUE, run).call(body);

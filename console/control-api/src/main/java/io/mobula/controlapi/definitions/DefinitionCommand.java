@@ -52,11 +52,12 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         if (file.startsWith("/") || List.of(file.split("/", -1)).contains(".."))
             throw ApiException.badRequest(
                     "The file %s is not inside the folder. Give its path in the zip file.".formatted(file));
-        allow(request, List.of("input", "key", "retry", "from"), "start");
+        allow(request, List.of("input", "key", "retry", "from", "ifChanged"), "start");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
         allow(request, List.of("prune"), "plan", "apply");
         var options = new ArrayList<String>();
         for (String name : TEXT_OPTIONS) request.query(name).ifPresent(value -> options.add("--" + name + "=" + value));
+        request.query("ifChanged").ifPresent(choice -> options.add("--if-changed=" + choice));
         request.query("takeOver").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--take-over"));
         request.query("dropWaiting").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--drop-waiting"));
         request.query("prune").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--prune"));

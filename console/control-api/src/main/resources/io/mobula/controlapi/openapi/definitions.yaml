@@ -43,6 +43,10 @@ paths:
           in: query
           description: A step. With `retry` it runs again; a new run executes only this step and those after it.
           schema: { $ref: "#/components/schemas/DefinitionWord" }
+        - name: ifChanged
+          in: query
+          description: With `retry`, the choice for the saved work of a sweep or training run that has changed.
+          schema: { type: string, enum: [stop, keep, repeat] }
         - name: source
           in: query
           description: The owner of the definitions, unless a `mobula.yaml` names it. For `register`, `plan` and `apply`.

@@ -36,6 +36,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
  */
 public final class Actions<A> {
     /** The description of the option {@code --dry-run}. */
+    public static final String IF_CHANGED =
+            "Either keep or repeat the saved work of a sweep or training run that has changed.";
+
     public static final String DRY_RUN = "Only say what would run, and why.";
 
     /** The description of the option {@code --json}. */

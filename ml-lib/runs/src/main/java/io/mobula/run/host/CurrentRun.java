@@ -18,6 +18,11 @@ public interface CurrentRun {
         return false;
     }
 
+    /** The idempotency key with which a {@linkplain #repeatsStep repeated} step had last succeeded. */
+    default Optional<String> earlierStepKey() {
+        return Optional.empty();
+    }
+
     /**
      * Adds output of the workflow's own code to the log of the run, unless a code replay repeats it. Does nothing within
      * a step, whose output is recorded anyway.

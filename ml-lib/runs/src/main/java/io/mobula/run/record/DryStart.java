@@ -16,6 +16,7 @@ public final class DryStart {
     private static final boolean IS_FOR_PROGRAM = Boolean.getBoolean("io.mobula.dryRun");
 
     private static final ScopedValue<Optional<String>> IF_CHANGED = ScopedValue.newInstance();
+    private static final ScopedValue<List<String>> RETRIED_FROM = ScopedValue.newInstance();
 
     /** Code that may start durable work. */
     public interface Action<X extends Throwable> {
@@ -53,6 +54,17 @@ public final class DryStart {
         } catch (Answer answer) {
             return answer.lines;
         }
+    }
+
+    /** Like {@link #of}, for the body of a step in a retry from these steps. */
+    public static <X extends Throwable> List<String> ofRetry(
+            List<String> from, Optional<String> ifChanged, Action<X> action) throws X {
+        return ScopedValue.where(RETRIED_FROM, from).<List<String>, X>call(() -> of(ifChanged, action));
+    }
+
+    /** The steps that were given to {@link #ofRetry}. */
+    public static List<String> retriedFrom() {
+        return RETRIED_FROM.orElse(List.of());
     }
 
     /** The choice that was given to {@link #of}. */

@@ -168,6 +168,21 @@ class DryRunsTest extends FileTests {
     }
 
     @Test
+    void aStartOfARegisteredWorkflowNamesItsStepsOrTheRunWithItsKey() throws IOException {
+        Workflows workflows = Workflows.on(mobula);
+        workflows.register(load(withLog(FIXED)));
+        assertContains("A new run of job would:\n  load: run: it has not run yet", runs("start", "job", "--dry-run"));
+        assertEquals(List.of(), workflows.list());
+        assertEquals(List.of(), log());
+
+        runs("start", "job", "--key", "k");
+        var _ = workflows.find("job-1").orElseThrow().result();
+        assertEquals(
+                "This command would run nothing: run job-1 has this key already.\n",
+                runs("start", "job", "--key", "k", "--dry-run"));
+    }
+
+    @Test
     void aKeyWhoseRunHasEndedRunsNothing() throws IOException {
         run(FIXED, "--key", "k");
         assertAnswer(

@@ -8,6 +8,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.run.log.Retention;
+import io.mobula.run.record.DryStart;
 import io.mobula.run.view.JsonSignal;
 import io.mobula.run.view.JsonText;
 import io.mobula.run.view.RunHints;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -154,11 +156,20 @@ public record RunsActions(Console console, RunsAccess access) {
             @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
-            @Option(names = "--missing", hidden = true) boolean earlierMissing) {
+            @Option(names = "--missing", hidden = true) boolean earlierMissing,
+            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
         String json = JsonText.check("input", input.orElse("null"));
         RunClient client = connect().client();
-        RegisteredWorkflows.Started run = new RegisteredWorkflows(client)
+        Supplier<RegisteredWorkflows.Started> start = () -> new RegisteredWorkflows(client)
                 .start(workflow, json, key, SliceOptions.of(upTo, from, only, missing || earlierMissing));
+        if (isDryRun) {
+            console.printDryRun(Optional.empty(), () -> {
+                String known = start.get().id(); // the start of a new run ends the dry run
+                throw DryStart.end(List.of("This command would run nothing: run " + known + " has this key already."));
+            });
+            return;
+        }
+        RegisteredWorkflows.Started run = start.get();
         console.terminal().recordChange("startRun", run.id());
         console.print("Run %s %s. %s shows its state."
                 .formatted(
@@ -257,11 +268,7 @@ public record RunsActions(Console console, RunsAccess access) {
                             paramLabel = "STEP",
                             description = "Keep the result of this step although its values differ.")
                     Optional<String> kept,
-            @Option(
-                            names = "--if-changed",
-                            paramLabel = "CHOICE",
-                            description =
-                                    "Either keep or repeat the saved work of a sweep or training run that has changed.")
+            @Option(names = "--if-changed", paramLabel = "CHOICE", description = Actions.IF_CHANGED)
                     Optional<String> ifChanged,
             @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
                     boolean isLatest,
@@ -272,12 +279,11 @@ public record RunsActions(Console console, RunsAccess access) {
         Run<?> found = reports.find(id);
         if (isLatest) reports.checkFileIsRegistered(found);
         Run<?> run = isLatest ? found.withRegisteredCode() : found;
-        Optional<IfChanged> choice = ifChanged.map(RunsActions::choice);
-        Runnable retry = () -> {
-            choice.ifPresent(chosen -> ChosenChange.setForNextRetry(reports.mobula(), run.id(), chosen));
+        Optional<IfChanged> choice = ifChanged.map(ChosenChange::parse);
+        Runnable retry = () -> ChosenChange.retryWith(reports.mobula(), run.id(), choice, () -> {
             if (kept.isPresent()) run.retryKeeping(kept.get());
             else from.ifPresentOrElse(run::retryFrom, run::retry);
-        };
+        });
         if (isDryRun) {
             console.printDryRun(choice.map(IfChanged::name), retry);
             return;
@@ -288,17 +294,6 @@ public record RunsActions(Console console, RunsAccess access) {
         if (isLatest) reports.warnOfChangedSteps(run);
         if (!isLatest && run.hasNewerCode())
             console.print("It keeps its own code. With --latest, a retry uses the newer one that is registered.");
-    }
-
-    private static IfChanged choice(String word) {
-        return switch (word) {
-            case "stop" -> IfChanged.STOP;
-            case "keep" -> IfChanged.KEEP;
-            case "repeat" -> IfChanged.REPEAT;
-            default ->
-                throw new IllegalArgumentException(
-                        "--if-changed takes stop, keep or repeat, and not '" + PrintableText.of(word) + "'");
-        };
     }
 
     @Command(name = "replay", description = "Start a new run from a step of an ended one.")

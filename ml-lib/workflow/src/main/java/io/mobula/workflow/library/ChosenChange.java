@@ -1,6 +1,7 @@
 package io.mobula.workflow.library;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.AttachedRuns;
@@ -10,11 +11,11 @@ import io.mobula.run.record.DryStart;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.workflow.IfChanged;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * The choice that {@code mobula runs retry --if-changed} has made for the saved sweep or training run of a step.
+ * The choice that the option {@code --if-changed} of a retry has made for the saved sweep or training run of a step.
  *
  * @param retry the number of the retry of the step's run, from 1. The choice holds for no other
  */
@@ -22,33 +23,82 @@ import java.util.Locale;
 public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) implements RunData.Item {
     private static final String SLOT = "if-changed";
 
-    /** Makes the choice for the next retry of a run. Throws {@code IllegalArgumentException} if it would have no effect. */
-    public static void setForNextRetry(Mobula mobula, String run, IfChanged choice) {
+    /** No retry has this number. */
+    private static final int WITHDRAWN = -1;
+
+    /** Reads the value of the option {@code --if-changed}. */
+    public static IfChanged parse(String word) {
+        return switch (word) {
+            case "stop" -> IfChanged.STOP;
+            case "keep" -> IfChanged.KEEP;
+            case "repeat" -> IfChanged.REPEAT;
+            default ->
+                throw new IllegalArgumentException(
+                        "--if-changed takes stop, keep or repeat, and not '" + PrintableText.of(word) + "'");
+        };
+    }
+
+    /** Calls the retry of a run, with the choice. Throws {@code IllegalArgumentException} if it would have no effect. */
+    public static void retryWith(Mobula mobula, String run, Optional<IfChanged> choice, Runnable retry) {
+        if (choice.isEmpty()) {
+            retry.run();
+            return;
+        }
         RunStorage storage = RunStorage.of(mobula);
         var runs = new AttachedRuns(mobula, storage);
-        List<RunStore.Stored> saved = runs.children(run);
-        if (saved.isEmpty())
+        if (runs.children(run).isEmpty())
             throw new IllegalArgumentException("No step of run " + run
                     + " has a saved sweep or training run, so --if-changed has no effect. Leave it out");
-        if (DryStart.isOn()) return;
-        var chosen = new ChosenChange(retries(runs, run) + 1, choice);
-        for (RunStore.Stored child : saved) {
+        // A run that has not ended refuses the retry, and may still need its present choice.
+        boolean hasEnded = runs.store()
+                .find(run)
+                .filter(found -> found.summary().state().hasEnded())
+                .isPresent();
+        if (DryStart.isOn() || !hasEnded) {
+            retry.run();
+            return;
+        }
+        int before = retries(runs, run);
+        new ChosenChange(before + 1, choice.get()).saveInChildren(storage, runs, run);
+        try {
+            retry.run();
+        } catch (RuntimeException refusal) {
+            // Otherwise the next retry would get the choice of this one.
+            if (retries(runs, run) == before)
+                new ChosenChange(WITHDRAWN, choice.get()).saveInChildren(storage, runs, run);
+            throw refusal;
+        }
+    }
+
+    private void saveInChildren(RunStorage storage, AttachedRuns runs, String run) {
+        for (RunStore.Stored child : runs.children(run)) {
             Transaction change = child.ifUnchanged();
-            new RunData(storage, child.summary().id()).put(change, SLOT, chosen);
+            new RunData(storage, child.summary().id()).put(change, SLOT, this);
             var _ = runs.store().journal().commit(change);
         }
     }
 
     /** The choice of the command for this retry, or else that of the program. */
     public static IfChanged orElse(FoundRun saved, IfChanged ofProgram) {
+        return ofCommand(saved).orElse(ofProgram);
+    }
+
+    /**
+     * Whether a repeated step continues its earlier run. A program's {@code KEEP} does not count, because no edit of
+     * the code would then have an effect.
+     */
+    static boolean continues(FoundRun earlier, IfChanged ofProgram) {
+        return ofCommand(earlier).map(choice -> choice != IfChanged.STOP).orElse(ofProgram == IfChanged.REPEAT);
+    }
+
+    private static Optional<IfChanged> ofCommand(FoundRun saved) {
         // The retry of a dry run is not stored, so a stored choice is that of the retry before.
-        if (DryStart.isOn()) return DryStart.ifChanged().map(IfChanged::valueOf).orElse(ofProgram);
+        if (DryStart.isOn()) return DryStart.ifChanged().map(IfChanged::valueOf);
         return AttachedRuns.parent(saved.whenFound())
                 .flatMap(parent -> saved.data()
                         .get(SLOT, ChosenChange.class)
                         .filter(chosen -> chosen.retry == retries(saved.runs(), parent)))
-                .map(ChosenChange::choice)
-                .orElse(ofProgram);
+                .map(ChosenChange::choice);
     }
 
     /** Says how the user makes this choice for a saved run. */

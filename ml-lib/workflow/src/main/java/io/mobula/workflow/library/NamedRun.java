@@ -5,10 +5,15 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunLease;
 import io.mobula.run.SavedName;
+import io.mobula.run.host.CurrentRun;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.run.record.DryStart;
+import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.StepContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -41,6 +46,42 @@ public final class NamedRun {
                 .map(step -> new SavedName.Step(step.run(), step.path(), step.idempotencyKey()))
                 .map(step -> new NamedRun(mobula, name.in(step)))
                 .orElse(this);
+    }
+
+    /** The run that the step on this thread had under this name when it last succeeded. */
+    public Optional<FoundRun> findEarlier() {
+        return earlierName().flatMap(runs::find).map(this::found);
+    }
+
+    /**
+     * Gives a repeated step its {@linkplain #findEarlier earlier run} to continue, if the user has chosen that. A dry
+     * run writes nothing, so use the returned name.
+     */
+    public NamedRun continuingEarlier(IfChanged ofProgram) {
+        if (findEarlier()
+                        .filter(earlier -> ChosenChange.continues(earlier, ofProgram))
+                        .isEmpty()
+                || find().isPresent()
+                || !isNamedByRetry(name.step().orElseThrow())) return this;
+        SavedName earlier = earlierName().orElseThrow();
+        if (DryStart.isOn()) return new NamedRun(mobula, earlier);
+        runs.rename(earlier, name);
+        return this;
+    }
+
+    private Optional<SavedName> earlierName() {
+        return name.step()
+                .flatMap(step -> CurrentRun.find()
+                        .flatMap(CurrentRun::earlierStepKey)
+                        .map(key -> name.in(new SavedName.Step(step.run(), step.path(), key))));
+    }
+
+    /** A step that only follows the named one may find new data in places that no fingerprint covers. */
+    private boolean isNamedByRetry(SavedName.Step step) {
+        List<String> named = DryStart.retriedFrom();
+        for (RunCommand.Restart retry :
+                runs.store().commands(step.run()).restarts().reversed()) if (named.isEmpty()) named = retry.from();
+        return named.contains(step.path());
     }
 
     public Optional<FoundRun> find() {

@@ -23,6 +23,7 @@ import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.AttachedNotification;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
+import io.mobula.workflow.library.ChosenChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -147,8 +148,10 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         return rejoin(before, workflow -> {
             Run<Object> run = workflows.find(workflow, id).orElseThrow();
             if (request.retried().isEmpty()) return run;
-            if (request.kept().isPresent()) run.retryKeeping(request.kept().get());
-            else request.from().ifPresentOrElse(run::retryFrom, run::retry);
+            ChosenChange.retryWith(mobula(), id, request.ifChanged(), () -> {
+                if (request.kept().isPresent()) run.retryKeeping(request.kept().get());
+                else request.from().ifPresentOrElse(run::retryFrom, run::retry);
+            });
             console.terminal().recordChange("retryRun", id);
             return run;
         });

@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.workflow.IfChanged;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,13 +20,16 @@ record RunRequest(
         Optional<String> continued,
         Optional<String> retried,
         StoredSlice slice,
-        Optional<String> kept) {
+        Optional<String> kept,
+        Optional<IfChanged> ifChanged) {
     RunRequest {
         if (continued.isPresent() && retried.isPresent())
             throw new IllegalArgumentException("run takes either --continue or --retry");
         if (!slice.from().isEmpty() && kept.isPresent())
             throw new IllegalArgumentException("--retry takes either --from or --keep");
         if (retried.isEmpty() && kept.isPresent()) throw new IllegalArgumentException("--keep needs --retry RUN");
+        if (retried.isEmpty() && ifChanged.isPresent())
+            throw new IllegalArgumentException("--if-changed needs --retry RUN");
         List<String> again =
                 slice.from().stream().limit(retried.isPresent() ? 1 : 0).toList();
         if ((continued.isPresent() || retried.isPresent())

@@ -3,10 +3,12 @@ package io.mobula.workflow.file.cli;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
+import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.cli.SliceOptions;
 import io.mobula.workflow.file.WorkflowFileException;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
+import io.mobula.workflow.library.ChosenChange;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -153,6 +155,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                             paramLabel = "STEP",
                             description = "With --retry: keep the result of this step although its values differ.")
                     Optional<String> kept,
+            @Option(names = "--if-changed", paramLabel = "CHOICE", description = Actions.IF_CHANGED + " Needs --retry.")
+                    Optional<String> ifChanged,
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
@@ -166,7 +170,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                 continued,
                 retried,
                 SliceOptions.of(upTo, from, only, missing || earlierMissing),
-                kept);
+                kept,
+                ifChanged.map(ChosenChange::parse));
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
         if (detach && place.isLocal())
@@ -174,7 +179,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         return withFiles(List.of(path), environment, files -> {
             var run = new FileRun(place, files.getFirst(), request, printer, detach);
             if (!isDryRun) return run.execute();
-            place.printDryRun(Optional.empty(), run::execute);
+            place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
             return 0;
         });
     }
