@@ -35,6 +35,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * <p>Cost: picocli's model is built only for the chosen action.
  */
 public final class Actions<A> {
+    /** The description of the option {@code --if-changed}. */
+    public static final String IF_CHANGED =
+            "Either keep or repeat the saved work of a sweep or training run that has changed.";
+
     /** The description of the option {@code --dry-run}. */
     public static final String DRY_RUN = "Only say what would run, and why.";
 

@@ -57,6 +57,10 @@ record Manifest(
         parts = List.copyOf(parts);
     }
 
+    Manifest(String run, long step, OptionalDouble metric, String format, List<Part> parts) {
+        this(run, step, metric, format, parts, null);
+    }
+
     List<Double> valuesOfRanks() {
         return metricOfRanks == null ? List.of() : metricOfRanks;
     }

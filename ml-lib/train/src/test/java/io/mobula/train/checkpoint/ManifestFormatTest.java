@@ -30,8 +30,7 @@ class ManifestFormatTest {
             12,
             OptionalDouble.of(0.25),
             "standard-1",
-            List.of(Manifest.Part.of(0, new byte[] {1, 2}), Manifest.Part.of(1, new byte[] {3})),
-            null);
+            List.of(Manifest.Part.of(0, new byte[] {1, 2}), Manifest.Part.of(1, new byte[] {3})));
 
     @TempDir
     private Path folder;
