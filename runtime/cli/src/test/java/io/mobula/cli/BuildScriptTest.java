@@ -104,6 +104,23 @@ class BuildScriptTest {
         assertEquals(jdk + "\n", end(start("env", "MOBULA_JDK=", "JAVA_HOME=", path, "bin/find-jdk")));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "node, --unset=CUDA_DEVICE_ORDER, PCI_BUS_ID",
+        "cluster up, --unset=CUDA_DEVICE_ORDER, PCI_BUS_ID",
+        "run Main.java, --unset=CUDA_DEVICE_ORDER, PCI_BUS_ID",
+        "node, CUDA_DEVICE_ORDER=FASTEST_FIRST, FASTEST_FIRST"
+    })
+    void cudaNumbersTheDevicesLikeNvidiaSmiUnlessTheUserHasChosenAnOrder(String command, String variable, String order)
+            throws Exception {
+        Files.delete(project.resolve("bin/build-dist"));
+        Files.createFile(project.resolve("dist/lib/mobula-cli.jar"));
+        Files.writeString(project.resolve("bin/find-jdk"), "#!/bin/sh\npwd\n");
+        Path java = Files.writeString(project.resolve("bin/java"), "#!/bin/sh\necho \"$CUDA_DEVICE_ORDER\"\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
+        assertEquals(order + "\n", end(start("env", variable, "sh", "-c", "./mobula " + command)));
+    }
+
     @Test
     void missingCachesWaitForACallThatAsksForThem() throws Exception {
         build("exit 1");
