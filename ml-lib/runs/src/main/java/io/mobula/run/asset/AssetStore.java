@@ -165,7 +165,10 @@ public record AssetStore(RecordJournal journal) {
         }
     }
 
-    /** Deletes all versions, checks and pins. Returns false if the asset had no version. */
+    /**
+     * Deletes all versions, checks and pins. Returns false if the asset had no version. The numbers of a model stay, so
+     * that none of them ever names other files.
+     */
     public boolean forget(String asset) {
         String partitions = AssetAddress.of(asset, "");
         boolean existed = journal.find(Streams.ASSET.of(asset)).isPresent()
@@ -173,7 +176,7 @@ public record AssetStore(RecordJournal journal) {
                 || !journal.list(Streams.PARTITION.of(partitions), "").isEmpty();
         // The asset goes first, so that a crash cannot leave a version without its failed check.
         List<String> streams = Stream.concat(
-                        Stream.of(Streams.ASSET.of(asset), Streams.MODEL.of(asset), Streams.PARTITION_SET.of(asset)),
+                        Stream.of(Streams.ASSET.of(asset), Streams.PARTITION_SET.of(asset)),
                         Stream.of(
                                         Streams.PARTITION.of(partitions),
                                         Streams.PARTITION_CHECK.of(partitions),

@@ -60,11 +60,12 @@ public record ModelStore(RecordJournal journal) {
         return StoredVersion.digest(new HashInput().text(made.version()));
     }
 
-    /** The names of all models, sorted. */
+    /** The names of all models that have a version, sorted. */
     public List<String> names() {
         String prefix = Streams.MODEL.of();
         return journal.listAll(prefix).stream()
                 .map(stream -> stream.name().substring(prefix.length()))
+                .filter(name -> !versions(name).isEmpty())
                 .toList();
     }
 
@@ -89,7 +90,7 @@ public record ModelStore(RecordJournal journal) {
         return numbered(model, moves.stream().map(Pin::version).toList(), List.of());
     }
 
-    /** The numbers are read last, so they cover all these versions, unless the model was forgotten meanwhile. */
+    /** The numbers are read last, so they cover all these versions, unless an earlier release has forgotten the model meanwhile. */
     private List<Numbered> numbered(String model, List<StoredVersion> versions, List<Pin> pins) {
         var numbers = new HashMap<String, Integer>();
         journal.read(

@@ -102,6 +102,24 @@ class ModelStoreTest {
                         .toList());
     }
 
+    @Test
+    void theNumberOfAForgottenVersionNeverNamesAnotherOne() {
+        addVersions(1, 2);
+        assets.forget("churn");
+        assertEquals(List.of(), models.names());
+        assertEquals(List.of(), models.versions("churn"));
+
+        addVersions(3, 3);
+        addVersions(2, 2);
+        assertEquals(List.of("churn"), models.names());
+        assertEquals(
+                Map.of(3, "v3", 2, "v2"),
+                models.versions("churn").stream()
+                        .collect(Collectors.toMap(
+                                ModelStore.Numbered::number,
+                                version -> version.stored().version())));
+    }
+
     @ParameterizedTest
     @ValueSource(doubles = {0.1, -3, 1e-30, -1.5e300, Double.NaN, Double.NEGATIVE_INFINITY})
     void aMetricComesBackAsTheSameNumber(double value) {
