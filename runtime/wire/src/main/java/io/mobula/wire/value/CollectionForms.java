@@ -215,8 +215,11 @@ final class CollectionForms {
      * {@code contains} would give other answers without it. Other comparators are dropped: most are lambdas that cannot travel.
      */
     private static final class SortedViewForm extends Form.WriteOnly {
+        private static final Comparator<String> DESCENDING = Collections.reverseOrder(String.CASE_INSENSITIVE_ORDER);
+
         private static Form formOf(Object view) {
-            boolean ignoresCase = ((SortedSet<?>) view).comparator() == String.CASE_INSENSITIVE_ORDER;
+            Comparator<?> order = ((SortedSet<?>) view).comparator();
+            boolean ignoresCase = order == String.CASE_INSENSITIVE_ORDER || DESCENDING.equals(order);
             return ignoresCase ? Form.of(TreeSet.class) : LINKED_HASH_SET;
         }
 

@@ -68,6 +68,8 @@ import java.util.PriorityQueue;
 import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -214,8 +216,28 @@ class ValueCodecTest {
     void theKeysOfAMapThatIgnoresCaseStillIgnoreIt() {
         var headers = new TreeMap<String, Integer>(String.CASE_INSENSITIVE_ORDER);
         headers.put("Accept", 1);
-        assertTrue(((Set<?>) there(headers.keySet())).contains("ACCEPT"));
-        assertTrue(((Set<?>) isolation.copy(headers.keySet())).contains("ACCEPT"));
+        headers.put("host", 2);
+        for (Set<String> keys : List.of(headers.keySet(), headers.descendingKeySet())) {
+            for (Object copy : List.of(there(keys), isolation.copy(keys))) {
+                assertTrue(((Set<?>) copy).contains("ACCEPT"));
+                assertEquals(List.copyOf(keys), List.copyOf((Set<?>) copy));
+            }
+        }
+    }
+
+    @Test
+    void partsAndWrappersOfSortedCollectionsKeepTheirComparator() {
+        var map = new TreeMap<String, Integer>(Collections.reverseOrder());
+        map.putAll(Map.of("a", 1, "b", 2));
+        var set = new TreeSet<>(map.navigableKeySet());
+        for (var view : List.of(map.subMap("b", "a"), map.headMap("a"), Collections.unmodifiableSortedMap(map))) {
+            assertEquals(map.comparator(), there(view).comparator());
+            assertEquals(map.comparator(), ((SortedMap<?, ?>) isolation.copy(view)).comparator());
+        }
+        for (var view : List.of(set.subSet("b", "a"), Collections.unmodifiableSortedSet(set))) {
+            assertEquals(set.comparator(), there(view).comparator());
+            assertEquals(set.comparator(), ((SortedSet<?>) isolation.copy(view)).comparator());
+        }
     }
 
     @Test
