@@ -34,6 +34,14 @@ test('notes give the reasons, and then the checks that only warn', () => {
   ]);
 });
 
+test('changed code is named only if no other reason says what differs', () => {
+  const code = { kind: 'codeChanged', subject: 'etl' } as const;
+  assert.match(notesOf({ reasons: [code] }).join(), /other code/);
+  assert.deepEqual(notesOf({ reasons: [code, { kind: 'stepChanged', subject: 'a: file a.py has changed' }] }), [
+    'a: file a.py has changed',
+  ]);
+});
+
 test('a range names the states that it has', () => {
   const none = { fresh: 0, stale: 0, blocked: 0, missing: 0 };
   assert.equal(describeRange({ from: 'a', to: 'a', counts: { ...none, stale: 1 } }), 'a: stale');

@@ -2,7 +2,7 @@ import { useGet } from '../../api/useGet';
 import { useQueryParam } from '../../app/router';
 import { Loaded, Notice, Page, Section, Tabs, Code, Empty } from '../../components';
 import { formatCount } from '../../text/format';
-import { describeReason, POLL, shellWord, TONES, type Asset, type Details } from './asset';
+import { describeReasons, POLL, shellWord, TONES, type Asset, type Details } from './asset';
 import { FirstRows } from './FirstRows';
 import { Lineage } from './Lineage';
 import { PartitionBar } from './PartitionBar';
@@ -94,7 +94,8 @@ const TITLES = {
   missing: 'It has no version yet.',
 };
 
-function Reasons({ asset: { name, state, reasons, maxAgeMillis, workflow } }: { asset: Asset }) {
+function Reasons({ asset: { name, state, reasons: all, maxAgeMillis, workflow } }: { asset: Asset }) {
+  const reasons = describeReasons(all, maxAgeMillis);
   if (state === 'fresh') return null;
   return (
     <Notice tone={TONES[state]} title={TITLES[state]}>
@@ -102,7 +103,7 @@ function Reasons({ asset: { name, state, reasons, maxAgeMillis, workflow } }: { 
         {reasons.length > 0 && (
           <ul className="asset-reasons">
             {reasons.slice(0, MAX_REASONS).map((reason, index) => (
-              <li key={index}>{describeReason(reason, maxAgeMillis)}</li>
+              <li key={index}>{reason}</li>
             ))}
             {reasons.length > MAX_REASONS && <li>and {formatCount(reasons.length - MAX_REASONS)} more reasons</li>}
           </ul>

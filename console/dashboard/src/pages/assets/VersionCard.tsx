@@ -3,7 +3,7 @@ import type { Schemas } from '../../api/client';
 import { Link } from '../../app/router';
 import { Ago, Card, StateBadge, Table } from '../../components';
 import { formatDuration } from '../../text/format';
-import { assetLink, describeReason, metadataOf, type Asset, type Version } from './asset';
+import { assetLink, describeReasons, metadataOf, type Asset, type Version } from './asset';
 import { AssetState, MadeBy, VersionText } from './parts';
 
 interface VersionCardProps {
@@ -21,8 +21,8 @@ export function VersionCard({ asset: { maxAgeMillis }, partition, version }: Ver
     >
       {partition && partition.reasons.length > 0 && (
         <ul className="asset-reasons">
-          {partition.reasons.map((reason, index) => (
-            <li key={index}>{describeReason(reason, maxAgeMillis)}</li>
+          {describeReasons(partition.reasons, maxAgeMillis).map((reason, index) => (
+            <li key={index}>{reason}</li>
           ))}
         </ul>
       )}

@@ -18,7 +18,7 @@ export function assetLink(name: string): string {
   return `/data/asset?${new URLSearchParams({ name }).toString()}`;
 }
 
-export function describeReason({ kind, subject = '' }: Schemas['AssetReason'], maxAgeMillis?: number): string {
+function describeReason({ kind, subject = '' }: Schemas['AssetReason'], maxAgeMillis?: number): string {
   switch (kind) {
     case 'checkFailed':
       return `check '${subject}' has failed`;
@@ -27,7 +27,7 @@ export function describeReason({ kind, subject = '' }: Schemas['AssetReason'], m
     case 'inputStale':
       return `input ${subject} is stale`;
     case 'codeChanged':
-      return `its step has other code or locations in the workflow ${subject}`;
+      return `its step has other code, settings, variables or locations in the workflow ${subject}`;
     case 'stepChanged':
     case 'filesChanged':
       return subject;
@@ -38,13 +38,18 @@ export function describeReason({ kind, subject = '' }: Schemas['AssetReason'], m
   }
 }
 
+/** The reasons in words. `codeChanged` is left out beside a `stepChanged`, which says what differs. */
+export function describeReasons(reasons: Schemas['AssetReason'][], maxAgeMillis?: number): string[] {
+  const hasDetails = reasons.some(({ kind }) => kind === 'stepChanged');
+  return reasons
+    .filter(({ kind }) => kind !== 'codeChanged' || !hasDetails)
+    .map((reason) => describeReason(reason, maxAgeMillis));
+}
+
 /** The reasons why an asset or a partition is not fresh, and then its warnings. */
 export function notesOf({ reasons, latest }: Pick<Asset, 'reasons' | 'latest'>, maxAgeMillis?: number): string[] {
   const warnings = latest?.checks.filter(({ passed, level }) => !passed && level === 'warn') ?? [];
-  return [
-    ...reasons.map((reason) => describeReason(reason, maxAgeMillis)),
-    ...warnings.map(({ name }) => `check '${name}' warns`),
-  ];
+  return [...describeReasons(reasons, maxAgeMillis), ...warnings.map(({ name }) => `check '${name}' warns`)];
 }
 
 /** `2026-03-01: stale`, or `2026-03-01 to 2026-03-09: 8 fresh, 1 missing` */

@@ -25,28 +25,33 @@ final class PreviewTexts {
     private static final Set<StepKind> SHOWN = Set.of(StepKind.TASK, StepKind.SLEEP, StepKind.SIGNAL);
     private static final int MAX_NAMED_ITEMS = 3;
 
+    /**
+     * The run that is asked about.
+     *
+     * @param from the steps that a retry or a replay names
+     * @param whyFirst the reason to run a step that the run has not recorded
+     */
+    record Request(List<String> from, String whyFirst) {}
+
     private final DryRun.Outcome outcome;
     private final PreviewNotes notes;
-    private final List<String> from;
+    private final Request request;
     private final Function<PreviewNotes.SavedWork, List<String>> savedWork;
     /** The recorded steps, in the order of their starts. */
     private final Map<String, StepHistory> before = new LinkedHashMap<>();
     /** The kind of each node of the graph; empty for plain code. */
     private final Map<String, String> graph = new LinkedHashMap<>();
 
-    /**
-     * @param from the steps that a retry or a replay names
-     * @param outline a line for each node of the graph, which begins with its path and its kind
-     */
+    /** @param outline a line for each node of the graph, which begins with its path and its kind */
     PreviewTexts(
             DryRun.Outcome outcome,
             RunHistory history,
-            List<String> from,
+            Request request,
             String outline,
             Function<PreviewNotes.SavedWork, List<String>> savedWork) {
         this.outcome = outcome;
         this.notes = outcome.notes();
-        this.from = from;
+        this.request = request;
         this.savedWork = savedWork;
         history.steps().stream()
                 .sorted(Comparator.comparingLong(StepHistory::firstMillis))
@@ -150,7 +155,7 @@ final class PreviewTexts {
         if (task.filter(due -> !due.isCertain()).isPresent()) return IF_REACHED;
         Optional<StepHistory> old =
                 Optional.ofNullable(before.get(path)).filter(step -> step.kind() != StepKind.SKIPPED);
-        String why = old.map(this::whyAgain).orElse("it has not run yet")
+        String why = old.map(this::whyAgain).orElse(request.whyFirst)
                 + old.flatMap(step -> task.flatMap(due -> change(step, due.identity())))
                         .map(change -> "; " + change)
                         .orElse("");
@@ -166,7 +171,7 @@ final class PreviewTexts {
         if (!step.hasEnded()) return "it has not finished";
         if (step.failure().isPresent())
             return step.failure().get().reason() == Failure.Reason.CANCELLED ? "it was cancelled" : "it has failed";
-        if (from.stream().anyMatch(named -> StepPaths.isWithin(step.path(), named))) return "you ask for it";
+        if (request.from.stream().anyMatch(named -> StepPaths.isWithin(step.path(), named))) return "you ask for it";
         StepHistory undo = before.get(StepPaths.undo(step.path()));
         return undo != null && undo.hasSucceeded() ? "it was undone" : "it comes after a step that runs again";
     }

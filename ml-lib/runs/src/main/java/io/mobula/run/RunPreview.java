@@ -5,6 +5,7 @@ import io.mobula.api.Task;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.exec.RunProgram;
@@ -14,6 +15,7 @@ import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.DryStart;
 import io.mobula.run.record.RecordJournal;
@@ -111,10 +113,18 @@ record RunPreview(
         return new PreviewTexts(
                         outcome,
                         before,
-                        isRetry ? copy.commands().restarts().getLast().from() : List.of(),
+                        new PreviewTexts.Request(
+                                isRetry ? copy.commands().restarts().getLast().from() : List.of(), whyFirst(values)),
                         (String) Objects.requireNonNull(values.load(code().outline())),
                         savedWork)
                 .lines(subject);
+    }
+
+    /** A new run does not ask whether the assets of a step are fresh, unless it is a slice. */
+    private String whyFirst(Values values) {
+        if (source.isPresent()) return "it has not run yet";
+        StoredCause cause = StoredCause.load(new Commands(commands).start().cause(), values);
+        return StoredSlice.of(cause).isWhole() ? "a new run runs every step" : "it is in the slice";
     }
 
     private RunCommand.Define code() {

@@ -2,11 +2,13 @@ package io.mobula.workflow;
 
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Staleness;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.partition.Periods;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ import java.util.Optional;
 final class AssetStates {
     private final AssetReader reader;
     private final Map<String, List<Staleness.Reason>> reasons;
+    private final Map<String, List<String>> sourceKeys = new HashMap<>();
 
     AssetStates(AssetReader reader, List<String> assets) {
         this.reader = reader;
@@ -24,8 +27,17 @@ final class AssetStates {
                 assets.stream().flatMap(asset -> addresses(asset).stream()).toList(), reader);
     }
 
+    private List<String> sourceKeys(String asset) {
+        if (reader.partitions(asset).isPresent() || reader.current(asset).isPresent()) return List.of();
+        return sourceKeys.computeIfAbsent(asset, new AssetStore(reader.journal())::sourceKeys);
+    }
+
     /** The addresses of the partitions that are due, and the current period if it has a version. */
     private List<String> addresses(String asset) {
+        if (!sourceKeys(asset).isEmpty())
+            return sourceKeys(asset).stream()
+                    .map(key -> AssetAddress.of(asset, key))
+                    .toList();
         var addresses = new ArrayList<>(reader.addresses(asset));
         if (reader.partitions(asset).orElse(null) instanceof Periods periods)
             periods.at(reader.nowMillis())
@@ -58,9 +70,12 @@ final class AssetStates {
 
     Optional<AssetPartitions> partitions(String asset) {
         return reader.partitions(asset)
-                .map(set -> new AssetPartitions(
+                .map(Object::toString)
+                .or(() -> Optional.of("the partitions that steps have read")
+                        .filter(_ -> !sourceKeys(asset).isEmpty()))
+                .map(description -> new AssetPartitions(
                         asset,
-                        set.toString(),
+                        description,
                         addresses(asset).stream().map(this::partition).toList()));
     }
 

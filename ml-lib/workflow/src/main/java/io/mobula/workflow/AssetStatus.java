@@ -34,13 +34,13 @@ public record AssetStatus(
             CHECK_FAILED,
             /** An input has another version than the one that was read. */
             INPUT_CHANGED,
-            /** The producing step has other code in the registered workflow, or its assets have other locations there. */
+            /** The producing step has other code, settings or variables in the registered workflow, or its assets have other locations there. */
             CODE_CHANGED,
             /** The asset is older than its {@link Asset#maxAge}, lacks partitions, or has one from before its period ended. */
             TOO_OLD,
             /** An input is itself stale or blocked. */
             INPUT_STALE,
-            /** A run would now have other code, settings or inputs for the step, or for a step without an asset before it. */
+            /** A run would now have other code, settings, locations or inputs for the step, or for a step without an asset before it. */
             STEP_CHANGED,
             /** The files at the asset's location are gone, cannot be read, or are not those that its step has written. */
             FILES_CHANGED,

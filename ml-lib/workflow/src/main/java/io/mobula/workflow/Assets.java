@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -64,8 +65,9 @@ public final class Assets {
     /** All assets that have a version, sorted by name. */
     public List<AssetStatus> list() {
         AssetReader reader = statusReader();
-        List<String> names = reader.readAll();
-        var states = new AssetStates(reader, names);
+        var names = new TreeSet<>(reader.readAll());
+        names.addAll(store.withPartitionVersions());
+        var states = new AssetStates(reader, List.copyOf(names));
         return names.stream().flatMap(name -> states.status(name).stream()).toList();
     }
 
@@ -77,6 +79,7 @@ public final class Assets {
     /**
      * The state of each partition. Empty if the asset has no partitions, or no registration or version has declared them
      * yet. Partitions by file appear with the asset's first version, share its newest one, and are read from its store.
+     * A source with {@code {partition}} in its path has the partitions that steps have read.
      */
     public Optional<AssetPartitions> partitions(String name) {
         AssetReader reader = statusReader();
@@ -87,7 +90,10 @@ public final class Assets {
 
     /** The names of the assets that have partitions by time or name, sorted. Unlike {@link #list}, it has those without a version too. */
     public List<String> partitioned() {
-        return new PartitionStore(store.journal()).assets();
+        var names = new TreeSet<>(new PartitionStore(store.journal()).assets());
+        for (String name : store.withPartitionVersions())
+            if (!names.contains(name) && !store.sourceKeys(name).isEmpty()) names.add(name);
+        return List.copyOf(names);
     }
 
     /** Makes the missing and stale partitions of an asset, or the asset itself, and before them those of its inputs. */
@@ -248,7 +254,12 @@ public final class Assets {
     }
 
     private void check(String name, Optional<String> key, AssetCheck check) {
-        String address = AssetAddress.of(name, partition(reader(), AssetTexts.checkAsset(name), key));
+        boolean isSource = !store.sourceKeys(AssetTexts.checkAsset(name)).isEmpty();
+        if (isSource && key.isEmpty())
+            throw new IllegalArgumentException("Asset " + name + " has a file for each partition. Name one of them");
+        String address = isSource
+                ? AssetAddress.of(name, key.orElseThrow())
+                : AssetAddress.of(name, partition(reader(), name, key));
         StoredVersion latest = store.current(address).orElseThrow(() -> unknown(AssetAddress.describe(address)));
         var change = new Transaction();
         AssetStore.add(change, address, latest.version(), check.stored());
@@ -288,6 +299,7 @@ public final class Assets {
         return new WorkflowException(
                 WorkflowException.Code.ASSET_UNKNOWN,
                 "Asset '" + PrintableText.of(name)
-                        + "' has no version. `mobula assets` lists the assets that have one");
+                        + "' has no version. `mobula assets` lists the assets that have one. A source of a catalog gets"
+                        + " one when a step reads it");
     }
 }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GraphProducers {
     /** The facts of a container that decide what the steps within it get, or whether they run. */
-    private static final Set<String> AROUND = Set.of("code of the condition", "body", "items", "pairs");
+    private static final Set<String> AROUND = Set.of("code of the condition", StoredFingerprint.BODY, "items", "pairs");
 
     private static final Set<String> WITHIN = Set.of(
             "workflow", "input", "first value and end", "rounds", "dropSkipped", "result", "steps of the result");
@@ -125,7 +125,8 @@ final class GraphProducers {
         var inputs = new HashSet<ProducerFacts.Input>();
         add(output.step, "", ofOwnStep, found, inputs);
         codeVersion.ifPresent(version -> {
-            found.removeIf(fact -> fact.name().equals("body") || fact.name().startsWith("file "));
+            found.removeIf(fact ->
+                    fact.name().equals(StoredFingerprint.BODY) || fact.name().startsWith("file "));
             found.add(new Fact("", "version of the code", true, ValueText.hash(version)));
         });
         var others = new TreeSet<>(Comparator.comparing(upstream()::name));

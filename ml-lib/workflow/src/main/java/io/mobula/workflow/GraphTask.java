@@ -10,6 +10,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskAssets;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.NodeOptions;
@@ -198,7 +199,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         assets.refuseFor(options.name(), "a branch");
         refuseQuestion();
         Body test = UserBody.check(condition);
-        GraphBuilder.noteCode(options, "body", test);
+        GraphBuilder.noteCode(options, StoredFingerprint.BODY, test);
         Subgraph ifTrue = graph.subgraph(options.name() + "/then", then);
         Subgraph ifFalse = graph.subgraph(options.name() + "/else", otherwise);
         return graph.add(options, Graph.Kind.BRANCH, UserBody.outs(test), List.of(ifTrue, ifFalse), call -> {
@@ -211,7 +212,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
 
     private <R extends @Nullable Object> Out<R> task(Body body, Optional<Body> undo) {
         var reads = new ArrayList<>(UserBody.outs(body));
-        GraphBuilder.noteCode(options, "body", body);
+        GraphBuilder.noteCode(options, StoredFingerprint.BODY, body);
         undo.ifPresent(code -> {
             reads.addAll(UserBody.outs(code));
             GraphBuilder.noteSetting(options, "undo", true);

@@ -37,8 +37,10 @@ class AssetFingerprintsTest extends OneSession {
         Asset asset = Asset.named("prices");
         workflows.start(priced(asset, 1, 1, 1), null).result();
         assertEquals(List.of(), reasonsWith(priced(asset.maxAge(Duration.ofDays(9)), 1, 1, 2)));
-        assertEquals(List.of("rate: body has changed"), reasonsWith(priced(asset, 2, 1, 1)));
-        assertEquals(List.of("price: body has changed"), reasonsWith(priced(asset, 1, 2, 1)));
+        assertEquals(
+                List.of("rate: its code, settings or variables have changed"), reasonsWith(priced(asset, 2, 1, 1)));
+        assertEquals(
+                List.of("price: its code, settings or variables have changed"), reasonsWith(priced(asset, 1, 2, 1)));
     }
 
     @Test
@@ -46,7 +48,8 @@ class AssetFingerprintsTest extends OneSession {
         Asset asset = Asset.named("stated").codeVersion("1");
         workflows.start(priced(asset, 1, 1, 1), null).result();
         assertEquals(List.of(), reasonsWith(priced(asset, 1, 2, 1)));
-        assertEquals(List.of("rate: body has changed"), reasonsWith(priced(asset, 2, 1, 1)));
+        assertEquals(
+                List.of("rate: its code, settings or variables have changed"), reasonsWith(priced(asset, 2, 1, 1)));
     }
 
     @Test

@@ -84,6 +84,57 @@ class AssetsCommandTest {
     }
 
     @Test
+    void showsOnePartitionWithItsVersionsAndFirstRows() {
+        Asset cities = Asset.named("cities").partitions(Partitions.named("at", "ch", "de"));
+        for (List<String> row : List.of(List.of("at", "Graz"), List.of("ch", "Bern"))) {
+            var columns = List.of(new TablePreview.Column("city", "VARCHAR"));
+            var table = new TablePreview(columns, 1, 52, List.of(row.subList(1, 2)));
+            Assets.on(mobula).record(cities, row.getFirst(), output -> output.preview(table));
+        }
+        assets("record whole");
+
+        String shown = assets("show cities");
+
+        assertContains("2 fresh", shown);
+        assertContains("Partition ch is fresh", shown);
+        assertContains("|outside|", shown);
+        assertContains("Bern", shown);
+        assertContains("Graz", assets("show cities --partition at"));
+        JsonNode json = JsonMapper.shared().readTree(assets("show cities --partition at --json"));
+        assertEquals("at", json.at("/partition/key").asString());
+        assertEquals(1, json.get("versions").size());
+        assertContains("no version of partition 'de'", refusal("show cities --partition de"));
+        assertContains("Leave out --partition", refusal("show whole --partition de"));
+    }
+
+    private String refusal(String line) {
+        return assertThrows(IllegalArgumentException.class, () -> assets(line)).toString();
+    }
+
+    @Test
+    void showsASourceWithAFileForEachPartition(@TempDir Path data) throws Exception {
+        Asset sides = Asset.named("sides").partitions(Partitions.named("north", "south"));
+        Workflow<Void, String> copy = Workflow.define(
+                "copy",
+                Void.class,
+                (w, _) -> w.task("each").reads("raw").produces(sides).run(() -> "done"));
+        Files.writeString(data.resolve("north.txt"), "n");
+        Files.writeString(data.resolve("south.txt"), "s");
+        Workflows.on(mobula)
+                .register(copy.catalog(Catalog.at(data.toString()).with("raw", AssetLocation.of("{partition}.txt"))));
+        assertContains("once a step has read them", refusal("partitions raw"));
+
+        assets("refresh sides");
+
+        assertContains("raw|fresh|", assets("list"));
+        assertContains("has the partitions that steps have read: 2 fresh", assets("partitions raw"));
+        assertContains("Partition north is fresh", assets("show raw --partition north"));
+        assertEquals(List.of("raw", "sides"), Assets.on(mobula).partitioned());
+        assertContains("Name one of them", refusal("check raw whole failed"));
+        assertContains("raw is blocked", assets("check raw whole failed --partition south"));
+    }
+
+    @Test
     void commitsAndReadsAVersionedFolder(@TempDir Path work) throws IOException {
         Path source = Files.createDirectory(work.resolve("source"));
         Path note = Files.writeString(source.resolve("a.txt"), "one\n");

@@ -478,7 +478,7 @@ abstract class WorkflowContract {
                 List.of("  load: keep its result", "  fit: run: it has failed"),
                 DryStart.of(Optional.empty(), run::retry).subList(1, 3));
         assertEquals(
-                List.of("  load: take its result from the cache", "  fit: run: it has not run yet"),
+                List.of("  load: take its result from the cache", "  fit: run: a new run runs every step"),
                 DryStart.of(Optional.empty(), () -> workflows.start(workflow, null))
                         .subList(1, 3));
         assertEquals(1, trace.count("fit"));

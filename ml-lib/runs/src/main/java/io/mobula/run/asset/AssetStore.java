@@ -107,6 +107,34 @@ public record AssetStore(RecordJournal journal) {
                 .toList();
     }
 
+    /** The assets of which a partition has a version, declared or not. It reads one page of each. */
+    public List<String> withPartitionVersions() {
+        String prefix = Streams.PARTITION.of();
+        var names = new ArrayList<String>();
+        for (List<Journal.Stream> page = journal.list(prefix, ""); !page.isEmpty(); ) {
+            page.stream()
+                    .map(stream -> AssetAddress.asset(stream.name().substring(prefix.length())))
+                    .distinct()
+                    .forEach(names::add);
+            // A line break sorts right after the tab that begins the key.
+            page = journal.list(prefix, prefix + names.getLast() + "\n");
+        }
+        return names;
+    }
+
+    /**
+     * The keys of a source that has a file for each partition. Nobody declares its partitions, so these are the ones that
+     * steps have read. Empty for an asset with declared partitions, or with a version as a whole.
+     */
+    public List<String> sourceKeys(String asset) {
+        if (journal.find(Streams.ASSET.of(asset)).isPresent()
+                || journal.find(Streams.PARTITION_SET.of(asset)).isPresent()) return List.of();
+        return newestIn(Streams.PARTITION.of(AssetAddress.of(asset, "")))
+                .filter(made -> made.producer().isEmpty())
+                .flatMap(made -> AssetAddress.key(made.address()).stream())
+                .toList();
+    }
+
     /** The newest version of each asset and of each partition, declared or not, without the checks that came later. */
     public List<StoredVersion> newest() {
         return Stream.of(Streams.ASSET.of(), Streams.PARTITION.of())

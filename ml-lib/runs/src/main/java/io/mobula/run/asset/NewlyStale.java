@@ -30,17 +30,17 @@ public record NewlyStale(
                 .flatMap(recipe -> before.addresses(recipe.asset()).stream())
                 .toList();
         Map<String, List<Staleness.Reason>> known = Staleness.of(addresses, before);
-        var added = new TreeMap<String, Set<String>>();
+        var added = new TreeMap<String, Set<Staleness.Reason>>();
         Staleness.of(addresses, after)
                 .forEach((address, reasons) -> reasons.stream()
                         .filter(reason ->
                                 !known.getOrDefault(address, List.of()).contains(reason))
                         .forEach(
                                 reason -> added.computeIfAbsent(AssetAddress.asset(address), _ -> new LinkedHashSet<>())
-                                        .add(reason.describe(Optional.empty()))));
+                                        .add(reason)));
         var lines = new ArrayList<String>();
-        added.forEach(
-                (asset, reasons) -> lines.add("! asset " + asset + " becomes stale: " + String.join("; ", reasons)));
+        added.forEach((asset, reasons) -> lines.add("! asset " + asset + " becomes stale: "
+                + String.join("; ", Staleness.describe(reasons, Optional.empty()))));
         return lines;
     }
 }

@@ -44,12 +44,12 @@ public final class Staleness {
      *     a phrase for {@link Kind#STEP_CHANGED} and {@link Kind#FILES_CHANGED}
      */
     public record Reason(Kind kind, String subject) {
-        /** @param maxAge the asset's limit in words */
-        public String describe(Optional<String> maxAge) {
+        private String describe(Optional<String> maxAge) {
             return switch (kind) {
                 case CHECK_FAILED -> "check '" + subject + "' has failed";
                 case INPUT_CHANGED -> "input " + subject + " has a newer version";
-                case CODE_CHANGED -> "its step has other code or locations in the registered workflow " + subject;
+                case CODE_CHANGED ->
+                    "its step has other code, settings, variables or locations in the registered workflow " + subject;
                 case TOO_OLD -> subject.isEmpty() ? "it is older than " + maxAge.orElse("its limit") : subject;
                 case INPUT_STALE -> "input " + subject + " is stale";
                 case STEP_CHANGED, FILES_CHANGED -> subject;
@@ -88,6 +88,20 @@ public final class Staleness {
     }
 
     private Staleness() {}
+
+    /**
+     * The reasons in words. {@link Kind#CODE_CHANGED} is left out beside a {@link Kind#STEP_CHANGED}, which says what
+     * differs.
+     *
+     * @param maxAge the asset's limit in words
+     */
+    public static List<String> describe(Collection<Reason> reasons, Optional<String> maxAge) {
+        boolean hasDetails = reasons.stream().anyMatch(reason -> reason.kind == Kind.STEP_CHANGED);
+        return reasons.stream()
+                .filter(reason -> reason.kind != Kind.CODE_CHANGED || !hasDetails)
+                .map(reason -> reason.describe(maxAge))
+                .toList();
+    }
 
     /**
      * Returns the reasons of each wanted address that has a version, and of those that it was made from. They are none if it
@@ -138,15 +152,7 @@ public final class Staleness {
                     .filter(now -> !now.equals(read))
                     .isPresent()) own.add(new Reason(Kind.INPUT_CHANGED, input));
         });
-        made.producer()
-                .filter(step -> records.registeredCode(step.workflow(), CodeKey.ofCode(step.step(), made.asset()))
-                                .filter(code -> !code.equals(step.code()))
-                                .isPresent()
-                        || hasMoved(made, step, records))
-                .ifPresent(step -> own.add(new Reason(Kind.CODE_CHANGED, step.workflow())));
-        made.producer()
-                .ifPresent(step -> records.differences(made.asset(), step)
-                        .forEach(phrase -> own.add(new Reason(Kind.STEP_CHANGED, phrase))));
+        made.producer().ifPresent(step -> own.addAll(changesOfStep(made, step, records)));
         made.flaw().map(Staleness::reason).ifPresent(own::add);
         Optional.ofNullable(records.unreadable().get(made.address()))
                 .ifPresent(cause -> own.add(new Reason(
@@ -160,6 +166,20 @@ public final class Staleness {
         return own;
     }
 
+    private static List<Reason> changesOfStep(StoredVersion made, Producer step, Records records) {
+        var changes = new ArrayList<Reason>();
+        List<String> moved = moved(made, step, records);
+        boolean hasOtherCode = records.registeredCode(step.workflow(), CodeKey.ofCode(step.step(), made.asset()))
+                .filter(code -> !code.equals(step.code()))
+                .isPresent();
+        if (hasOtherCode || !moved.isEmpty()) changes.add(new Reason(Kind.CODE_CHANGED, step.workflow()));
+        for (String phrase : records.differences(made.asset(), step))
+            changes.add(new Reason(Kind.STEP_CHANGED, phrase));
+        for (String asset : moved)
+            changes.add(new Reason(Kind.STEP_CHANGED, "the location or format of " + asset + " has changed"));
+        return changes;
+    }
+
     private static Reason reason(StoredVersion.Flaw flaw) {
         return switch (flaw) {
             case FILES_GONE -> new Reason(Kind.FILES_CHANGED, "its files are gone");
@@ -168,13 +188,15 @@ public final class Staleness {
         };
     }
 
-    /** Whether the registered workflow has the asset or one of its inputs at another place. */
-    private static boolean hasMoved(StoredVersion made, Producer step, Records records) {
+    /** Those of the asset and its inputs that the registered workflow has at another place. */
+    private static List<String> moved(StoredVersion made, Producer step, Records records) {
         return Stream.concat(Stream.of(made.asset()), made.inputs().keySet().stream())
-                .anyMatch(asset -> made.place(asset)
+                .distinct()
+                .filter(asset -> made.place(asset)
                         .flatMap(then -> records.registeredCode(step.workflow(), CodeKey.ofPlace(step.step(), asset))
                                 .filter(now -> !now.equals(then.code())))
-                        .isPresent());
+                        .isPresent())
+                .toList();
     }
 
     private static List<String> sources(StoredVersion made, String input, Records records) {

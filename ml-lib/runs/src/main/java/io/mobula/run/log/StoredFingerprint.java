@@ -36,6 +36,9 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
     /** The name of the fact that every step of a workflow has. */
     public static final String KIND = "kind";
 
+    /** The name of the one fact for a step's code and for all values that it captures, such as the variables of a file. */
+    public static final String BODY = "body";
+
     /**
      * One property of a step.
      *
@@ -114,10 +117,15 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
             else
                 for (String name : union(old, now))
                     if (!Objects.equals(old.get(name), now.get(name)))
-                        changes.add("~ " + (step.isEmpty() ? "" : step + ": ") + SettingText.key(name) + " "
-                                + change(name, old, now));
+                        changes.add("~ " + (step.isEmpty() ? "" : step + ": ") + phrase(name, old, now));
         }
         return changes;
+    }
+
+    private static String phrase(String name, Map<String, Fact> old, Map<String, Fact> now) {
+        if (name.equals(BODY) && old.containsKey(name) && now.containsKey(name))
+            return "its code, settings or variables have changed";
+        return SettingText.key(name) + " " + change(name, old, now);
     }
 
     private static String change(String name, Map<String, Fact> old, Map<String, Fact> now) {

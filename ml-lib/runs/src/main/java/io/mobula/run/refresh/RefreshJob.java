@@ -40,8 +40,11 @@ public record RefreshJob(
     public List<String> reasons(AssetReader reader) {
         return addresses().stream()
                 .flatMap(address -> reader.current(address)
-                        .map(made -> Staleness.own(made, reader).stream()
-                                .map(reason -> reason.describe(made.maxAge().map(Words::time))))
+                        .map(made ->
+                                Staleness.describe(
+                                        Staleness.own(made, reader),
+                                        made.maxAge().map(Words::time))
+                                        .stream())
                         .orElse(Stream.of("it is missing")))
                 .distinct()
                 .toList();

@@ -106,6 +106,23 @@ class StalenessTest {
         return new StoredVersion("table", report, 0, Optional.empty(), Optional.of(producer), Map.of("raw", ""));
     }
 
+    private static Map<String, List<Reason>> moved(String asset) {
+        var details = new Reason(Kind.STEP_CHANGED, "the location or format of " + asset + " has changed");
+        return Map.of("table", List.of(new Reason(Kind.CODE_CHANGED, "etl"), details));
+    }
+
+    @Test
+    void changedCodeIsNamedOnlyIfNoOtherReasonSaysWhatDiffers() {
+        var code = new Reason(Kind.CODE_CHANGED, "etl");
+        assertEquals(
+                List.of("its step has other code, settings, variables or locations in the registered workflow etl"),
+                Staleness.describe(List.of(code), Optional.empty()));
+        assertEquals(
+                List.of("a: file a.py has changed"),
+                Staleness.describe(
+                        List.of(code, new Reason(Kind.STEP_CHANGED, "a: file a.py has changed")), Optional.empty()));
+    }
+
     @Test
     void anotherPlaceOfTheAssetOrOfAnInputCountsAsChangedCode() {
         var own = new Place(Place.Kind.ENTRY, "/d/table.csv", "csv");
@@ -113,11 +130,11 @@ class StalenessTest {
         var table = List.of(placed(own, input));
         var ownKey = CodeKey.ofPlace("load", "table");
         var inputKey = CodeKey.ofPlace("load", "raw");
-        var changed = Map.of("table", List.of(new Reason(Kind.CODE_CHANGED, "etl")));
         assertEquals(Map.of("table", List.of()), reasons(table, Map.of(ownKey, own.code(), inputKey, input.code()), 0));
         assertEquals(Map.of("table", List.of()), reasons(table, Map.of(), 0));
-        assertEquals(changed, reasons(table, Map.of(ownKey, new Place(own.kind(), own.address(), "tsv").code()), 0));
-        assertEquals(changed, reasons(table, Map.of(inputKey, new Place(input.kind(), "/prod", "").code()), 0));
+        assertEquals(
+                moved("table"), reasons(table, Map.of(ownKey, new Place(own.kind(), own.address(), "tsv").code()), 0));
+        assertEquals(moved("raw"), reasons(table, Map.of(inputKey, new Place(input.kind(), "/prod", "").code()), 0));
     }
 
     @Test

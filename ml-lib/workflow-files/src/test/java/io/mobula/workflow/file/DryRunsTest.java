@@ -161,7 +161,7 @@ class DryRunsTest extends FileTests {
                 A new run of job would:
                   load: take its result from the cache
                   each[0]/one, each[1]/one: take its result from the cache
-                  each[2]/one: run: it has not run yet; the cache has no result for its code and values
+                  each[2]/one: run: a new run runs every step; the cache has no result for its code and values
                 """, () -> run(more, "--dry-run").out());
         run(more);
         assertEquals(List.of("c 1"), log());
@@ -196,5 +196,21 @@ class DryRunsTest extends FileTests {
                 () -> DryStart.of(Optional.empty(), () -> Assets.on(mobula).record(Asset.named("raw"))));
         assertEquals(Optional.of(1), workflows.versions("job").current());
         assertEquals(Optional.empty(), Assets.on(mobula).find("raw"));
+    }
+
+    @Test
+    void aNewRunRunsAStepWhoseAssetIsFresh() {
+        String file = """
+                name: job
+                steps:
+                  load: {shell: 'echo load >>LOG', produces: rows}
+                """;
+        run(file);
+
+        assertContains(
+                "load: run: a new run runs every step", run(file, "--dry-run").out());
+        assertContains(
+                "load: run: it is in the slice",
+                run(file, "--only", "rows", "--dry-run").out());
     }
 }

@@ -86,14 +86,32 @@ class StaleAssetsTest extends FileTests {
 
         String applied = apply(RATE.replace("default: 1", "default: 2").replace("env: {", "env: {X: 1, "));
 
-        List<String> words = List.of("price: body has changed", "input rate has changed");
-        assertContains("~ price: body has changed", applied);
+        List<String> words = List.of("price: its code, settings or variables have changed", "input rate has changed");
+        assertContains("~ price: its code, settings or variables have changed", applied);
         assertContains(String.join("; ", words), applied);
         assertEquals(words, reasons("prices").subList(1, 3));
-        assertEquals(
-                words,
-                Refreshes.on(mobula).explain(prices).firstEntry().getValue().subList(1, 3));
+        assertEquals(words, Refreshes.on(mobula).explain(prices).firstEntry().getValue());
         assertEquals(List.of("2"), refresh(prices));
+    }
+
+    @Test
+    void anEditedVariableIsOneReason() throws Exception {
+        String file = """
+                name: best
+                vars: {top: 3}
+                steps:
+                  report: {shell: 'echo $N >>LOG', env: {N: "${{ vars.top }}"}, produces: report}
+                """;
+        apply(file);
+        refresh(Refresh.of("report"));
+
+        String applied = apply(file.replace("top: 3", "top: 4"));
+
+        String words = "report: its code, settings or variables have changed";
+        assertContains("! asset report becomes stale: " + words + "\n", applied);
+        assertEquals(
+                List.of(words),
+                Refreshes.on(mobula).explain(Refresh.of("report")).firstEntry().getValue());
     }
 
     @Test
@@ -173,7 +191,7 @@ class StaleAssetsTest extends FileTests {
         apply(file);
         assertEquals(List.of("1"), refresh(prices));
         apply(file.replace("echo 1", "true; echo 1"));
-        assertEquals(List.of("rate: body has changed"), reasons("prices"));
+        assertEquals(List.of("rate: its code, settings or variables have changed"), reasons("prices"));
         assertEquals(List.of(), refresh(prices));
         assertEquals(List.of(), reasons("prices"));
         assertEquals(List.of("1"), refresh(prices.force()));

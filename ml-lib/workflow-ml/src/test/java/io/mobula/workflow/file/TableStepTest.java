@@ -8,6 +8,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TableStepTest extends FileTests {
@@ -48,6 +49,25 @@ class TableStepTest extends FileTests {
                 """.formatted(zone, condition, produces)))
                 .fingerprint()
                 .hash();
+    }
+
+    @Test
+    void theTextsMayUseConstantVariablesButNoValuesOfARun() {
+        String file = """
+                name: late
+                inputs: {limit: {type: number, default: 1}}
+                vars: {late: 30, given: "${{ input.limit }}"}
+                catalog: {store: store}
+                steps:
+                  a: {table: {read: x, where: "delay > %s"}, produces: y}
+                """;
+        Function<String, String> hash = value -> WorkflowFile.load(write("w.yaml", file.formatted(value)))
+                .fingerprint()
+                .hash();
+
+        assertEquals(hash.apply("60"), hash.apply("${{ vars.late * 2 }}"));
+        for (String value : List.of("${{ input.limit }}", "${{ vars.given }}", "${{ run.id }}"))
+            assertContains("must be known before the run", mistakes(write("w.yaml", file.formatted(value))));
     }
 
     @Test

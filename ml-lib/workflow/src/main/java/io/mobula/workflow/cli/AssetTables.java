@@ -4,9 +4,11 @@ import io.mobula.run.asset.Staleness;
 import io.mobula.run.cli.Console;
 import io.mobula.run.view.Words;
 import io.mobula.workflow.AssetCheck;
+import io.mobula.workflow.AssetPartitions;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.PartitionStatus;
 import io.mobula.workflow.TablePreview;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,15 +45,26 @@ record AssetTables(Console console, Instant now) {
         return version.matches("[0-9a-f]{64}") ? FolderReports.digits(version) : version;
     }
 
-    void show(AssetStatus asset, List<AssetVersion> versions, int mostVersions) {
-        AssetVersion latest = asset.latest();
+    void state(AssetStatus asset) {
         console.print(headline(asset));
         notes(asset).forEach(note -> console.print("  - " + note));
         console.print("");
+    }
+
+    /** @param shown has a version */
+    void state(AssetStatus asset, AssetPartitions all, PartitionStatus shown) {
+        state(asset);
+        console.print(RefreshReports.counts(all));
+        console.print(
+                "Partition %s is %s. --partition shows another one.".formatted(shown.key(), Words.of(shown.state())));
+        notes(shown.reasons(), asset.maxAge(), shown.latest().orElseThrow())
+                .forEach(note -> console.print("  - " + note));
+        console.print("");
+    }
+
+    void versions(AssetVersion latest, Optional<Duration> maxAge, List<AssetVersion> versions, int mostVersions) {
         console.print("Version " + latest.version() + ", made " + age(latest)
-                + asset.maxAge()
-                        .map(limit -> ", stale after " + Words.time(limit))
-                        .orElse(""));
+                + maxAge.map(limit -> ", stale after " + Words.time(limit)).orElse(""));
         console.print(latest.producer()
                 .map(step -> "  by step %s of run %s, scheduled for %s, with code %s"
                         .formatted(step.path(), step.run(), step.scheduledFor(), step.code()))
@@ -114,14 +127,15 @@ record AssetTables(Console console, Instant now) {
     }
 
     static List<String> notes(List<AssetStatus.Reason> all, Optional<Duration> maxAge, AssetVersion latest) {
-        Stream<String> reasons = all.stream()
+        List<Staleness.Reason> reasons = all.stream()
                 .map(reason -> new Staleness.Reason(
-                                Staleness.Kind.valueOf(reason.kind().name()), reason.subject())
-                        .describe(maxAge.map(Words::time)));
+                        Staleness.Kind.valueOf(reason.kind().name()), reason.subject()))
+                .toList();
         Stream<String> warnings = latest.checks().stream()
                 .filter(check -> !check.passed() && check.level() == CheckLevel.WARN)
                 .map(check -> "warning: check '" + check.name() + "' has failed");
-        return Stream.concat(reasons, warnings).toList();
+        return Stream.concat(Staleness.describe(reasons, maxAge.map(Words::time)).stream(), warnings)
+                .toList();
     }
 
     static String shorten(List<String> notes) {

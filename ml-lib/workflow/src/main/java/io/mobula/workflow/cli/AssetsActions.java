@@ -11,6 +11,7 @@ import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.AssetVersion;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.CheckLevel;
+import io.mobula.workflow.PartitionStatus;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.WorkflowException;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +51,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
 
     private record Details(AssetStatus asset, List<AssetVersion> versions) {}
 
+    private record PartitionDetails(AssetStatus asset, PartitionStatus partition, List<AssetVersion> versions) {}
+
     @Command(name = "list", description = "List the assets, and say why they are stale.")
     int list(
             @Option(
@@ -69,15 +73,46 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
     void show(
             @Parameters(paramLabel = "NAME", description = NAME) String name,
             @Option(names = "--all", description = "Show all versions.") boolean all,
+            @Option(
+                            names = "--partition",
+                            paramLabel = "KEY",
+                            description = "The partition. Default: the one made last.")
+                    Optional<String> key,
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         Assets assets = assets();
         AssetStatus asset = assets.find(name).orElseThrow(() -> unknown.apply(name));
-        if (json) console.printJson(new Details(asset, assets.versions(name)));
+        var tables = new AssetTables(console, Instant.now());
+        int maxVersions = all ? Integer.MAX_VALUE : AssetTables.MOST_VERSIONS;
+        if (assets.partitioned().contains(name)) {
+            AssetPartitions partitions = assets.partitions(name).orElseThrow(() -> unknown.apply(name));
+            PartitionStatus one = choose(partitions, key);
+            List<AssetVersion> versions = assets.versions(name, one.key());
+            if (json) console.printJson(new PartitionDetails(asset, one, versions));
+            else {
+                tables.state(asset, partitions, one);
+                tables.versions(one.latest().orElseThrow(), asset.maxAge(), versions, maxVersions);
+                assets.preview(name, one.key()).ifPresent(tables::firstRows);
+            }
+        } else if (key.isPresent())
+            throw new IllegalArgumentException(
+                    "Asset " + name + " has versions only as a whole. Leave out --partition");
+        else if (json) console.printJson(new Details(asset, assets.versions(name)));
         else {
-            var tables = new AssetTables(console, Instant.now());
-            tables.show(asset, assets.versions(name), all ? Integer.MAX_VALUE : AssetTables.MOST_VERSIONS);
+            tables.state(asset);
+            tables.versions(asset.latest(), asset.maxAge(), assets.versions(name), maxVersions);
             assets.preview(name).ifPresent(tables::firstRows);
         }
+    }
+
+    /** The partition with this key, or else the one that was made last. It has a version. */
+    private static PartitionStatus choose(AssetPartitions asset, Optional<String> key) {
+        return asset.partitions().reversed().stream()
+                .filter(one ->
+                        one.latest().isPresent() && key.map(one.key()::equals).orElse(true))
+                .max(Comparator.comparing(one -> one.latest().orElseThrow().recorded()))
+                .orElseThrow(() -> new IllegalArgumentException(PrintableText.of(
+                        "Asset %s has no version of partition '%s'. `mobula assets partitions %1$s` lists its partitions"
+                                .formatted(asset.asset(), key.orElse("")))));
     }
 
     @Command(name = "record", description = "Record a version of data from outside.")
@@ -176,7 +211,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         AssetPartitions asset = assets().partitions(name)
                 .orElseThrow(() -> new IllegalArgumentException("Asset '" + PrintableText.of(name)
-                        + "' has no partitions. Register the workflow that declares them"));
+                        + "' has no known partitions. Those of an output are known once its workflow is registered, and"
+                        + " those of a source once a step has read them"));
         if (json) console.printJson(asset);
         else new RefreshReports(console).partitions(asset, all);
     }

@@ -28,13 +28,7 @@ public record RefreshReports(Console console) {
 
     /** @param isEach whether each partition gets a line. Otherwise neighbours in one state share one. */
     void partitions(AssetPartitions asset, boolean isEach) {
-        console.print("Asset %s has %s: %s."
-                .formatted(
-                        asset.asset(),
-                        asset.description(),
-                        Stream.of(PartitionStatus.State.values())
-                                .map(state -> number(asset.count(state)) + " " + Words.of(state))
-                                .collect(Collectors.joining(", "))));
+        console.print(counts(asset));
         List<PartitionStatus> all = asset.partitions();
         if (all.isEmpty()) return;
         var rows = new ArrayList<List<String>>();
@@ -57,6 +51,16 @@ public record RefreshReports(Console console) {
                     note(one)));
         }
         console.table(List.of("PARTITIONS", "STATE", "VERSION", "MADE", "NOTE"), rows);
+    }
+
+    static String counts(AssetPartitions asset) {
+        return "Asset %s has %s: %s."
+                .formatted(
+                        asset.asset(),
+                        asset.description(),
+                        Stream.of(PartitionStatus.State.values())
+                                .map(state -> number(asset.count(state)) + " " + Words.of(state))
+                                .collect(Collectors.joining(", ")));
     }
 
     private static String note(PartitionStatus one) {
