@@ -38,7 +38,10 @@ class ProjectFilesTest extends ProjectFolders {
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("PYTHONPATH", "src/main/python");
         Process client = builder.start();
-        List<String> lines = client.inputReader().lines().toList();
+        List<String> lines = client.inputReader()
+                .lines()
+                .filter(name -> !name.startsWith(".mobula/upload/")) // describes the surroundings of the project
+                .toList();
         assertEquals(0, client.waitFor(), lines::toString);
         return Set.copyOf(lines);
     }

@@ -39,7 +39,7 @@ class ListingsTest {
             /sales-*         | sales-1                 | b/sales-1
             */[!a-c]?.csv    | x/d1.csv x/ü😀.csv      | x/b1.csv x//1.csv
             zü*              | zürich zu\u0308rich     | zurich
-            (a)+,}\\*[^&-]   | (a)+,}*^ (a)+,}*-       | a,}*^ (a)+,}x^
+            (a)+,}\\*[&^-]   | (a)+,}*^ (a)+,}*-       | a,}*^ (a)+,}x^
             .done            | .done b/.done           | .b/.done
             """)
     void aPatternSelectsThesePaths(String pattern, String matching, String others) {
