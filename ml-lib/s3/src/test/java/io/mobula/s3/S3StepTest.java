@@ -131,6 +131,24 @@ class S3StepTest {
     }
 
     @Test
+    void theTargetsWithinBlocksAreCheckedToo() throws IOException {
+        String file = """
+                each:
+                  for-each: [{day: mon, n: 1}, {day: mon, n: 2}]
+                  steps:
+                    outer:
+                      steps:
+                        inner:
+                          when: ${{ item.n > %d }}
+                          steps: {put: {s3: {put: "s3://bucket/block/${{ item.day }}", content: "${{ item.n }}", ACCESS}}}
+                all: {s3: {list: s3://bucket/block/, ACCESS}, after: each}
+                size: {value: "${{ steps.all[0].size }}"}
+                """;
+        assertFails(WorkflowException.class, "would both write s3://bucket/block/mon", () -> run(file.formatted(0)));
+        assertEquals(1L, run(file.formatted(1)));
+    }
+
+    @Test
     void itemsMayWriteTheSameDataToOneFile() throws IOException {
         String file = """
                 each:

@@ -18,6 +18,7 @@ import io.mobula.run.refresh.RefreshSource;
 import io.mobula.run.view.JsonText;
 import io.mobula.trigger.core.Backlog;
 import io.mobula.trigger.exec.MissedDeadlines;
+import io.mobula.trigger.exec.SkippedFiles;
 import io.mobula.trigger.exec.Starter;
 import io.mobula.trigger.exec.TimeText;
 import io.mobula.trigger.exec.TriggerWorker;
@@ -243,6 +244,13 @@ public final class Triggers {
         return store.find(name)
                 .map(old -> new WaitingWork(client, old).droppedBy(replacement.source(), replacement.overlap()))
                 .orElse(List.of());
+    }
+
+    /** Says which existing files would start no run if this trigger were set under this name. Empty if there are none. */
+    public Optional<String> filesSkippedBy(String name, Trigger replacement) {
+        if (!(replacement.source() instanceof Source.NewFiles files)) return Optional.empty();
+        return new SkippedFiles(client, files)
+                .describe(store.find(name).map(old -> old.definition().source()));
     }
 
     private static void refuseToDrop(String name, List<String> work) {

@@ -42,7 +42,10 @@ public record AssetStatus(
             INPUT_STALE,
             /** A run would now have other code, settings or inputs for the step, or for a step without an asset before it. */
             STEP_CHANGED,
-            /** The files at the asset's location are gone, cannot be read, or are not those that its step has written. */
+            /**
+             * The files at the asset's location are gone, cannot be read, or are not those that its step has written. Or
+             * its step was undone.
+             */
             FILES_CHANGED,
             /** A {@linkplain Refresh#force forced} refresh has asked for a new version. */
             FORCED

@@ -70,7 +70,7 @@ final class GraphBuilder {
             throw graph.mistake("step '" + graph.unfinished.iterator().next()
                     + "' has options, but nothing to do. End it with a verb such as run(…)");
         graph.bodies.forEach(UserBody::checkCaptures);
-        graph.assets.infer(root);
+        graph.assets.infer(root, graph.links);
         graph.producers.endWiring(root);
         return new GraphProgram(
                 root,

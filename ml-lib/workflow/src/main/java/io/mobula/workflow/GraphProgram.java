@@ -46,6 +46,11 @@ record GraphProgram(
     }
 
     @Override
+    public Map<String, List<AssetRecipe>> lastOutputs() {
+        return assets.lastOutputs();
+    }
+
+    @Override
     public List<AssetRecipe> recipes() {
         return assets.recipes();
     }

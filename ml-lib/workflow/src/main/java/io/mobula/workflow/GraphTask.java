@@ -175,7 +175,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         graph.assets.addWorkflow(
                 graph.id(options.name()),
                 inner.program()::assetCode,
-                inner.program().recipes());
+                inner.program().recipes(),
+                inner.program().lastOutputs());
         GraphBuilder.noteSetting(options, "graph of the workflow", inner);
         GraphBuilder.noteCode(options, "workflow", inner);
         GraphBuilder.noteCode(options, "input", Optional.ofNullable(input));

@@ -144,6 +144,11 @@ record RunOptions(
         }
 
         @Override
+        public Map<String, List<AssetRecipe>> lastOutputs() {
+            return steps.lastOutputs();
+        }
+
+        @Override
         public List<AssetRecipe> recipes() {
             return steps.recipes();
         }

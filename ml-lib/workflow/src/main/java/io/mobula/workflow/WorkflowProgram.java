@@ -48,6 +48,11 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
         }
     }
 
+    /** The assets that an inner workflow passes on, by the entries of their steps. Empty for plain code. */
+    default Map<String, List<AssetRecipe>> lastOutputs() {
+        return Map.of();
+    }
+
     /** The recipe of each asset. Empty for plain code. */
     default List<AssetRecipe> recipes() {
         return List.of();

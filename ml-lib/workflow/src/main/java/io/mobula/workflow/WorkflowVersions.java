@@ -141,14 +141,20 @@ public final class WorkflowVersions {
     }
 
     /**
-     * One line for each of the workflow's assets that registering it would make stale, with the reasons.
+     * One line for each of the workflow's assets that registering it would make stale, with the reasons. A further
+     * line says if its catalog would look for their data elsewhere.
      *
      * @param scheduledInputs the inputs of all its schedules as JSON text, if they change at the same time
      */
     public List<String> staleAfter(Workflow<?, ?> workflow, Optional<List<String>> scheduledInputs) {
         WorkflowProgram program = workflow.program();
-        return new NewlyStale(name, program.recipesWithFacts(), program.assetCode(), scheduledInputs)
-                .lines(client.journal(), client.now());
+        var stale = new NewlyStale(name, program.recipesWithFacts(), program.assetCode(), scheduledInputs);
+        var lines = new ArrayList<>(stale.lines(client.journal(), client.now()));
+        if (program instanceof RunOptions.Program options)
+            options.catalog()
+                    .flatMap(catalog -> stale.move(client.journal(), client.now(), catalog::place))
+                    .ifPresent(lines::add);
+        return lines;
     }
 
     /**

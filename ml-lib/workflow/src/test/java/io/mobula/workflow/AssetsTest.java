@@ -11,6 +11,7 @@ import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -239,6 +240,84 @@ class AssetsTest {
                 assets.list().stream()
                         .map(asset -> asset.name() + asset.latest().inputs().keySet())
                         .collect(Collectors.joining(" ")));
+    }
+
+    private static final Workflow<Void, Integer> LOAD = Workflow.define(
+            "load", (w, _) -> w.task("write").reads("state").produces("table").run(() -> 1));
+
+    @Test
+    void anAssetFromTheResultOfAnInnerWorkflowIsStaleWhenThatAssetChanges() throws InterruptedException {
+        Workflow<Void, Integer> middle =
+                Workflow.define("middle", (w, none) -> w.task("load").workflow(LOAD, none));
+        Workflow<Void, Integer> outer = Workflow.define("outer", Void.class, (w, none) -> {
+            var rows = w.task("middle").workflow(middle, none);
+            return w.task("fit").produces("model").run(() -> rows.get());
+        });
+        workflows.register(outer);
+        workflows.start(outer, null).result();
+        assertEquals(Map.of("table", latest("table").version()), latest("model").inputs());
+
+        workflows.start(LOAD, null).result();
+        assertEquals("model INPUT_CHANGED table", stale());
+        assertEquals(
+                RefreshStatus.State.SUCCEEDED,
+                assets.refresh(Refresh.of("model")).state());
+        assertEquals("", stale());
+    }
+
+    @Test
+    void aStepThatWaitsForAnInnerWorkflowIsRefreshedWithoutIt() throws InterruptedException {
+        Workflow<Void, Integer> outer = Workflow.define("outer", Void.class, (w, none) -> {
+            var rows = w.task("load").workflow(LOAD, none);
+            w.task("draw").after(rows).produces("chart").run(() -> 1);
+            return w.task("fit").after(rows).produces("model").run(() -> 1);
+        });
+        workflows.register(outer);
+        workflows.start(outer, null).result();
+        workflows.start(LOAD, null).result();
+        assertEquals("chart INPUT_CHANGED table, model INPUT_CHANGED table", stale());
+        assertEquals(
+                RefreshStatus.State.SUCCEEDED,
+                assets.refresh(Refresh.of("model")).state());
+        assertEquals(Map.of("table", latest("table").version()), latest("model").inputs());
+        assertEquals("chart INPUT_CHANGED table", stale());
+    }
+
+    @Test
+    void anInnerWorkflowGivesNoInputThatCouldNeverBeFresh() {
+        Workflow<Void, Integer> cycle = Workflow.define("cycle", (w, none) -> {
+            var rows = w.task("load").workflow(LOAD, none);
+            return w.task("save").produces("state").run(() -> rows.get());
+        });
+        Workflow<Void, Integer> shared = Workflow.define("shared", (w, none) -> {
+            var rows = w.task("load").workflow(LOAD, none);
+            w.task("draw").produces("chart").run(() -> rows.get());
+            return w.task("fit").produces("model").run(() -> rows.get());
+        });
+        workflows.start(cycle, null).result();
+        workflows.start(shared, null).result();
+        assertEquals(Map.of(), latest("state").inputs());
+        assertEquals(Map.of(), latest("model").inputs());
+    }
+
+    @Test
+    void anAssetIsStaleAfterItsStepWasUndoneUntilARetryMakesItAgain() {
+        String ready = folder.resolve("ready").toString();
+        Workflow<Void, Integer> booking = Workflow.define("booking", (w, _) -> {
+            var kept = w.task("log").produces("log").run(() -> 1);
+            var rows = w.task("load").after(kept).produces("table").run(() -> 1, _ -> {});
+            return w.task("publish").after(rows).retry(Retry.none()).run(() -> {
+                if (new File(ready).mkdir()) throw new IllegalStateException("not yet");
+                return 1;
+            });
+        });
+        Run<Integer> run = workflows.start(booking, null);
+        assertThrows(WorkflowException.class, run::result);
+        assertEquals("table FILES_CHANGED its step was undone", stale());
+
+        run.retry();
+        run.result();
+        assertEquals("", stale());
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Finds the assets of a workflow that a new registration would make stale.
@@ -42,5 +43,38 @@ public record NewlyStale(
         added.forEach(
                 (asset, reasons) -> lines.add("! asset " + asset + " becomes stale: " + String.join("; ", reasons)));
         return lines;
+    }
+
+    /**
+     * A line about the assets and inputs that were used at one address, and would get another one.
+     *
+     * @param places gives the place of an asset after the registration
+     */
+    public Optional<String> move(RecordJournal journal, long nowMillis, Function<String, Place> places) {
+        var reader = new AssetReader(journal, nowMillis);
+        var moves = new TreeMap<String, String>();
+        for (AssetRecipe recipe : recipes)
+            for (String address : reader.addresses(recipe.asset()))
+                reader.current(address)
+                        .ifPresent(made -> made.producer()
+                                .filter(step -> step.workflow().equals(workflow))
+                                .ifPresent(step -> made.report().places().forEach((asset, old) -> {
+                                    CodeKey key = CodeKey.ofPlace(step.step(), asset);
+                                    Place next = places.apply(asset);
+                                    // An inner workflow may have a catalog of its own, and an earlier plan has shown an
+                                    // earlier move.
+                                    if (!next.address().equals(old.address())
+                                            && next.code().equals(code.get(key))
+                                            && !reader.registeredCode(workflow, key)
+                                                    .equals(Optional.of(next.code())))
+                                        moves.put(asset, old.address() + " to " + next.address());
+                                })));
+        return Optional.ofNullable(moves.firstEntry())
+                .map(first ->
+                        "! the catalog moves asset %s from %s%s, but not the data. An absolute root keeps the places in every checkout"
+                                .formatted(
+                                        first.getKey(),
+                                        first.getValue(),
+                                        moves.size() > 1 ? ", and " + (moves.size() - 1) + " more" : ""));
     }
 }

@@ -164,6 +164,7 @@ public final class Staleness {
         return switch (flaw) {
             case FILES_GONE -> new Reason(Kind.FILES_CHANGED, "its files are gone");
             case FILES_CHANGED -> new Reason(Kind.FILES_CHANGED, "its files have changed since its step made them");
+            case UNDONE -> new Reason(Kind.FILES_CHANGED, "its step was undone");
             case FORCED -> new Reason(Kind.FORCED, "");
         };
     }

@@ -37,7 +37,9 @@ public record StoredVersion(
         FILES_GONE,
         FILES_CHANGED,
         /** A forced refresh has asked for a new version. */
-        FORCED
+        FORCED,
+        /** The undo of its step has begun. */
+        UNDONE
     }
 
     /** A new version. */
@@ -113,8 +115,13 @@ public record StoredVersion(
                         .isPresent();
     }
 
+    /** Whether its step must run again, whatever its files and its cache say. */
     public boolean isForced() {
-        return flaw.equals(Optional.of(Flaw.FORCED));
+        return flaw.equals(Optional.of(Flaw.FORCED)) || isUndone();
+    }
+
+    public boolean isUndone() {
+        return flaw.equals(Optional.of(Flaw.UNDONE));
     }
 
     public StoredVersion withFlaw(Optional<Flaw> found) {

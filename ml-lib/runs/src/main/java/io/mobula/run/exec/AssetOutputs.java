@@ -93,6 +93,19 @@ final class AssetOutputs {
         if (!confirmed.equals(made)) run.assets.store.correct(made, confirmed);
     }
 
+    /** Makes the versions of the scope's step stale, unless another step has replaced them. */
+    static void markUndone(Scope scope, TaskAssets declared) {
+        AssetStore store = scope.run.assets.store;
+        for (TaskAssets.Output output : declared.produces())
+            store.current(AssetAddress.of(
+                            output.name(), output.partitions().flatMap(set -> RunPartition.of(scope, set))))
+                    .filter(made -> made.producer()
+                            .filter(step -> step.run().equals(scope.run.id)
+                                    && step.step().equals(scope.path()))
+                            .isPresent())
+                    .ifPresent(made -> store.correct(made, made.withFlaw(Optional.of(StoredVersion.Flaw.UNDONE))));
+    }
+
     /** Whether a forced refresh asks for one of the assets, so that no cached result may stand for it. */
     boolean isForced() {
         return declared.produces().stream()

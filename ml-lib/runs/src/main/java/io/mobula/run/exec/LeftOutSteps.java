@@ -122,7 +122,7 @@ public final class LeftOutSteps {
                 .assets
                 .store
                 .current(address.get())
-                .filter(made -> made.blockingCheck().isEmpty() && TaskPlaces.isIntact(scope, made))
+                .filter(made -> made.blockingCheck().isEmpty() && !made.isUndone() && TaskPlaces.isIntact(scope, made))
                 .isPresent();
     }
 
@@ -133,7 +133,8 @@ public final class LeftOutSteps {
         for (String asset : assets) {
             Optional<StoredVersion> made = RunPartition.address(scope, asset)
                     .flatMap(scope.run.assets.store::current)
-                    .filter(known -> TaskPlaces.otherPlace(scope, known).isEmpty());
+                    .filter(known -> !known.isUndone()
+                            && TaskPlaces.otherPlace(scope, known).isEmpty());
             made.ifPresent(known -> versions.put(asset, known.version()));
             producer = made.flatMap(StoredVersion::producer);
         }

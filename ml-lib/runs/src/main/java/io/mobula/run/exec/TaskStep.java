@@ -105,7 +105,11 @@ public final class TaskStep {
                 current.or(() -> notRepeated.map(earlier -> AtMostOnce.endAsBefore(own, earlier, identity)));
         Function<Scope, Value> attempts = guarded -> {
             Value result = run(guarded, identity, policy, code, recorded, recordedInputs);
-            undo.ifPresent(body -> scope.undos.add(failed -> undo(failed, StepPaths.undo(path), body.apply(result))));
+            undo.ifPresent(body -> scope.undos.add(failed -> undo(
+                    failed,
+                    StepPaths.undo(path),
+                    body.apply(result),
+                    () -> AssetOutputs.markUndone(own, policy.assets()))));
             return result;
         };
         // After a retry of the run, a finished task has no guards left, and must not wait for its pool again.
@@ -113,7 +117,8 @@ public final class TaskStep {
         return finished ? attempts.apply(own) : Guards.around(own, policy, attempts);
     }
 
-    private static void undo(Scope failed, String path, TaskCode code) {
+    /** @param beforeBody runs first, because an undo that fails may have removed a part of the data too */
+    private static void undo(Scope failed, String path, TaskCode code, Runnable beforeBody) {
         var identity =
                 new RunEvent.Step(StepKind.UNDO, code.hash(), failed.path(), 0, Optional.of(code.digests(failed)));
         Optional<StepHistory> recorded = failed.recorded(path, identity, Optional.of(code));
@@ -122,6 +127,9 @@ public final class TaskStep {
             if (recorded.isEmpty()) failed.run.replay.add(path);
             return;
         }
+        if (recorded.isEmpty()
+                && failed.lookAhead == null
+                && !failed.run.hooks().isDryRun()) beforeBody.run();
         var _ = run(failed.at(path), identity, Policy.NONE, code, recorded, Optional.empty());
     }
 

@@ -110,8 +110,10 @@ record GroupReader(FileContext file) {
         Optional<Step> last = problems.read(node, "finally", steps -> group(steps, Optional.empty(), lastNames));
         boolean readsOutcome = lastNames.hasRead(OUTCOME);
         Optional<AfterFailure> afterFailure = afterFailure(node);
-        Step body = body(node, names.inner());
-        return new Step(body.shape(), outs -> {
+        VisibleNames bodyNames = names.inner();
+        Members members = members(node.get("steps"), bodyNames);
+        Step body = group(members, node.find("result"), bodyNames);
+        var whole = new Step(body.shape(), outs -> {
             GraphBlock block = options.apply(outs.w().block(options.name()), outs);
             if (onFailure.isPresent())
                 block = block.onFailure(failure -> onFailure.get().wiring().wire(outs.inner("failure", failure)));
@@ -123,6 +125,8 @@ record GroupReader(FileContext file) {
                 block = block.andFinally(() -> last.get().wiring().wire(outs.inner()));
             return block.run(() -> untyped(body.wiring().wire(outs.inner())));
         });
+        // A pool may let the items use one file in turn.
+        return node.has("pool") ? whole : whole.containing(members.steps());
     }
 
     Step map(YamlNode node, StepOptions options, ValueReader values) {

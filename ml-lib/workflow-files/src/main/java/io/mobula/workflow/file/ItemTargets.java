@@ -8,12 +8,14 @@ import io.mobula.workflow.file.expression.Sources;
 import io.mobula.workflow.file.expression.Template;
 import io.mobula.workflow.graph.FileSteps;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  * @param item the name of the item in expressions
  * @param targets the file that each step writes, by the name of the step
  * @param sources the source of each of these files, if it is known before the first item starts
- * @param conditions an item is judged only if all of them hold
+ * @param conditions by the name of the step: an item is judged only if all of them hold
  */
 record ItemTargets(
-        String item, Map<String, Expression> targets, Map<String, Expression> sources, List<Expression> conditions)
+        String item,
+        Map<String, Expression> targets,
+        Map<String, Expression> sources,
+        Map<String, List<Expression>> conditions)
         implements FileSteps.ItemCheck {
 
     /**
@@ -51,17 +56,40 @@ record ItemTargets(
 
     /** Empty if no step has a target that can be judged. */
     static Optional<ItemTargets> of(String item, Map<String, Step> steps) {
-        List<Expression> conditions =
-                steps.values().stream().flatMap(step -> step.when().stream()).toList();
-        if (!Set.of(item).containsAll(Expression.reads(conditions))) return Optional.empty();
-        var targets = new TreeMap<String, Expression>();
-        var sources = new TreeMap<String, Expression>();
-        steps.forEach((name, step) -> step.target().ifPresent(write -> {
-            if (!Expression.reads(List.of(write.file())).contains(item)) return;
-            knownParts(write.file(), item, steps.keySet()).ifPresent(known -> targets.put(name, known));
-            knownParts(write.source(), item, steps.keySet()).ifPresent(known -> sources.put(name, known));
-        }));
-        return targets.isEmpty() ? Optional.empty() : Optional.of(new ItemTargets(item, targets, sources, conditions));
+        var all = new ItemTargets(item, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        all.add("", steps, Set.of(), conditionsOf(steps.values().stream()), conditionsOf(withMembers(steps)));
+        return all.targets.isEmpty() ? Optional.empty() : Optional.of(all);
+    }
+
+    /**
+     * @param block the names of the blocks around the steps, each with a slash
+     * @param outer the names of the item's steps that are visible around these
+     * @param own the conditions for the targets of these steps
+     * @param deeper the conditions for the targets within their blocks
+     */
+    private void add(
+            String block, Map<String, Step> steps, Set<String> outer, List<Expression> own, List<Expression> deeper) {
+        if (!Set.of(item).containsAll(Expression.reads(own))) return;
+        var visible = new HashSet<>(outer);
+        visible.addAll(steps.keySet());
+        steps.forEach((name, step) -> {
+            String path = block + name;
+            if (!step.members().isEmpty()) add(path + "/", step.members(), visible, deeper, deeper);
+            step.target().ifPresent(write -> {
+                if (!Expression.reads(List.of(write.file())).contains(item)) return;
+                knownParts(write.file(), item, visible).ifPresent(known -> targets.put(path, known));
+                knownParts(write.source(), item, visible).ifPresent(known -> sources.put(path, known));
+                conditions.put(path, own);
+            });
+        });
+    }
+
+    private static Stream<Step> withMembers(Map<String, Step> steps) {
+        return steps.values().stream().flatMap(step -> Stream.concat(Stream.of(step), withMembers(step.members())));
+    }
+
+    private static List<Expression> conditionsOf(Stream<Step> steps) {
+        return steps.flatMap(step -> step.when().stream()).toList();
     }
 
     /** The text, with "…" for each part that is the same for all items. Empty if more than the item lets it differ. */
@@ -82,7 +110,7 @@ record ItemTargets(
         for (var target : targets.entrySet()) {
             var writers = new HashMap<String, Integer>();
             for (int i = 0; i < items.size(); i++) {
-                Optional<String> file = textOf(target.getValue(), items.get(i));
+                Optional<String> file = textOf(target.getKey(), target.getValue(), items.get(i));
                 Integer first = file.isPresent() ? writers.putIfAbsent(file.get(), i) : null;
                 if (first != null && !writeTheSame(target.getKey(), items.get(first), items.get(i)))
                     return Optional.of(PrintableText.of(
@@ -97,15 +125,15 @@ record ItemTargets(
         if (Objects.deepEquals(one, other)) return true;
         Expression source = sources.get(step);
         if (source == null) return false;
-        Optional<String> text = textOf(source, one);
-        return text.isPresent() && text.equals(textOf(source, other));
+        Optional<String> text = textOf(step, source, one);
+        return text.isPresent() && text.equals(textOf(step, source, other));
     }
 
     /** Empty if the item is skipped, or does not fit the expressions: its own step reports that. */
-    private Optional<String> textOf(Expression target, @Nullable Object value) {
+    private Optional<String> textOf(String step, Expression target, @Nullable Object value) {
         Sources values = _ -> value;
         try {
-            return conditions.stream().allMatch(condition -> condition.holds(values))
+            return conditions.getOrDefault(step, List.of()).stream().allMatch(condition -> condition.holds(values))
                     ? Optional.of(target.text(values))
                     : Optional.empty();
         } catch (IllegalArgumentException _) {

@@ -96,6 +96,7 @@ record StepReader(FileContext file, VisibleNames names) {
                     return step.wiring().wire(outs);
                 })
                 .writing(step.target())
+                .containing(step.members())
                 .onlyIf(options.start().when());
     }
 

@@ -97,6 +97,40 @@ class StaleAssetsTest extends FileTests {
     }
 
     @Test
+    void applyShowsThatARelativeRootMovesWithTheFile() throws Exception {
+        String file = """
+                name: rows
+                catalog: {root: data, assets: {rows: rows.txt}}
+                steps: {load: {shell: 'echo 1 >"$MOBULA_ASSET_ROWS"', produces: rows}}
+                """;
+        apply(file);
+        refresh(Refresh.of("rows"));
+        Files.createDirectory(folder.resolve("other"));
+
+        Printed moved = command(() -> mobula, "apply", write("other/w.yaml", file));
+
+        assertContains(
+                "! the catalog moves asset rows from %s to %s, but not the data"
+                        .formatted(folder.resolve("data/rows.txt"), folder.resolve("other/data/rows.txt")),
+                moved.out() + moved.err());
+    }
+
+    @Test
+    void applyCountsTheFilesThatATriggerLeavesOut() throws IOException {
+        Files.createDirectory(folder.resolve("in"));
+        for (String name : List.of("a.csv", "b.csv", "c.json")) write("in/" + name, "1");
+        String file = """
+                name: files
+                triggers: {new: {files: '%s', matching: '%s'}}
+                steps: {one: {value: 1}}
+                """;
+        assertContains(
+                "starts no run for 2 existing files. To include them, touch them",
+                apply(file.formatted(folder.resolve("in"), "*.csv")));
+        assertContains("starts no run for 1 existing file.", apply(file.formatted(folder.resolve("in"), "*")));
+    }
+
+    @Test
     void aChosenInputStaysUntilARefreshAsksForAnother() throws Exception {
         apply(RATE);
         Refresh prices = Refresh.of("prices");

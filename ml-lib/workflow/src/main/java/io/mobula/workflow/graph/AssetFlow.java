@@ -7,6 +7,7 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.workflow.Graph;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,9 @@ public final class AssetFlow {
      */
     private record Wired(List<String> uses, List<Subgraph> parts) {}
 
+    /** A producing step within the inner workflow that the step {@code workflow} runs. */
+    private record InnerProducer(String workflow, List<AssetRecipe> outputs) {}
+
     private final Map<String, Wired> steps = new HashMap<>();
     private final Set<String> producers = new HashSet<>();
     private final Set<String> blocks = new HashSet<>();
@@ -49,6 +54,11 @@ public final class AssetFlow {
     private final Map<String, Set<String>> passed = new HashMap<>();
 
     private final Map<String, Set<String>> received = new HashMap<>();
+
+    /** The producers whose versions the inner workflows pass on, by their entries such as {@code inner/load!made}. */
+    private final Map<String, InnerProducer> innerProducers = new LinkedHashMap<>();
+
+    private final Map<String, List<AssetRecipe>> lastOutputs = new LinkedHashMap<>();
 
     public void addStep(String id, List<String> uses, List<Subgraph> parts) {
         steps.put(id, new Wired(uses, parts));
@@ -67,7 +77,13 @@ public final class AssetFlow {
         outputs.computeIfAbsent(id, _ -> new ArrayList<>()).add(new AssetRecipe(asset, id, partitions, Map.of()));
     }
 
-    public void addWorkflow(String id, Supplier<Map<CodeKey, String>> innerCode, List<AssetRecipe> recipes) {
+    /** @param last the {@link #lastOutputs} of the inner workflow */
+    public void addWorkflow(
+            String id,
+            Supplier<Map<CodeKey, String>> innerCode,
+            List<AssetRecipe> recipes,
+            Map<String, List<AssetRecipe>> last) {
+        last.forEach((entry, made) -> innerProducers.put(id + "/" + entry, new InnerProducer(id, made)));
         outputs.put(id, recipes);
         code.add(all -> innerCode.get().forEach((key, version) -> all.put(key.within(id), version)));
     }
@@ -85,8 +101,56 @@ public final class AssetFlow {
     }
 
     /** Call it when the whole graph is wired. */
-    public void infer(Subgraph root) {
-        if (!producers.isEmpty()) walk(root, Set.of());
+    public void infer(Subgraph root, SliceGraph links) {
+        if (producers.isEmpty() && innerProducers.isEmpty()) return;
+        walk(root, Set.of());
+        for (String entry : afterPart(root, ""))
+            if (entry.endsWith(TaskAssets.MADE)) lastOutputs.put(entry, madeIn(entry));
+        if (!innerProducers.isEmpty()) dropInputsThatCannotBeFresh(root, links);
+    }
+
+    /** The assets that this graph passes on as an inner workflow, by the entries of their steps. */
+    public Map<String, List<AssetRecipe>> lastOutputs() {
+        return lastOutputs;
+    }
+
+    private List<AssetRecipe> madeIn(String entry) {
+        InnerProducer inner = innerProducers.get(entry);
+        return inner == null ? outputs.getOrDefault(StepPaths.owner(entry), List.of()) : inner.outputs();
+    }
+
+    /**
+     * A refresh runs an inner workflow again for each run that needs its result. So several readers of that result, or the
+     * partitions of one reader, would make each other stale for ever. So would the assets of a cycle.
+     */
+    private void dropInputsThatCannotBeFresh(Subgraph root, SliceGraph links) {
+        Set<String> read = links.readResults(root);
+        Map<String, Set<String>> inputs = recipes().stream()
+                .collect(Collectors.toMap(
+                        AssetRecipe::asset, recipe -> recipe.inputs().keySet()));
+        innerProducers.forEach((entry, inner) -> {
+            List<String> receivers = received.keySet().stream()
+                    .filter(id -> received.getOrDefault(id, Set.of()).contains(entry))
+                    .toList();
+            boolean isShared = read.contains(inner.workflow())
+                    && receivers.stream().map(this::wholeStep).distinct().count() > 1;
+            Set<String> earlier = allInputs(assetsOf(inner.workflow()), inputs);
+            Optional<PartitionSet> partitions = inner.outputs().getFirst().partitions();
+            for (String id : receivers)
+                if (isShared
+                        || outputs.getOrDefault(id, List.of()).stream()
+                                .anyMatch(made -> earlier.contains(made.asset())
+                                        || !made.partitions().equals(partitions)))
+                    Objects.requireNonNull(received.get(id)).remove(entry);
+        });
+    }
+
+    /** The inputs of these assets, the inputs of those, and so on. */
+    private static Set<String> allInputs(List<String> assets, Map<String, Set<String>> inputs) {
+        var found = new HashSet<String>();
+        for (var open = new ArrayDeque<>(assets); !open.isEmpty(); )
+            for (String input : inputs.getOrDefault(open.remove(), Set.of())) if (found.add(input)) open.add(input);
+        return found;
     }
 
     /**
@@ -107,9 +171,7 @@ public final class AssetFlow {
         for (String entry : received.getOrDefault(id, Set.of())) {
             String source = StepPaths.owner(entry);
             if (entry.endsWith(TaskAssets.READ)) inputs.putAll(readers.getOrDefault(source, Map.of()));
-            else
-                outputs.getOrDefault(source, List.of())
-                        .forEach(made -> inputs.putIfAbsent(made.asset(), InputMapping.MATCHING));
+            else madeIn(entry).forEach(made -> inputs.putIfAbsent(made.asset(), InputMapping.MATCHING));
         }
         return inputs;
     }
@@ -171,20 +233,27 @@ public final class AssetFlow {
             return Set.of(id + TaskAssets.MADE);
         }
         if (readers.containsKey(id)) in.add(id + TaskAssets.READ);
+        innerProducers.forEach((entry, inner) -> {
+            if (inner.workflow().equals(id)) in.add(entry);
+        });
         return in;
     }
 
     /** The entries that reach the result, and those from within that reach another last step. Handlers do not count. */
     private Set<String> afterParts(GraphNode node, List<Subgraph> parts) {
         var out = new LinkedHashSet<String>();
-        for (Subgraph part : node.kind().equals(Optional.of(Graph.Kind.BLOCK)) ? parts.subList(0, 1) : parts) {
-            out.addAll(passed.get(part.result()));
-            for (GraphNode inner : part.nodes())
-                if (part.dependentsOf(inner.id()).isEmpty())
-                    Objects.requireNonNull(passed.get(inner.id())).stream()
-                            .filter(entry -> StepPaths.isWithin(entry, node.id()))
-                            .forEach(out::add);
-        }
+        for (Subgraph part : node.kind().equals(Optional.of(Graph.Kind.BLOCK)) ? parts.subList(0, 1) : parts)
+            out.addAll(afterPart(part, node.id()));
+        return out;
+    }
+
+    private Set<String> afterPart(Subgraph part, String container) {
+        var out = new LinkedHashSet<>(Objects.requireNonNull(passed.get(part.result())));
+        for (GraphNode inner : part.nodes())
+            if (part.dependentsOf(inner.id()).isEmpty())
+                Objects.requireNonNull(passed.get(inner.id())).stream()
+                        .filter(entry -> StepPaths.isWithin(entry, container))
+                        .forEach(out::add);
         return out;
     }
 }

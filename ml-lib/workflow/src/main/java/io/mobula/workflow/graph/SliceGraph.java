@@ -5,6 +5,7 @@ import io.mobula.run.log.CodeKey;
 import io.mobula.workflow.Graph;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -69,6 +70,20 @@ public final class SliceGraph {
     /** The assets that a task declares as its inputs, or checks. */
     Stream<String> assetsReadBy(String id) {
         return Stream.concat(inputs.getOrDefault(id, List.of()).stream(), Stream.ofNullable(checked.get(id)));
+    }
+
+    /** The nodes whose results a step, a derived value or the result of a container reads. */
+    Set<String> readResults(Subgraph graph) {
+        var read = new HashSet<String>();
+        for (GraphNode node : graph.nodes()) {
+            Wired own = wired.getOrDefault(node.id(), new Wired(node.dependencies(), List.of(), List.of()));
+            read.addAll(own.reads());
+            for (Subgraph part : own.parts()) {
+                read.add(part.result());
+                read.addAll(readResults(part));
+            }
+        }
+        return read;
     }
 
     /**

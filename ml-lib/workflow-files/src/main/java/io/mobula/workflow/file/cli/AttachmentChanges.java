@@ -54,6 +54,10 @@ record AttachmentChanges(
                     + (firesAtOnce(wanted, old)
                             ? "; its time has passed, so it fires at once unless it is paused"
                             : ""));
+            if (wanted instanceof AttachedTrigger after)
+                Triggers.on(mobula)
+                        .filesSkippedBy((old == null ? wanted : old).name(), after.trigger())
+                        .ifPresent(text -> changes.lines.add("    " + text));
             if (old instanceof AttachedTrigger before && wanted instanceof AttachedTrigger after)
                 changes.addEffects(before, after, Triggers.on(mobula));
         }
