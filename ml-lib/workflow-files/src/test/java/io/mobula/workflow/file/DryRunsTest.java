@@ -181,7 +181,7 @@ class DryRunsTest extends FileTests {
         run(serial);
         assertAnswer("""
                 A new run of job would:
-                  each[0]/one, each[1]/one, each[2]/one: run: it has not run yet
+                  each[0]/one, each[1]/one, each[2]/one: run: a new run runs every step
                 """, () -> run(file, "--dry-run").out());
         assertAnswer("""
                 A retry of run job-1 would:
@@ -194,7 +194,7 @@ class DryRunsTest extends FileTests {
     void aStartOfARegisteredWorkflowNamesItsStepsOrTheRunWithItsKey() throws IOException {
         Workflows workflows = Workflows.on(mobula);
         workflows.register(load(withLog(FIXED)));
-        assertContains("A new run of job would:\n  load: run: it has not run yet", runs("start", "job", "--dry-run"));
+        assertContains("A new run of job would:\n  load: run: a new run runs every step", runs("start", "job", "--dry-run"));
         assertEquals(List.of(), workflows.list());
         assertEquals(List.of(), log());
 
