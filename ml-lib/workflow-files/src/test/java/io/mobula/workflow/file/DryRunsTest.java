@@ -194,7 +194,8 @@ class DryRunsTest extends FileTests {
     void aStartOfARegisteredWorkflowNamesItsStepsOrTheRunWithItsKey() throws IOException {
         Workflows workflows = Workflows.on(mobula);
         workflows.register(load(withLog(FIXED)));
-        assertContains("A new run of job would:\n  load: run: a new run runs every step", runs("start", "job", "--dry-run"));
+        assertContains(
+                "A new run of job would:\n  load: run: a new run runs every step", runs("start", "job", "--dry-run"));
         assertEquals(List.of(), workflows.list());
         assertEquals(List.of(), log());
 
