@@ -22,7 +22,7 @@ class ExclusionPropertyTest {
     private static final List<String> LETTERS =
             List.of("a", "a", "b", "/", "/", ".", "_", ",", "-", "!", "^", "&", "[", "]", "{", "}", "\\");
     private static final List<String> WILDCARDS =
-            List.of("*", "*", "**", "**/", "/**/", "?", "{a,b}", "{**/a,.}", "[a-b]", "[!a]", "[^a]", "[a-]", "\\*");
+            List.of("*", "*", "**", "**/", "/**/", "?", "{a,b}", "{**/a,.}", "[a-b]", "[!a]", "[a^]", "[a-]", "\\*");
 
     private final SplittableRandom random = new SplittableRandom(103);
 
@@ -34,6 +34,7 @@ class ExclusionPropertyTest {
                     .limit(random.nextInt(1, 6))
                     .toList();
             String text = String.join("", parts);
+            if (text.contains("[^")) continue; // it now negates the range, as in a shell
             PathMatcher released;
             try {
                 released = FileSystems.getDefault().getPathMatcher("glob:" + text.replaceFirst("/$", ""));
