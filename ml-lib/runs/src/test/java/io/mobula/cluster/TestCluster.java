@@ -13,7 +13,9 @@ import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.job.Target;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,8 +236,16 @@ public final class TestCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(stop())) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
+        Path dir = stop();
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+        while (true) {
+            try (Stream<Path> files = Files.walk(dir)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
+                return;
+            } catch (DirectoryNotEmptyException | UncheckedIOException changed) {
+                // An executor that was started during the stop writes files until it notices the end of its node.
+                if (System.nanoTime() - endNanos > 0) throw changed;
+            }
         }
     }
 }
