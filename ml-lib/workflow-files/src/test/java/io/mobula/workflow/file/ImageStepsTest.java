@@ -31,7 +31,7 @@ class ImageStepsTest extends FileTests {
                             .fingerprint()
                             .changesFrom(inJava.fingerprint())
                             .stream()
-                            .anyMatch(change -> change.startsWith("~ a: body")),
+                            .anyMatch(change -> change.startsWith("~ a: its code")),
                     tag);
     }
 
