@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
 import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.asset.Place;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.AssetPlaces;
@@ -18,6 +19,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +96,11 @@ record RunOptions(
     /** Executes the steps of a workflow with the options. */
     record Program(WorkflowProgram steps, Policy policy, Optional<Fn<?, String>> poolKey, Optional<Catalog> catalog)
             implements WorkflowProgram {
+        /** Gives the place of each asset. Empty without a catalog. */
+        Optional<Function<String, Place>> places() {
+            return catalog.map(present -> present::place);
+        }
+
         @Override
         public Value run(Scope scope, Value input) {
             Policy all = poolKey.map(key -> policy.with(keyOption(key, scope, input)))

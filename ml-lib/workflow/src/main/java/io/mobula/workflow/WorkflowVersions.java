@@ -151,8 +151,8 @@ public final class WorkflowVersions {
         var stale = new NewlyStale(name, program.recipesWithFacts(), program.assetCode(), scheduledInputs);
         var lines = new ArrayList<>(stale.lines(client.journal(), client.now()));
         if (program instanceof RunOptions.Program options)
-            options.catalog()
-                    .flatMap(catalog -> stale.move(client.journal(), client.now(), catalog::place))
+            options.places()
+                    .flatMap(places -> stale.move(client.journal(), client.now(), places))
                     .ifPresent(lines::add);
         return lines;
     }
