@@ -1,6 +1,8 @@
 package io.mobula.api;
 
 import io.mobula.api.spi.Providers;
+import java.time.Duration;
+import java.util.Map;
 
 /**
  * Information about the running actor, for use in its factory and its methods.
@@ -13,7 +15,10 @@ public interface ActorContext {
         return Providers.get().actorContext();
     }
 
-    /** A handle of this actor that it can give to others. Like every handle, it keeps the actor alive. */
+    /**
+     * A handle of this actor that it can give to others. Like every handle, it keeps the actor alive. An actor by key has
+     * none: its handle is {@link ActorsByKey#of}.
+     */
     <A> ActorHandle<A> self(Class<A> type);
 
     /** The id of the actor, as logs and errors print it. */
@@ -35,7 +40,44 @@ public interface ActorContext {
 
     /**
      * Ends this actor after the running call. Waiting calls fail with {@code ActorDiedException}, and the actor is not
-     * restarted.
+     * restarted. In an actor by key, this {@linkplain KeyHandle#delete deletes} the key instead.
      */
     void exit();
+
+    /**
+     * A map that belongs to the state of this {@link Restorable} actor, but stays on disk. It may be larger than the heap,
+     * and a call pays only for the entries that it uses. The map is saved together with the actor's snapshot, which must
+     * not contain it.
+     *
+     * {@snippet :
+     * private final Map<String, Order> orders = ActorContext.current().savedMap("orders");
+     * }
+     *
+     * <p>A value belongs to the map until the end of the call that has put or read it, and changes to it are saved. After
+     * that call it is a copy. Keys are sorted by code points, and have at most 1,024 bytes in UTF-8. Values are not null.
+     *
+     * <p>Thread safety: any thread.
+     *
+     * @param name tells the maps of one actor apart
+     */
+    default <V> Map<String, V> savedMap(String name) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no saved maps");
+    }
+
+    /**
+     * Sets a timer of this {@linkplain ActorsByKey actor by key}, whose class must implement {@link TimerListener}. It
+     * replaces an earlier timer of this name. The timer is saved with the state, so it fires once, also after a restart.
+     */
+    default void setTimer(String name, Duration delay) {
+        throw onlyByKey();
+    }
+
+    /** Removes the timer, if it is set. */
+    default void cancelTimer(String name) {
+        throw onlyByKey();
+    }
+
+    private static IllegalStateException onlyByKey() {
+        return new IllegalStateException("Only actors by key have timers. Define the actor with mobula.byKey(…)");
+    }
 }

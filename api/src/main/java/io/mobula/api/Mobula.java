@@ -1,5 +1,6 @@
 package io.mobula.api;
 
+import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
 import java.time.Duration;
@@ -124,6 +125,14 @@ public interface Mobula extends AutoCloseable {
      * <p>Failure: {@code IllegalArgumentException} if the actor is not a {@code type}; the message names its class.
      */
     <A> Optional<ActorHandle<A>> find(Class<A> type, String name);
+
+    /**
+     * The actors by key with this name in the session's namespace, whether they are defined yet or not. This sends no
+     * message.
+     */
+    default <A> ActorsByKey<A> byKey(Class<A> type, String name) {
+        return KeyHandles.of(this, type, name);
+    }
 
     /**
      * Options for a placement group, resources that are reserved together:

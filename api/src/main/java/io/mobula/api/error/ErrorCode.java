@@ -33,6 +33,8 @@ public enum ErrorCode {
     ACTOR_UNAVAILABLE(ActorUnavailableException.class),
     ACTOR_QUEUE_FULL(ActorQueueFullException.class),
     ACTOR_NAME_TAKEN(ActorNameTakenException.class),
+    KEYS_NOT_DEFINED(ActorDiedException.class),
+    KEY_DEADLOCK(ActorUnavailableException.class),
     PLACEMENT_INFEASIBLE(PlacementException.class),
     PLACEMENT_TIMED_OUT(PlacementException.class),
     GROUP_REMOVED(PlacementException.class),

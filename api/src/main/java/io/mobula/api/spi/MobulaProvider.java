@@ -45,6 +45,10 @@ public interface MobulaProvider {
      */
     <T extends @Nullable Object> Outlet<T> outlet(StreamBuffer buffer);
 
+    default KeyService keys() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no actors by key");
+    }
+
     /** Implements {@link RunStorage#of}. */
     RunStorage runStorage(Mobula session);
 

@@ -7,6 +7,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
@@ -25,6 +26,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.SessionBound;
 import io.mobula.session.host.Sessions;
+import io.mobula.session.keys.RuntimeKeys;
 import io.mobula.system.LazyLogger;
 import java.util.List;
 import java.util.Map;
@@ -130,6 +132,11 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public <T extends @Nullable Object> ObjectRef<T> flatten(ObjectRef<? extends ObjectRef<? extends T>> ref) {
         return Sessions.flatten(ref);
+    }
+
+    @Override
+    public KeyService keys() {
+        return RuntimeKeys.INSTANCE;
     }
 
     @Override

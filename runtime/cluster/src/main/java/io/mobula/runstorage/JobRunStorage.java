@@ -15,10 +15,13 @@ import io.mobula.code.ClassPathScan;
 import io.mobula.code.JobLoader;
 import io.mobula.code.Sha256;
 import io.mobula.core.message.Demand;
+import io.mobula.durable.DurableValues;
 import io.mobula.secret.ProjectSecrets;
 import io.mobula.secret.SealedValues;
 import io.mobula.session.Demands;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.MobulaSession;
+import io.mobula.session.state.StateStorage;
 import io.mobula.session.value.SavedValueCodec;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +36,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link RunStorage} that is the same for embedded programs and on clusters. */
-abstract class JobRunStorage implements RunStorage {
+abstract class JobRunStorage implements StateStorage {
     private final JobRuntime runtime;
     private final ProjectName project;
     private final SavedValueCodec values;
@@ -69,6 +72,21 @@ abstract class JobRunStorage implements RunStorage {
     @Override
     public final SavedValue save(@Nullable Object value, String name) {
         return values.save(value, name, fieldLists::write);
+    }
+
+    @Override
+    public final DurableValues files() {
+        return values.files();
+    }
+
+    @Override
+    public final byte[] encodeState(Object state) {
+        return values.encodeState(state, fieldLists::write);
+    }
+
+    @Override
+    public final @Nullable Object loadState(SavedValue saved, MobulaSession session) {
+        return values.loadState(saved, session);
     }
 
     @Override

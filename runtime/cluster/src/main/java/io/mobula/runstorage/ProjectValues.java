@@ -62,6 +62,11 @@ final class ProjectValues implements DurableValues {
     }
 
     @Override
+    public void unclaim(DurableValue value) {
+        files.unclaim(value);
+    }
+
+    @Override
     public MemorySegment load(DurableValue value) {
         return files.load(value);
     }

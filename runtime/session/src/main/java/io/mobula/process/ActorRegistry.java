@@ -39,6 +39,10 @@ public final class ActorRegistry {
         callsByActor.values().forEach(OutgoingCalls::close);
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Notes the ref that represents all handles to an actor in reference counting. */
     void standsFor(RefKey handle, ActorId actor) {
         handles.put(handle, actor);

@@ -126,7 +126,8 @@ public final class DirectoryAccess {
         core.placer().accept(new PlaceEvent.GroupLearned(group));
     }
 
-    void lookUp(ActorId actor) {
+    /** Learns the actor's present state. */
+    public void lookUp(ActorId actor) {
         lookUp(actor, LOOKS);
     }
 

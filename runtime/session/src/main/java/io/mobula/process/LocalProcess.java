@@ -21,8 +21,10 @@ import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyWatch;
 import io.mobula.executor.Runner;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A Mobula process within this JVM: its core, and the services that carry out the core's effects. */
 public final class LocalProcess implements AutoCloseable {
+    private final Map<Object, Object> parts = new ConcurrentHashMap<>();
     private final ProcessCore core;
     private final LocalEffects effects;
     private final Links links;
@@ -165,6 +168,12 @@ public final class LocalProcess implements AutoCloseable {
         watch.ran(task, outcome, startNanos, endNanos);
         core.host().accept(new HostEvent.BodyEnded(task, outcome, endNanos - startNanos));
         overdue.ended(task);
+    }
+
+    /** An object of a higher layer that exists once in this process. It is made at the first request for its key. */
+    public <T> T part(Object key, Class<T> type, Supplier<T> make) {
+        Object known = parts.get(key);
+        return type.cast(known != null ? known : parts.computeIfAbsent(key, _ -> make.get()));
     }
 
     public HeapLimit heap() {

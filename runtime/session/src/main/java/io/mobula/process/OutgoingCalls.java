@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public final class OutgoingCalls {
 
     /** Actions to run at the actor's death. Null once the actor is dead or this process has ended. */
     private @Nullable List<Runnable> atDeath = new ArrayList<>(1);
+
+    private Consumer<ActorRecord> listeners = _ -> {};
 
     OutgoingCalls(ActorId actor, Shapes shapes) {
         this.actor = actor;
@@ -99,12 +102,24 @@ public final class OutgoingCalls {
         action.run();
     }
 
+    /** Tells the listener the latest record and all later ones, though not always in their order. It must not block. */
+    public void whenChanged(Consumer<ActorRecord> listener) {
+        synchronized (this) {
+            listeners = listeners.andThen(listener);
+        }
+        ActorRecord known = latest;
+        if (known != null) listener.accept(known);
+    }
+
     void learn(ActorRecord record) {
+        Consumer<ActorRecord> told;
         synchronized (this) {
             ActorRecord known = latest;
             if (known != null && known.version() >= record.version()) return;
             latest = record;
+            told = listeners;
         }
+        told.accept(record);
         if (record.isDead()) close();
     }
 

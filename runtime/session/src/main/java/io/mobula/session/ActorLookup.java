@@ -10,7 +10,7 @@ import io.mobula.session.error.ActorNames;
 import java.util.Optional;
 
 /** Finds actors by name. */
-record ActorLookup(MobulaSession session) {
+public record ActorLookup(MobulaSession session) {
     <A> Optional<ActorHandle<A>> find(Class<A> type, String name) {
         session.checkOpen();
         DirectoryAccess directory = session.runtime().process().directory();
@@ -24,7 +24,7 @@ record ActorLookup(MobulaSession session) {
 
     <A> ActorHandle<A> handle(Class<A> type, ActorRecord found) {
         ActorSpec spec = found.spec();
-        if (!isA(type, spec)) {
+        if (!isA(type, spec.type())) {
             throw new IllegalArgumentException("%s of namespace '%s' is a %s, not a %s"
                     .formatted(ActorNames.full(spec), session.namespace(), spec.type(), type.getName()));
         }
@@ -37,10 +37,10 @@ record ActorLookup(MobulaSession session) {
      * Whether the actor can be used as the given type. If this program lacks the actor's class, every interface is
      * accepted.
      */
-    private static boolean isA(Class<?> type, ActorSpec spec) {
-        if (spec.type().equals(type.getName()) || spec.type().equals(Object.class.getName())) return true;
+    public static boolean isA(Class<?> type, String actors) {
+        if (actors.equals(type.getName()) || actors.equals(Object.class.getName())) return true;
         try {
-            return type.isAssignableFrom(Class.forName(spec.type(), false, type.getClassLoader()));
+            return type.isAssignableFrom(Class.forName(actors, false, type.getClassLoader()));
         } catch (ClassNotFoundException | LinkageError elsewhere) {
             return type.isInterface(); // the actor's class may implement it
         }

@@ -163,7 +163,10 @@ final class ActorStart {
         /** The handle of an actor with a name, once the directory has accepted it. */
         <A> ActorHandle<A> started() {
             String namespace = ProjectNamespace.parse(spec.namespace()).name();
-            if (spec.detached() && runtime.isEmbedded() && !namespace.equals(SERVING)) {
+            if (spec.detached()
+                    && runtime.isEmbedded()
+                    && !namespace.equals(SERVING)
+                    && !namespace.equals(ActorRoute.NAMESPACE)) {
                 var isAlive = new AtomicBoolean(true);
                 runtime.process().actors().callsTo(spec.id()).whenDead(() -> isAlive.set(false));
                 runtime.stoppedWork().add("Detached actors", spec.name(), isAlive::get);

@@ -8,6 +8,7 @@ import io.mobula.core.owner.OwnedTask;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.error.InterruptedWaits;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,7 @@ public final class BlockingWaits {
                 runInline(process, running, cell);
                 if (cell.isDone()) return cell.outcome();
             }
-            running.blocked();
+            running.blocked(cell);
             return block(process, cell, deadlineNanos);
         } finally {
             running.resumed();
@@ -133,7 +134,7 @@ public final class BlockingWaits {
      */
     static boolean forElements(LocalProcess process, Cell end, ElementQueue<?> queue, long deadlineNanos) {
         RunningTask running = RunningTask.current();
-        if (running != null) running.blocked();
+        if (running != null) running.blocked(end);
         queue.awaitedBy(Thread.currentThread());
         try {
             return awaitElements(process, end, queue, deadlineNanos);
@@ -153,6 +154,11 @@ public final class BlockingWaits {
             LockSupport.parkNanos(end, Math.min(left, LOOK_AGAIN_NANOS));
         }
         return true;
+    }
+
+    /** Waits for the future's value without a deadline. */
+    public static <T> T forFuture(CompletableFuture<T> future, String what) {
+        return Objects.requireNonNull(forFuture(future, what, Long.MAX_VALUE));
     }
 
     /**

@@ -148,6 +148,12 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
         scope.closing().checkOpen();
     }
 
+    /** Warns of a body that would behave differently on a cluster. */
+    public void checkBody(Body body) {
+        checkOpen();
+        runtime().warnings().check(body);
+    }
+
     /** The exception for a task that ended because this session did. */
     SessionException endOf(String task) {
         return scope.closing().endOf(task);
@@ -184,7 +190,7 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
      * kept the session from an earlier call.
      */
     @SuppressWarnings("ReferenceEquality") // compares identity: the scope must be the same object
-    MobulaSession here() {
+    public MobulaSession here() {
         RunningTask running = RunningTask.current();
         if (running == null || running.runtime() != runtime()) return this;
         MobulaSession own = running.session();

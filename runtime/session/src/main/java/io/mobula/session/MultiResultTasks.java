@@ -28,8 +28,13 @@ record MultiResultTasks(MobulaSession session) {
 
     /** @param launch submits the task with the given consumer of its elements */
     <T> ObjectStream<T> stream(StreamBuffer buffer, Function<Submission.ElementSink, CellRef<Long>> launch) {
+        return stream(buffer, Replay.CONTINUE, launch);
+    }
+
+    <T> ObjectStream<T> stream(
+            StreamBuffer buffer, Replay replay, Function<Submission.ElementSink, CellRef<Long>> launch) {
         var queue = new AtomicReference<ElementQueue<T>>();
-        var sink = new Submission.ElementSink(Replay.CONTINUE, (cell, _) -> {
+        var sink = new Submission.ElementSink(replay, (cell, _) -> {
             var elements = new ElementQueue<T>(session, cell.name(), buffer);
             queue.set(elements);
             return elements;

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.api.ActorContext;
 import io.mobula.api.Priority;
 import io.mobula.api.TaskContext;
 import io.mobula.core.directory.ActorSpec;
@@ -17,6 +18,7 @@ import io.mobula.core.message.Precedence;
 import io.mobula.executor.BodyRun;
 import io.mobula.output.TaskOutputStream;
 import io.mobula.output.TaskOutputs;
+import io.mobula.process.Cell;
 import io.mobula.session.error.ActorNames;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +64,8 @@ public final class RunningTask implements TaskContext {
 
         ActorSpec spec();
 
+        ActorContext context(RunningTask running);
+
         /** Called when a call starts to wait for other work. */
         void callWaits();
 
@@ -95,6 +99,11 @@ public final class RunningTask implements TaskContext {
 
     /** The body's session. Created at the first request: most tasks submit nothing. */
     private volatile @Nullable MobulaSession session;
+
+    /** The result for which the thread of an actor's call waits. */
+    private volatile @Nullable Cell awaited;
+
+    private volatile boolean ended;
 
     private RunningTask(
             Subject subject,
@@ -197,9 +206,26 @@ public final class RunningTask implements TaskContext {
         if (actor != null && isOnItsThread()) actor.callWaits();
     }
 
+    void blocked(Cell result) {
+        if (actor != null && isOnItsThread()) awaited = result;
+        blocked();
+    }
+
+    public Optional<Cell> awaited() {
+        return Optional.ofNullable(awaited);
+    }
+
+    /** Whether the body of an actor has returned. */
+    public boolean hasEnded() {
+        return ended;
+    }
+
     public void resumed() {
         if (task == null) return;
-        if (actor != null && isOnItsThread()) actor.callResumes();
+        if (actor != null && isOnItsThread()) {
+            awaited = null;
+            actor.callResumes();
+        }
         runtime.process().core().host().accept(new HostEvent.BodyResumed(task));
     }
 
@@ -246,6 +272,7 @@ public final class RunningTask implements TaskContext {
             JobTracer tracer = runtime.tracerIfOn();
             return tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
         } finally {
+            if (actor != null) ended = true;
             thread.setContextClassLoader(before);
         }
     }

@@ -93,6 +93,15 @@ public final class SharedFolderValues implements DurableValues {
     }
 
     @Override
+    public void unclaim(DurableValue value) {
+        try {
+            locked(() -> Files.setLastModifiedTime(files.path(value.sha256()), FileTime.from(Instant.EPOCH)));
+        } catch (IOException _) {
+            // The claim expires by itself.
+        }
+    }
+
+    @Override
     public MemorySegment load(DurableValue value) {
         claim(value);
         try {

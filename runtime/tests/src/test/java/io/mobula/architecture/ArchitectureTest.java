@@ -195,6 +195,7 @@ class ArchitectureTest {
                 new Wall("output", List.of("core", "call", "wire", "code")),
                 new Wall("report", List.of("core", "call", "wire", "code")),
                 new Wall("durable", List.of("store", "call")),
+                new Wall("entries", List.of("store", "call")),
                 new Wall("journal", List.of("core", "call", "store", "durable")),
                 new Wall("control", List.of("call")),
                 new Wall("process", List.of("session", "link", "call", "wire", "store", "code")),

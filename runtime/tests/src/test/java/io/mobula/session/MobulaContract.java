@@ -29,6 +29,7 @@ abstract class MobulaContract
                 ActorLivesContract,
                 ActorHandlesContract,
                 ActorOptionsContract,
+                KeysContract,
                 GroupsContract,
                 RunStorageContract,
                 QuotaContract {

@@ -45,7 +45,7 @@ public final class DirectoryCodec {
                 var fields = DirectoryRequestProto.SaveSnapshot.newBuilder()
                         .setLife(DirectoryRecordCodec.life(save.actor(), save.epoch()))
                         .setNumber(save.number());
-                SavedSnapshotCodec.encode(save.state(), fields::setState, fields::setStateFile);
+                SavedSnapshotCodec.encode(save.state(), fields::setState, fields::setStateFile, fields::addMapFiles);
                 proto.setSaveSnapshot(fields);
             }
             case DirectoryRequest.CreateGroup create -> proto.setCreateGroup(DirectoryRecordCodec.spec(create.spec()));
@@ -105,7 +105,7 @@ public final class DirectoryCodec {
                         CommonProtos.actor(save.getLife().getActor()),
                         save.getLife().getEpoch(),
                         save.getNumber(),
-                        SavedSnapshotCodec.decode(save.getState(), save.getStateFile()));
+                        SavedSnapshotCodec.decode(save.getState(), save.getStateFile(), save.getMapFilesList()));
             }
             case CREATE_GROUP -> new DirectoryRequest.CreateGroup(DirectoryRecordCodec.spec(proto.getCreateGroup()));
             case BUNDLE_RESERVED ->
@@ -137,7 +137,8 @@ public final class DirectoryCodec {
                         .setActor(CommonProtos.actor(creation.actor()))
                         .setCreation(bytes(creation.creation()))
                         .setSnapshotNumber(creation.snapshotNumber());
-                SavedSnapshotCodec.encode(creation.snapshot(), fields::setSnapshot, fields::setSnapshotFile);
+                SavedSnapshotCodec.encode(
+                        creation.snapshot(), fields::setSnapshot, fields::setSnapshotFile, fields::addMapFiles);
                 proto.setCreation(fields);
             }
             case DirectoryReply.Outdated _ -> proto.setOutdated(true);
@@ -160,7 +161,8 @@ public final class DirectoryCodec {
                         proto.getCreation().getSnapshotNumber(),
                         SavedSnapshotCodec.decode(
                                 proto.getCreation().getSnapshot(),
-                                proto.getCreation().getSnapshotFile()));
+                                proto.getCreation().getSnapshotFile(),
+                                proto.getCreation().getMapFilesList()));
             case OUTDATED -> new DirectoryReply.Outdated();
             case FOUND_GROUP -> new DirectoryReply.FoundGroup(DirectoryRecordCodec.record(proto.getFoundGroup()));
             case REFUSED -> new DirectoryReply.Refused(proto.getRefused());

@@ -58,7 +58,7 @@ final class DirectorySnapshotCodec {
                 .setFactory(DirectoryCodec.bytes(creation.factory()))
                 .setSnapshotNumber(creation.snapshotNumber())
                 .setQueued(creation.queued());
-        SavedSnapshotCodec.encode(creation.snapshot(), proto::setSnapshot, proto::setSnapshotFile);
+        SavedSnapshotCodec.encode(creation.snapshot(), proto::setSnapshot, proto::setSnapshotFile, proto::addMapFiles);
         return proto.build();
     }
 
@@ -92,7 +92,8 @@ final class DirectorySnapshotCodec {
                         new Creation(
                                 DirectoryCodec.opaque(creation.getFactory()),
                                 creation.getSnapshotNumber(),
-                                SavedSnapshotCodec.decode(creation.getSnapshot(), creation.getSnapshotFile()),
+                                SavedSnapshotCodec.decode(
+                                        creation.getSnapshot(), creation.getSnapshotFile(), creation.getMapFilesList()),
                                 creation.getQueued()));
         }
         var groups = new ArrayList<GroupRecord>();

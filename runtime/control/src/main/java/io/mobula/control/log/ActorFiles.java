@@ -10,8 +10,8 @@ import io.mobula.core.message.DurableValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class ActorFiles {
     private long version = -1;
-    private Map<ActorId, DurableValue> snapshots = Map.of();
+    private Map<ActorId, List<DurableValue>> snapshots = Map.of();
     private Map<ProjectName, Set<SavedValue.File>> byProject = Map.of();
 
     synchronized Map<ProjectName, Set<SavedValue.File>> in(ControlState state) {
@@ -33,7 +33,7 @@ final class ActorFiles {
         for (ActorRecord actor : state.published().directory().actors().values()) {
             var values = new ArrayList<DurableValue>();
             if (!actor.isDead() && actor.spec().detached()) values.addAll(NamedValues.needs(actor, state));
-            Optional.ofNullable(snapshots.get(actor.id())).ifPresent(values::add);
+            values.addAll(snapshots.getOrDefault(actor.id(), List.of()));
             if (values.isEmpty()) continue;
             state.job(actor.spec().job()).ifPresent(job -> {
                 Set<SavedValue.File> files =

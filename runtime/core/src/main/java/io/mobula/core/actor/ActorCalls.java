@@ -31,11 +31,8 @@ public final class ActorCalls {
 
     public void handle(CallEvent event) {
         switch (event) {
-            case CallEvent.Learned(ActorRecord record) -> {
-                CalledActor actor = actor(record.id());
-                if (!actor.learn(record)) return;
-                settle(actor);
-            }
+            case CallEvent.Learned(ActorRecord record) -> learn(actor(record.id()), record);
+            case CallEvent.Routed(ActorId route, ActorRecord record) -> learn(actor(route), record);
             case CallEvent.Forgotten(ActorId id) -> {
                 CalledActor actor = actor(id);
                 actor.forget();
@@ -63,7 +60,7 @@ public final class ActorCalls {
             }
             case CallEvent.LifeEnded(OwnedTask task) -> {
                 CalledActor actor = actor(lane(task).actor());
-                actor.lifeEnded(lane(actor, task).lastEpoch());
+                lane(actor, task).lastBinding().ifPresent(actor::lifeEnded);
             }
             case CallEvent.ProcessDied(ProcessId process) -> dead.add(process);
             case CallEvent.EarlierDeaths(var processes) -> dead.startWith(processes);
@@ -74,6 +71,10 @@ public final class ActorCalls {
                 settle(actor);
             }
         }
+    }
+
+    private void learn(CalledActor actor, ActorRecord record) {
+        if (actor.learn(record)) settle(actor);
     }
 
     private static Shape.ActorLane lane(OwnedTask task) {

@@ -1,13 +1,16 @@
 package io.mobula.core.actor;
 
+import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Failure;
+import io.mobula.core.message.Message;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.RepeatState;
 import io.mobula.core.owner.Shape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -20,7 +23,12 @@ final class CallLane {
     private static final int WINDOW = 1_024;
 
     /** A life of the actor and the process where it runs. Calls that are bound to it go there. */
-    record Binding(ProcessId host, int epoch) {}
+    record Binding(ActorId actor, ProcessId host, int epoch) {
+        /** Whether this is the other life, or an earlier one of the same actor. */
+        boolean isNotAfter(@Nullable Binding other) {
+            return other != null && actor.equals(other.actor) && epoch <= other.epoch;
+        }
+    }
 
     private static final Object WITHDRAWN = new Object();
 
@@ -28,7 +36,6 @@ final class CallLane {
 
     final Shape shape;
     private final String name;
-    private final CalledActor actor;
 
     /** Position of the next call that was never sent. */
     private long nextTurn = 1;
@@ -45,13 +52,12 @@ final class CallLane {
     /** The life to which the calls in {@link #sent} were sent; null before the first. */
     private @Nullable Binding bound;
 
-    /** The life of the last binding, also after {@link #unbind}. */
-    private int lastEpoch;
+    /** The last binding, also after {@link #unbind}. */
+    private @Nullable Binding lastBinding;
 
-    CallLane(Shape shape, String name, CalledActor actor) {
+    CallLane(Shape shape, String name) {
         this.shape = shape;
         this.name = name;
-        this.actor = actor;
     }
 
     void queued(OwnedTask task, RepeatState repeat) {
@@ -68,8 +74,8 @@ final class CallLane {
         sent.remove(task.turn);
     }
 
-    int lastEpoch() {
-        return lastEpoch;
+    Optional<Binding> lastBinding() {
+        return Optional.ofNullable(lastBinding);
     }
 
     boolean isBoundTo(Binding target) {
@@ -86,8 +92,8 @@ final class CallLane {
         if (!target.equals(bound)) {
             if (!sent.isEmpty() || isIdle()) return;
             bound = target;
-            lastEpoch = target.epoch();
-            out.send(target.host(), actor.bind(shape.number(), target.epoch(), name));
+            lastBinding = target;
+            out.send(target.host(), new Message.Bind(shape.number(), target.actor(), target.epoch(), name));
         }
         while (sent.size() < WINDOW) {
             OwnedTask next = next();

@@ -6,7 +6,6 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Failure;
-import io.mobula.core.message.Message;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.owner.RepeatState;
 import io.mobula.core.owner.Shape;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An actor that this process calls: its last known state, and the calls to each of its concurrency groups. */
+/** An actor that this process calls, or a route that leads to one actor after another (CALL-8): its last known state, and the calls to each of its concurrency groups. */
 final class CalledActor {
     final ActorId id;
     final List<CallLane> lanes = new ArrayList<>(1);
@@ -28,8 +27,8 @@ final class CalledActor {
     /** True after the actor was not where the directory said. Nothing is sent until the directory sends a new state or a pause is over. */
     private boolean doubted;
 
-    /** The last life whose host has reported its end, which the directory may not know yet; -1 if there is none. */
-    private int endedEpoch = -1;
+    /** The last life whose host has reported its end, which the directory may not know yet. */
+    private @Nullable Binding ended;
 
     private int bounces;
     private boolean asked;
@@ -40,13 +39,9 @@ final class CalledActor {
 
     CallLane lane(Shape shape, String name) {
         for (CallLane lane : lanes) if (lane.shape.number() == shape.number()) return lane;
-        var lane = new CallLane(shape, name, this);
+        var lane = new CallLane(shape, name);
         lanes.add(lane);
         return lane;
-    }
-
-    Message.Bind bind(int shape, int epoch, String lane) {
-        return new Message.Bind(shape, id, epoch, lane);
     }
 
     /** Stores a newer state. Returns false if it was known already. */
@@ -72,8 +67,8 @@ final class CalledActor {
         out.recheckLater(id, bounces);
     }
 
-    void lifeEnded(int epoch) {
-        endedEpoch = Math.max(endedEpoch, epoch);
+    void lifeEnded(Binding life) {
+        if (!life.isNotAfter(ended)) ended = life;
     }
 
     void recheck() {
@@ -117,15 +112,15 @@ final class CalledActor {
         ActorRecord actor = known;
         if (actor == null) return null;
         return switch (actor.state()) {
-            case ActorRecord.Placed(ProcessId at) -> new Binding(at, actor.epoch());
-            case ActorRecord.Alive(ProcessId at) -> new Binding(at, actor.epoch());
+            case ActorRecord.Placed(ProcessId at) -> new Binding(actor.id(), at, actor.epoch());
+            case ActorRecord.Alive(ProcessId at) -> new Binding(actor.id(), at, actor.epoch());
             case ActorRecord.Waiting _, ActorRecord.Dead _ -> null;
         };
     }
 
     private void send(Predicate<ProcessId> isDead, CallEffects out) {
         Binding present = target;
-        if (doubted || present == null || present.epoch() <= endedEpoch || isDead.test(present.host()))
+        if (doubted || present == null || present.isNotAfter(ended) || isDead.test(present.host()))
             return; // wait for the next state from the directory
         giveUpSpent(out);
         for (CallLane lane : lanes) lane.send(present, out);

@@ -12,7 +12,7 @@ public record SavedAnswer(CallKey call, ObjectId object, Outcome outcome) {
      * The answer in a form that is still valid after the actor restarts. Values in this process's store and values with
      * refs do not survive the process, so they are replaced by a failure.
      */
-    SavedAnswer lasting() {
+    public SavedAnswer lasting() {
         boolean lasts =
                 !(outcome instanceof Outcome.Stored) && outcome.refsInside().isEmpty();
         return lasts ? this : lost(call, object);

@@ -63,9 +63,8 @@ public final class NamedValues {
 
     /** All named values, in the order of their hashes. */
     public List<DurableValue> all() {
-        return Stream.concat(
-                        byActor.values().stream().flatMap(List::stream),
-                        state.directory().snapshotFiles().values().stream())
+        return Stream.concat(byActor.values().stream(), state.directory().snapshotFiles().values().stream())
+                .flatMap(List::stream)
                 .distinct()
                 .sorted(Comparator.comparing(DurableValue::sha256))
                 .toList();
@@ -77,13 +76,13 @@ public final class NamedValues {
     }
 
     @SuppressWarnings("ReferenceEquality") // most entries leave the persistent map as it is
-    private void snapshotsChanged(Map<ActorId, DurableValue> older, Map<ActorId, DurableValue> newer) {
+    private void snapshotsChanged(Map<ActorId, List<DurableValue>> older, Map<ActorId, List<DurableValue>> newer) {
         if (older == newer) return;
-        newer.forEach((actor, file) -> {
-            if (!file.equals(older.get(actor))) table.add(file);
+        newer.forEach((actor, files) -> {
+            if (!files.equals(older.get(actor))) files.forEach(table::add);
         });
-        older.forEach((actor, file) -> {
-            if (!file.equals(newer.get(actor))) table.remove(file);
+        older.forEach((actor, files) -> {
+            if (!files.equals(newer.get(actor))) files.forEach(table::remove);
         });
     }
 

@@ -107,6 +107,11 @@ public record ActorSpec(
         return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, needed);
     }
 
+    /** The same properties for a route to this actor (CALL-8). */
+    public ActorSpec as(ActorId route, String shown) {
+        return new ActorSpec(route, job, owner, handle, namespace, shown, type, demand, bundle, lanes, policy, values);
+    }
+
     ActorSpec with(Policy other) {
         return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, other, values);
     }

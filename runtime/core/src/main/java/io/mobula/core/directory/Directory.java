@@ -5,6 +5,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.pcollections.TreePMap;
@@ -17,7 +18,7 @@ import org.pcollections.TreePMap;
  * <p>Source: the life cycle of an actor follows Ray (restarts, detached actors, one node for all calls).
  *
  * @param creations data of the living actors
- * @param snapshotFiles the last snapshots of the living actors, if they are durable values
+ * @param snapshotFiles the durable values of the last snapshot of each living actor that has some
  * @param reservations bundles of the existing groups
  * @param names the living actors that have a name
  * @param waiting actors and groups that wait for a node, oldest first
@@ -27,7 +28,7 @@ import org.pcollections.TreePMap;
 public record Directory(
         DirectoryView view,
         TreePMap<ActorId, Creation> creations,
-        TreePMap<ActorId, DurableValue> snapshotFiles,
+        TreePMap<ActorId, List<DurableValue>> snapshotFiles,
         TreePMap<GroupId, Reservation> reservations,
         TreePMap<ActorName, ActorId> names,
         TreePMap<Long, Subject> waiting,

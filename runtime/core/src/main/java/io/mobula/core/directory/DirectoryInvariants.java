@@ -5,6 +5,7 @@ import io.mobula.core.id.BundleId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -47,9 +48,10 @@ public final class DirectoryInvariants {
             if (group.state() instanceof GroupRecord.Waiting)
                 waiting.put(directory.reservations().get(group.id()).queued(), new Subject.OfGroup(group.id()));
         }
-        var snapshotFiles = new TreeMap<ActorId, DurableValue>();
+        var snapshotFiles = new TreeMap<ActorId, List<DurableValue>>();
         directory.creations().forEach((actor, creation) -> {
-            if (creation.snapshot() instanceof SavedSnapshot.InFile(DurableValue file)) snapshotFiles.put(actor, file);
+            List<DurableValue> files = creation.snapshot().files();
+            if (!files.isEmpty()) snapshotFiles.put(actor, files);
         });
         require(snapshotFiles.equals(directory.snapshotFiles()), "SNAP-8", directory.snapshotFiles());
         require(names.equals(directory.names()), "DIR-1", directory.names());

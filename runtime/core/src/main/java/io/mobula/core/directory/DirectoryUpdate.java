@@ -19,7 +19,7 @@ final class DirectoryUpdate {
     private final Directory base;
     private DirectoryView view;
     private TreePMap<ActorId, Creation> creations;
-    private TreePMap<ActorId, DurableValue> snapshotFiles;
+    private TreePMap<ActorId, List<DurableValue>> snapshotFiles;
     private TreePMap<GroupId, Reservation> reservations;
     private TreePMap<ActorName, ActorId> names;
     private TreePMap<Long, Subject> waiting;
@@ -152,9 +152,7 @@ final class DirectoryUpdate {
 
     void saved(ActorId id, long number, SavedSnapshot state) {
         creations = creations.plus(id, creation(id).saved(number, state));
-        snapshotFiles = state instanceof SavedSnapshot.InFile(DurableValue file)
-                ? snapshotFiles.plus(id, file)
-                : snapshotFiles.minus(id);
+        snapshotFiles = state.files().isEmpty() ? snapshotFiles.minus(id) : snapshotFiles.plus(id, state.files());
     }
 
     void place(ActorRecord actor, ProcessId at) {

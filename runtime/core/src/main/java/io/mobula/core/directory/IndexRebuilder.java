@@ -4,6 +4,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import java.util.List;
 import org.pcollections.TreePMap;
 
 /** Rebuilds the indexes of a directory from its records. */
@@ -11,7 +12,7 @@ final class IndexRebuilder {
     private final DirectoryView view;
     private final TreePMap<ActorId, Creation> creations;
     private final TreePMap<GroupId, Reservation> reservations;
-    private TreePMap<ActorId, DurableValue> snapshotFiles = TreePMap.empty();
+    private TreePMap<ActorId, List<DurableValue>> snapshotFiles = TreePMap.empty();
     private TreePMap<ActorName, ActorId> names = TreePMap.empty();
     private TreePMap<Long, Subject> waiting = TreePMap.empty();
     private TreePMap<ProcessId, Integer> detached = TreePMap.empty();
@@ -46,8 +47,8 @@ final class IndexRebuilder {
         ActorSpec spec = actor.spec();
         if (!spec.name().isEmpty()) names = names.plus(new ActorName(spec.namespace(), spec.name()), spec.id());
         if (spec.detached()) detached = detached.plus(spec.job(), detached.getOrDefault(spec.job(), 0) + 1);
-        if (creations.get(spec.id()).snapshot() instanceof SavedSnapshot.InFile(DurableValue file))
-            snapshotFiles = snapshotFiles.plus(spec.id(), file);
+        List<DurableValue> files = creations.get(spec.id()).snapshot().files();
+        if (!files.isEmpty()) snapshotFiles = snapshotFiles.plus(spec.id(), files);
         switch (actor.state()) {
             case ActorRecord.Waiting _ ->
                 waiting = waiting.plus(creations.get(spec.id()).queued(), new Subject.OfActor(spec.id()));

@@ -117,6 +117,12 @@ final class Actors {
         leaves(actor);
     }
 
+    void moves(HostedActor actor) {
+        if (actor.state != State.ALIVE) return;
+        actor.moves = true;
+        leaves(actor);
+    }
+
     private void leaves(HostedActor actor) {
         if (actor.state != State.ALIVE) return;
         actor.become(State.EXITING);
@@ -136,17 +142,14 @@ final class Actors {
                     actor.pool.leave(actor);
                     moved(actor);
                 }
-                case ALIVE -> {
-                    actor.moves = true;
-                    leaves(actor);
-                }
+                case ALIVE -> moves(actor);
                 case MAKING, EXITING, GONE -> {}
             }
         }
     }
 
     private void moved(HostedActor actor) {
-        end(actor, ActorEnd.MOVED, "its node is drained", Opaque.EMPTY);
+        end(actor, ActorEnd.MOVED, "it moves to another node", Opaque.EMPTY);
     }
 
     private void end(HostedActor actor, ActorEnd end, String detail, Opaque failure) {

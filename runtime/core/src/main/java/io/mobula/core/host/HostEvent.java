@@ -103,6 +103,9 @@ public sealed interface HostEvent {
     /** The actor has asked for its own end. Running calls finish, and no others start. */
     record ActorExits(HostedActor actor) implements HostEvent {}
 
+    /** The actor wants its next life, wherever the directory places it. Running calls finish, and no others start. */
+    record ActorMoves(HostedActor actor) implements HostEvent {}
+
     /** The actor's object is closed, so it no longer uses its GPUs. */
     record ActorDropped(HostedActor actor) implements HostEvent {}
 

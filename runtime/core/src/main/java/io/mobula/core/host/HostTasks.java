@@ -134,6 +134,7 @@ public final class HostTasks {
             case HostEvent.MakingOverdue(HostedActor actor) -> actors.makingOverdue(actor);
             case HostEvent.ActorsEnd() -> actors.endAll();
             case HostEvent.ActorExits(HostedActor actor) -> actors.exits(actor);
+            case HostEvent.ActorMoves(HostedActor actor) -> actors.moves(actor);
             case HostEvent.ActorDropped(HostedActor actor) -> actors.deviceUserEnded(actor);
             case HostEvent.BundleProcessStarted(var process) -> bundles.processStarted(process);
             case HostEvent.BundleProcessEnded(var process) -> scheduler.bundleProcessEnded(process);

@@ -83,7 +83,7 @@ public final class HostedActor implements LongTermHolder {
     Failure callFailure;
 
     /** True if the directory knows that this life is over. The entry is deleted with its last body. */
-    boolean withdrawn;
+    volatile boolean withdrawn;
 
     HostedActor(ActorSpec spec, int epoch, ResourcePool pool, @Nullable HostedBundle bundle) {
         this.spec = spec;
@@ -143,6 +143,11 @@ public final class HostedActor implements LongTermHolder {
     /** Whether the actor is about to restart on another node and only calls that do not end keep it here. */
     boolean isHeldByStuckCalls() {
         return moves && stuck > 0 && bodies == stuck;
+    }
+
+    /** Any thread may ask. It is true before the calls are interrupted for that reason. */
+    public boolean isWithdrawn() {
+        return withdrawn;
     }
 
     boolean isGone() {

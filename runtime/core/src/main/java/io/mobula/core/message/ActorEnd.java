@@ -25,7 +25,7 @@ public enum ActorEnd {
     OVER_QUOTA(8),
     /** It ended so long ago that the directory has forgotten it. */
     FORGOTTEN(9),
-    /** The actor's host is being drained. The actor starts again elsewhere, which does not count as a restart. */
+    /** The actor's host is being drained, or the actor has asked to move. The actor starts again elsewhere, which does not count as a restart. */
     MOVED(10);
 
     private final int code;

@@ -16,7 +16,9 @@ public final class OwnedStream extends OwnedTask {
         /** They are kept, and only the missing ones are sent. */
         CONTINUE,
         /** They are dropped, because all elements have to come from the same push. */
-        RESTART
+        RESTART,
+        /** The call is not sent again, because another run may deliver other elements. */
+        NEVER
     }
 
     /** The queue of elements, for the process around the core. The core does not use it. */

@@ -320,7 +320,7 @@ public final class OwnerTasks {
             task.host = null;
             boolean closing = task.state == State.CLOSING;
             if (closing || !task.isCall()) out.pushEnded(task, process);
-            if (!closing && task instanceof OwnedStream stream && stream.replay == Replay.CONTINUE)
+            if (!closing && task instanceof OwnedStream stream && stream.replay != Replay.RESTART)
                 stream.delivered = Math.min(stream.delivered, out.shell().elementsLost(stream, process));
             if (closing) {
                 close(task);
@@ -375,7 +375,8 @@ public final class OwnerTasks {
 
     /** Queues a call again whose host has died. It waits until the directory says whether the actor restarts (CALL-6). */
     private void callLost(OwnedTask task, ProcessId host) {
-        boolean again = task.attempt - task.retried <= task.options.maxRetries();
+        boolean again = task.attempt - task.retried <= task.options.maxRetries()
+                && !(task instanceof OwnedStream stream && stream.replay == Replay.NEVER && stream.delivered > 0);
         if (again) task.attempt++;
         task.mayHaveRun = true;
         task.become(State.QUEUED);

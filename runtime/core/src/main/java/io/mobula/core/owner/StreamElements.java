@@ -11,7 +11,7 @@ record StreamElements(TaskEffects out) {
     /** Tells the host of a repeated push which elements the consumer has already, so that they are not sent again (STR-4). */
     void pushedAgain(OwnedStream stream, ProcessId host) {
         switch (stream.replay) {
-            case CONTINUE -> {
+            case CONTINUE, NEVER -> {
                 if (stream.delivered > 0) out.send(host, standing(stream));
             }
             case RESTART -> {

@@ -1,5 +1,7 @@
 package io.mobula.session.host;
 
+import io.mobula.api.ActorContext;
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Restorable;
 import io.mobula.api.spi.Bodies;
 import io.mobula.api.spi.LostProcess;
@@ -14,15 +16,19 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
+import io.mobula.entries.Image;
 import io.mobula.executor.BodyRun;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.MobulaSession;
 import io.mobula.session.Payloads;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.ActorNames;
+import io.mobula.session.error.InterruptedWaits;
 import io.mobula.session.error.OutOfMemory;
 import io.mobula.session.error.Thrown;
 import io.mobula.session.value.ExceptionCodec;
 import io.mobula.system.LazyLogger;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +44,11 @@ final class ActorInstance implements RunningTask.Actor {
     private volatile @Nullable Object object;
 
     private volatile @Nullable Snapshots snapshots;
+    private volatile @Nullable ActorMaps maps;
+
+    /** The last snapshot, while the actor is created from it. */
+    private volatile @Nullable Restoration restoration;
+
     /** The running factory; null when none runs. */
     private volatile @Nullable BodyRun making;
 
@@ -59,6 +70,45 @@ final class ActorInstance implements RunningTask.Actor {
         return hosted.spec;
     }
 
+    @Override
+    public ActorContext context(RunningTask running) {
+        return new RunningActorContext(running, this);
+    }
+
+    <V> Map<String, V> savedMap(String name, RunningTask running) {
+        if (object != null) checkHasSnapshots();
+        try {
+            return openMaps(running).named(name);
+        } catch (InterruptedException e) {
+            throw InterruptedWaits.exception("Reading the saved maps of " + ActorNames.full(spec()));
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private synchronized ActorMaps openMaps(RunningTask running) throws InterruptedException {
+        ActorMaps open = maps;
+        if (open != null) return open;
+        Restoration last = restoration;
+        maps = open = last == null ? new ActorMaps(Image.empty(), session(running)) : last.maps();
+        return open;
+    }
+
+    /** A call of another job has that job's classes, too. The state must not. */
+    private MobulaSession session(RunningTask running) {
+        JobRuntime own = host.runtimes().of(spec().job());
+        return own.equals(running.runtime()) ? running.session() : own.root();
+    }
+
+    private void checkHasSnapshots() {
+        if (snapshots == null)
+            throw new IllegalStateException(ActorNames.full(spec())
+                    + " uses a saved map, but is not Restorable. Implement Restorable, so that its state is saved");
+    }
+
+    Optional<ActorMaps> maps() {
+        return Optional.ofNullable(maps);
+    }
+
     void checkIsA(Class<?> type) {
         Object present = object;
         if (present == null || type.isInstance(present)) return;
@@ -78,13 +128,18 @@ final class ActorInstance implements RunningTask.Actor {
         }
         try {
             var running = RunningTask.ofMaking(this, runtime, host.node(), run);
+            var storage = new SnapshotStorage(spec(), hosted.epoch, runtime);
+            if (creation.snapshotNumber() > 0) restoration = new Restoration(creation, storage, running.session());
             running.in(() -> {
                 Object made = runtime.payloads().create(creation.creation(), running);
                 if (made instanceof Restorable<?> restorable) {
-                    Snapshots kept = restored(restorable, creation, running);
+                    Snapshots kept = restored(restorable, storage, running);
                     snapshots = kept;
                     kept.callersDied(host::isDead);
                 }
+                if (maps != null) checkHasSnapshots();
+                if (made instanceof CallScheduler scheduler)
+                    scheduler.start(new CallScheduler.Life(hosted, host.node(), running.session(), host::isDead));
                 object = made;
                 return made;
             });
@@ -96,15 +151,18 @@ final class ActorInstance implements RunningTask.Actor {
             failed(told, runtime.payloads().kept(thrown(told)));
         } finally {
             making = null;
+            restoration = null;
         }
     }
 
-    private Snapshots restored(Restorable<?> actor, DirectoryReply.Creation creation, RunningTask running)
+    private Snapshots restored(Restorable<?> actor, SnapshotStorage storage, RunningTask running)
             throws InterruptedException {
-        var kept = new Snapshots(this, actor, running.runtime());
-        if (creation.snapshotNumber() == 0) return kept;
+        var kept = new Snapshots(this, actor, running.runtime(), storage);
+        Restoration last = restoration;
+        if (last == null) return kept;
         step = "restore";
-        kept.restore(creation.snapshotNumber(), creation.snapshot(), running);
+        if (last.hasMaps()) openMaps(running);
+        kept.restore(last);
         return kept;
     }
 
@@ -141,6 +199,7 @@ final class ActorInstance implements RunningTask.Actor {
         } catch (RuntimeException | LinkageError noCode) {
             return new Outcome.Failed(ExceptionCodec.withoutCode(call, host.node(), noCode));
         }
+        if (object instanceof CallScheduler scheduler) return scheduler.call(call, runtime, run);
         var running = RunningTask.ofCall(call, this, runtime, host.node(), run);
         var answer = new CallAnswer(this, call, runtime, System.nanoTime());
         if (saving == null) return outcome(answer, running, run, null);
@@ -199,6 +258,7 @@ final class ActorInstance implements RunningTask.Actor {
     void forgotten(HostedTask call) {
         Snapshots saving = snapshots;
         if (saving != null) saving.forgotten(call);
+        else if (object instanceof CallScheduler scheduler) scheduler.forgotten(call);
     }
 
     void callerDied(ProcessId caller) {
@@ -221,6 +281,8 @@ final class ActorInstance implements RunningTask.Actor {
         Object last = object;
         object = null;
         snapshots = null;
+        maps().ifPresent(ActorMaps::close);
+        maps = null;
         if (!(last instanceof AutoCloseable closeable)) {
             dropped.run();
             return;

@@ -44,7 +44,7 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
         }
     }
 
-    static Outcome failed(JobRuntime runtime, HostedTask task, String node, Throwable thrown) {
+    public static Outcome failed(JobRuntime runtime, HostedTask task, String node, Throwable thrown) {
         try {
             Optional<String> lost = LostProcess.in(thrown);
             if (lost.isPresent()) {

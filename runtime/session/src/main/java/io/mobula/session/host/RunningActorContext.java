@@ -9,6 +9,7 @@ import io.mobula.session.CallSettings;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
+import java.util.Map;
 
 /** The {@link ActorContext} of the actor whose call or factory runs on this thread. */
 record RunningActorContext(RunningTask running, ActorInstance actor) implements ActorContext {
@@ -35,6 +36,11 @@ record RunningActorContext(RunningTask running, ActorInstance actor) implements 
     public boolean isProcessEnding() {
         JobRuntime runtime = running.runtime();
         return runtime.view().isLeaving(runtime.self()) || runtime.process().isDraining();
+    }
+
+    @Override
+    public <V> Map<String, V> savedMap(String name) {
+        return actor.savedMap(name, running);
     }
 
     @Override

@@ -7,13 +7,16 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.wire.value.Encoded;
+import io.mobula.wire.value.RefsPort;
+import io.mobula.wire.value.ValueCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Converts saved answers to arrays that every codec can write. They are stored in a snapshot beside the actor's state.
  */
-final class SavedAnswerCodec {
+public final class SavedAnswerCodec {
     private enum Kind {
         VALUE,
         FAILURE,
@@ -21,7 +24,19 @@ final class SavedAnswerCodec {
         LOST
     }
 
+    /** The arrays have only classes of the JDK. */
+    private static final ValueCodec CODEC = new ValueCodec(ClassLoader.getPlatformClassLoader());
+
     private SavedAnswerCodec() {}
+
+    /** One answer as bytes, for a place outside snapshots. */
+    public static byte[] encode(SavedAnswer answer) {
+        return CODEC.encode(part(answer), RefsPort.NONE).bytes();
+    }
+
+    public static SavedAnswer decode(byte[] bytes) {
+        return answer((Object[]) Objects.requireNonNull(CODEC.decode(new Encoded(bytes, List.of()), RefsPort.NONE)));
+    }
 
     static Object[] write(List<SavedAnswer> answers) {
         return answers.stream().map(SavedAnswerCodec::part).toArray();

@@ -53,11 +53,11 @@ public final class Sessions {
 
     public static ActorContext actorContext() {
         RunningTask running = RunningTask.current();
-
-        if (running == null || !(running.actor() instanceof ActorInstance actor))
+        RunningTask.Actor actor = running == null ? null : running.actor();
+        if (running == null || actor == null)
             throw new IllegalStateException(
                     "No actor runs on this thread: ActorContext.current() works only within an actor's factory and calls.");
-        return new RunningActorContext(running, actor);
+        return actor.context(running);
     }
 
     public static <T extends @Nullable Object> Outlet<T> outlet(StreamBuffer buffer) {

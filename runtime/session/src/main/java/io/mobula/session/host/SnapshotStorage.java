@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -52,11 +53,12 @@ final class SnapshotStorage {
      *
      * @param snapshot must differ from every other snapshot, because its file may be deleted as soon as it is replaced
      */
-    CompletableFuture<DirectoryReply> save(long number, Opaque snapshot) {
+    CompletableFuture<DirectoryReply> save(long number, Opaque snapshot, List<DurableValue> mapFiles) {
         if (snapshot.bytes().length <= Directory.MAX_INLINE_SNAPSHOT_BYTES
-                || runtime.payloads().durableValues().isEmpty()) return log(number, new SavedSnapshot.Inline(snapshot));
+                || runtime.payloads().durableValues().isEmpty())
+            return log(number, new SavedSnapshot.Inline(snapshot).with(mapFiles));
         var reply = new CompletableFuture<DirectoryReply>();
-        runtime.process().runner().start(_ -> saveLarge(number, snapshot, reply));
+        runtime.process().runner().start(_ -> saveLarge(number, snapshot, mapFiles, reply));
         return reply;
     }
 
@@ -66,7 +68,8 @@ final class SnapshotStorage {
                 .askForLong(new DirectoryRequest.SaveSnapshot(actor.id(), epoch, number, snapshot));
     }
 
-    private void saveLarge(long number, Opaque snapshot, CompletableFuture<DirectoryReply> reply) {
+    private void saveLarge(
+            long number, Opaque snapshot, List<DurableValue> mapFiles, CompletableFuture<DirectoryReply> reply) {
         try {
             if (!mayUseFiles()) {
                 var _ = log(number, new SavedSnapshot.Inline(snapshot)).thenAccept(reply::complete);
@@ -75,7 +78,7 @@ final class SnapshotStorage {
             runtime.runStorage(runtime.project())
                     .checkRoomForActor(List.of(new SavedValue.File("", snapshot.bytes().length)));
             DurableValue file = write(snapshot);
-            var _ = log(number, new SavedSnapshot.InFile(file)).thenAccept(answer -> {
+            var _ = log(number, new SavedSnapshot.InFile(file).with(mapFiles)).thenAccept(answer -> {
                 reply.complete(answer);
                 runtime.process().runner().start(_ -> values().unclaim(file));
             });
@@ -114,14 +117,16 @@ final class SnapshotStorage {
         return switch (snapshot) {
             case SavedSnapshot.Inline(Opaque bytes) -> bytes;
             case SavedSnapshot.InFile(DurableValue file) ->
-                new Opaque(read(file).toArray(ValueLayout.JAVA_BYTE));
+                new Opaque(whenThere(() -> values().load(file)).toArray(ValueLayout.JAVA_BYTE));
+            case SavedSnapshot.WithMaps with -> load(with.state());
         };
     }
 
-    private MemorySegment read(DurableValue file) throws InterruptedException {
+    /** Repeats a read of durable values until their nodes are there. */
+    <T> T whenThere(Supplier<T> read) throws InterruptedException {
         for (int attempt = 0; ; attempt++) {
             try {
-                return values().load(file);
+                return read.get();
             } catch (ObjectLostException absent) {
                 if (attempt % LOAD_ATTEMPTS_PER_WARNING == 0)
                     LOG.warn("{} waits for its saved state. {}", ActorNames.full(actor), absent.getMessage());

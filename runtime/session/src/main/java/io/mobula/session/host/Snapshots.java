@@ -10,27 +10,25 @@ import io.mobula.core.actor.SavingEffects;
 import io.mobula.core.actor.SnapshotTracker;
 import io.mobula.core.actor.SnapshotTracker.Answering;
 import io.mobula.core.directory.DirectoryReply;
-import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId.ObjectKind;
+import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
+import io.mobula.entries.Image;
 import io.mobula.session.JobRuntime;
-import io.mobula.session.RunningTask;
 import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -58,11 +56,14 @@ final class Snapshots {
     /** Decisions that are not carried out yet. Guarded by this, like {@code saved}. */
     private final ArrayDeque<Runnable> orders = new ArrayDeque<>();
 
-    Snapshots(ActorInstance life, Restorable<?> actor, JobRuntime runtime) {
+    /** The files of the saved maps in the newest snapshot. Guarded by this. */
+    private List<DurableValue> newestMapFiles = List.of();
+
+    Snapshots(ActorInstance life, Restorable<?> actor, JobRuntime runtime, SnapshotStorage storage) {
         this.life = life;
         this.actor = actor;
         this.runtime = runtime;
-        this.storage = new SnapshotStorage(life.spec(), life.hosted().epoch, runtime);
+        this.storage = storage;
         boolean later = life.spec().policy().snapshotNanos() > 0;
         this.saved = new SnapshotTracker<>(later ? Answering.AT_ONCE : Answering.WHEN_SAVED, new Orders());
     }
@@ -70,7 +71,8 @@ final class Snapshots {
     private final class Orders implements SavingEffects<Call> {
         @Override
         public void save(long number, Opaque snapshot) {
-            orders.add(() -> Snapshots.this.save(number, snapshot));
+            List<DurableValue> mapFiles = newestMapFiles;
+            orders.add(() -> Snapshots.this.save(number, snapshot, mapFiles));
         }
 
         @Override
@@ -129,12 +131,11 @@ final class Snapshots {
     }
 
     @SuppressWarnings("unchecked") // the state was written by the same class
-    void restore(long number, SavedSnapshot snapshot, RunningTask running) throws InterruptedException {
-        @Nullable Object[] parts = runtime.payloads().load(storage.load(snapshot), running.session());
-        ((Restorable<Object>) actor).restore(Objects.requireNonNull(parts[0]));
-        List<SavedAnswer> answers = SavedAnswerCodec.read((Object[]) Objects.requireNonNull(parts[1]));
+    void restore(Restoration last) throws InterruptedException {
+        ((Restorable<Object>) actor).restore(last.state());
+        List<SavedAnswer> answers = last.answers();
         synchronized (this) {
-            saved.restore(number, answers);
+            saved.restore(last.number(), answers);
         }
     }
 
@@ -216,11 +217,12 @@ final class Snapshots {
                 if (saved.isTaken(covering)) return covering;
                 answers = saved.beginSnapshot();
             }
-            // Equal states must not share a file, because each file is deleted when the next one is saved.
             long salt = ThreadLocalRandom.current().nextLong();
-            @Nullable Object[] parts = {actor.snapshot(), SavedAnswerCodec.write(answers), salt};
-            Opaque snapshot = runtime.payloads().save(parts);
+            Object state = actor.snapshot();
+            Optional<Image> maps = life.maps().map(ActorMaps::image);
+            Opaque snapshot = runtime.payloads().save(Restoration.parts(state, answers, salt, maps));
             synchronized (this) {
+                newestMapFiles = maps.map(Image::files).orElse(List.of());
                 saved.taken(snapshot);
             }
             return covering;
@@ -233,15 +235,19 @@ final class Snapshots {
         happened(() -> saved.failed(CallKey.of(call.task()), call, failure));
     }
 
-    private void save(long number, Opaque snapshot) {
+    private void save(long number, Opaque snapshot, List<DurableValue> mapFiles) {
         if (snapshot.isEmpty()) {
+            named(mapFiles);
             happened(() -> saved.saved(number)); // an empty snapshot needs no saving
             return;
         }
-        var _ = storage.save(number, snapshot)
+        var _ = storage.save(number, snapshot, mapFiles)
                 .thenAccept(reply -> happened(() -> {
                     switch (reply) {
-                        case DirectoryReply.Done _ -> saved.saved(number);
+                        case DirectoryReply.Done _ -> {
+                            saved.saved(number);
+                            orders.add(() -> named(mapFiles));
+                        }
                         case DirectoryReply.Refused(String why) -> {
                             LOG.warn("The state of {} could not be saved: {}", ActorNames.full(life.spec()), why);
                             saved.refused(number, why);
@@ -249,6 +255,13 @@ final class Snapshots {
                         default -> saved.outdated();
                     }
                 }));
+    }
+
+    private void named(List<DurableValue> mapFiles) {
+        life.maps()
+                .map(ActorMaps::store)
+                .filter(store -> !store.areNamed(mapFiles))
+                .ifPresent(store -> runtime.process().runner().start(_ -> store.named(mapFiles)));
     }
 
     private ValueException tooLarge(String why) {

@@ -122,6 +122,22 @@ public final class SavedValueCodec {
         }
     }
 
+    /** Encodes the state of an actor, whatever its size, as the bytes of a saved value without files. */
+    public byte[] encodeState(Object state, Consumer<FieldList> classes) {
+        Layout layout = codec(actorClasses()).layOut(state, new RefPorts.ActorState(runtime));
+        layout.forEachFieldList(classes);
+        return layout.encoded().bytes();
+    }
+
+    /** Like {@link #load}, with the classes of the job's actors and with this session. */
+    public @Nullable Object loadState(SavedValue value, MobulaSession session) {
+        return load(value, codec(actorClasses()), session);
+    }
+
+    private ClassLoader actorClasses() {
+        return Objects.requireNonNullElse(runtime.payloads().loader(), programLoader);
+    }
+
     /** Implements {@link io.mobula.api.spi.RunStorage#digest}. */
     public ValueDigest digest(@Nullable Object value, ClassLoader classes, UnaryOperator<Object> replace) {
         return codec(classes).digest(value, replace);
@@ -157,8 +173,10 @@ public final class SavedValueCodec {
 
     /** Implements {@link io.mobula.api.spi.RunStorage#load}. */
     public @Nullable Object load(SavedValue value, ClassLoader classes) {
-        ValueCodec codec = codec(classes);
-        MobulaSession session = isOfStrictTasks(classes) ? taskSide : runtime.root();
+        return load(value, codec(classes), isOfStrictTasks(classes) ? taskSide : runtime.root());
+    }
+
+    private @Nullable Object load(SavedValue value, ValueCodec codec, MobulaSession session) {
         byte[] bytes = value.bytes();
         if (bytes.length == 0 || bytes[0] != TABLE)
             return codec.decode(

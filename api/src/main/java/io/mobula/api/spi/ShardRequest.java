@@ -1,0 +1,77 @@
+package io.mobula.api.spi;
+
+import io.mobula.api.ActorCall;
+import io.mobula.api.ActorFactory;
+import java.io.Serializable;
+
+/**
+ * A request to a shard: a detached actor that runs a fixed part of the keys of some actors by key. Requests are in the api
+ * module for the same reason as {@link Bodies}.
+ *
+ * <p>A request is no body, so the refs in it are no dependencies. A call that waited for one would hold back the calls of
+ * all keys in the shard.
+ */
+public sealed interface ShardRequest {
+    /** The object of a shard's actor. */
+    interface Shard {}
+
+    /**
+     * The factory of a shard. The control log stores it.
+     *
+     * @param version the version of the definition that the shard runs
+     * @param replaces the journal's version of the definition that is in force until this one is written
+     */
+    record Start(String namespace, String name, String version, long replaces, int index)
+            implements ActorFactory<Shard> {
+        @Override
+        public Shard create() {
+            return Providers.get().keys().shard(this);
+        }
+    }
+
+    /** Carries a request as an actor call. The shard runs the call only to get the request. */
+    record Envelope(ShardRequest request) implements ActorCall<Shard, ShardRequest> {
+        @Override
+        public ShardRequest on(Shard shard) {
+            return request;
+        }
+    }
+
+    /** A request that waits for the earlier ones of its key. */
+    sealed interface InTurn extends ShardRequest {
+        String key();
+    }
+
+    /**
+     * Runs an {@code ActorCall} or an {@code ActorAction} on the key's object.
+     *
+     * @param level how deeply the call is nested in others (KEY-6)
+     */
+    record Call(String key, int level, Serializable body) implements InTurn {}
+
+    record Delete(String key) implements InTurn {}
+
+    /** Runs a timer, if it is still set for this time. */
+    record Fire(String key, String timer, long dueMillis) implements InTurn {}
+
+    /** Asks for a page of keys, as a {@code List<String>}. */
+    record ListKeys(String prefix, String after) implements ShardRequest {}
+
+    /** Asks what holds up a call at its key. The answer is a {@link Wait}, or null if the call does not wait for a key. */
+    record FindWait(Wait of) implements ShardRequest {}
+
+    /** An open call, for which another key waits. It is known by its caller's process and its number there. */
+    record Wait(String namespace, String name, String key, String caller, long number) {}
+
+    /** A call that is answered as soon as the shard's actor runs, also before the journal has its definition. */
+    record Ping() implements ActorCall<Shard, Boolean> {
+        @Override
+        public Boolean on(Shard shard) {
+            return true;
+        }
+
+        public static boolean is(BodyCode code) {
+            return code.ownerName().equals(Ping.class.getName());
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.Restorable;
+import io.mobula.api.TimerListener;
+import io.mobula.api.spi.KeyHandles;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.entries.Changes;
+import io.mobula.session.state.EntryNames;
+import io.mobula.session.state.SavedMaps;
+import io.mobula.session.state.StateStorage;
+import io.mobula.system.LazyLogger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/** The object of a key, with the changes to its saved maps and timers that are not saved yet. Used by one turn at a time. */
+final class AwakeKey {
+    private static final Logger LOG = LazyLogger.of(AwakeKey.class);
+
+    private final String key;
+    private final KeyShard shard;
+    private final OpenShard open;
+    private @Nullable Restorable<?> object;
+    private byte @Nullable [] saved;
+
+    // A million keys may be awake, and most use none of these.
+    private @Nullable SavedMaps maps;
+    private @Nullable NestedCalls nested;
+    private @Nullable Map<String, OptionalLong> timers;
+
+    AwakeKey(String key, KeyShard shard, OpenShard open) {
+        this.key = key;
+        this.shard = shard;
+        this.open = open;
+    }
+
+    boolean hasObject() {
+        return object != null;
+    }
+
+    /** Runs the factory and restores the state. After a failure, call {@link #close}. */
+    @SuppressWarnings("unchecked") // the state was written by the same class
+    void wake() throws Exception {
+        Object made = shard.host().factory().apply(key);
+        if (!(made instanceof Restorable<?> restorable))
+            throw new IllegalStateException("The factory returned " + made + " for " + shard.describe(key));
+        object = restorable;
+        byte[] state = open.store().get(KeyEntries.state(key));
+        saved = state;
+        if (state == null) return;
+        Object loaded = storage().loadState(new SavedValue(state, List.of()), shard.session());
+        ((Restorable<Object>) restorable).restore(Objects.requireNonNull(loaded));
+    }
+
+    Restorable<?> object() {
+        return Objects.requireNonNull(object);
+    }
+
+    synchronized SavedMaps maps() {
+        if (maps == null) maps = new SavedMaps(open.store(), KeyEntries.parts(key), shard.session());
+        return maps;
+    }
+
+    synchronized NestedCalls nestedCalls() {
+        if (nested == null) nested = new NestedCalls();
+        return nested;
+    }
+
+    /** @param dueMillis empty removes the timer */
+    synchronized void setTimer(String name, OptionalLong dueMillis) {
+        if (timers == null) timers = new HashMap<>(2);
+        timers.put(KeyHandles.checked("The name of a timer", name), dueMillis);
+    }
+
+    /**
+     * Adds the changes since the last call of this method. The caller must apply them to the store, and then run the
+     * result. After a failure, call {@link #close}.
+     */
+    synchronized Runnable addChanges(Changes changes) {
+        Object snapshot = Objects.requireNonNull(object().snapshot(), "snapshot() returned null");
+        byte[] state = storage().encodeState(snapshot);
+        if (!Arrays.equals(state, saved)) changes.put(KeyEntries.state(key), state);
+        saved = state;
+        Runnable mapsApplied = maps == null ? () -> {} : maps.addChanges(changes);
+        if (timers == null) return mapsApplied;
+        var set = new ArrayList<ShardRequest.Fire>();
+        timers.forEach((name, due) -> addTimer(name, due, changes).ifPresent(set::add));
+        timers = null;
+        return () -> {
+            mapsApplied.run();
+            set.forEach(open.timers()::added);
+        };
+    }
+
+    private Optional<ShardRequest.Fire> addTimer(String name, OptionalLong dueMillis, Changes changes) {
+        KeyEntries.findTimer(open.store(), key, name).ifPresent(old -> changes.remove(KeyEntries.due(old)));
+        if (dueMillis.isEmpty()) {
+            changes.remove(KeyEntries.timer(key, name));
+            return Optional.empty();
+        }
+        if (!(object instanceof TimerListener))
+            throw new IllegalStateException("%s has set a timer, but does not implement TimerListener"
+                    .formatted(object().getClass().getName()));
+        var timer = new ShardRequest.Fire(key, name, dueMillis.getAsLong());
+        changes.put(KeyEntries.timer(key, name), EntryNames.bytes(timer.dueMillis()));
+        changes.put(KeyEntries.due(timer), new byte[0]);
+        return Optional.of(timer);
+    }
+
+    private StateStorage storage() {
+        return StateStorage.of(shard.session().runtime());
+    }
+
+    /** Whether {@link #close} runs code of the user. */
+    boolean isCloseable() {
+        return object instanceof AutoCloseable;
+    }
+
+    void close() {
+        synchronized (this) {
+            if (maps != null) maps.close();
+        }
+        try {
+            if (object instanceof AutoCloseable closeable) closeable.close();
+        } catch (Throwable thrown) {
+            LOG.warn("The close() of {} failed", shard.describe(key), thrown);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.ActorBuilder;
+import io.mobula.api.ActorHandle;
+import io.mobula.api.Fn;
+import io.mobula.api.KeyOptions;
+import io.mobula.api.spi.Body;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.api.spi.Transaction;
+import io.mobula.session.ActorRoute;
+import io.mobula.session.BlockingWaits;
+import io.mobula.session.MobulaSession;
+import io.mobula.store.proto.KeyDefinitionProto;
+import io.mobula.system.Threads;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Writes and removes definitions. A new version gets its shards before the journal names it (KEY-7). */
+final class KeyDefiner {
+    /** The keys of one name use at most this many nodes. */
+    private static final int SHARDS = 32;
+
+    /** A call is given up after it has lost this many lives of its shard, because it may be the cause. */
+    private static final int MAX_RETRIES = 20;
+
+    private static final int SINCE_PROTOCOL = 6;
+
+    private final MobulaSession session;
+    private final GroupName group;
+    private final RunStorage storage;
+    private final ShardActors actors;
+
+    KeyDefiner(MobulaSession session, GroupName group) {
+        this.session = session;
+        this.group = group;
+        this.storage = session.runtime().runStorage(session.project());
+        this.actors = ShardActors.of(session);
+    }
+
+    void define(Class<?> type, KeyOptions options, Fn<String, ?> factory) {
+        Class<?> made = Body.of(factory).answerType();
+        if (!type.isAssignableFrom(made) && !made.isInterface() && !made.isAssignableFrom(type))
+            throw new IllegalArgumentException("The factory of the %s makes a %s, which is not a %s"
+                    .formatted(group, made.getName(), type.getName()));
+        if (!storage.hasProtocol(SINCE_PROTOCOL))
+            throw new IllegalStateException(
+                    "Actors by key cannot be defined while some nodes run an earlier release. Upgrade all nodes");
+        SavedValue saved = storage.save(factory, "the factory of the " + group);
+        var wanted = KeyDefinitionProto.newBuilder()
+                .setType((type.isAssignableFrom(made) ? made : type).getName())
+                .setProgram(storage.program())
+                .setSleepAfterMillis(TimeUnit.MILLISECONDS.convert(options.sleepAfter()))
+                .addAllSelectors(options.selectors());
+        for (SavedValue.File file : saved.files())
+            wanted.addFactoryFilesBuilder().setSha256(file.sha256()).setSizeBytes(file.sizeBytes());
+        while (true) {
+            Optional<Definition> present = Definition.find(storage.journal(), group);
+            present.ifPresent(this::checkNotInUse);
+            wanted.setShards(present.map(Definition::shards).orElse(SHARDS));
+            if (present.isPresent() && runs(present.get(), wanted, saved)) return;
+            if (replace(present, wanted.clone(), saved)) return;
+        }
+    }
+
+    /** Embedded programs share the state on disk, but cannot call each other's actors. */
+    private void checkNotInUse(Definition present) {
+        String program = present.fields().getProgram();
+        if (storage.isEmbedded() && !program.equals(storage.program()) && storage.isOpen(program))
+            throw new IllegalStateException(
+                    "Another embedded program uses the %s. End it, choose another name, or connect both programs to a cluster"
+                            .formatted(group));
+    }
+
+    private boolean runs(Definition present, KeyDefinitionProto.Builder wanted, SavedValue factory) {
+        var same = present.fields().toBuilder().clearVersion().clearEarlierVersion();
+        if (!same.build().equals(wanted.build())
+                || !present.factory(storage.journal()).equals(Optional.of(factory))) return false;
+        return forEachShard(present.shards(), shard -> actors.find(present.shardName(shard))).stream()
+                .allMatch(Optional::isPresent);
+    }
+
+    /** Returns false if another program has changed the definition first. */
+    private boolean replace(Optional<Definition> present, KeyDefinitionProto.Builder fields, SavedValue factory) {
+        fields.setVersion(HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()));
+        present.ifPresent(earlier -> fields.setEarlierVersion(earlier.version()));
+        long replaces = Definition.streamVersion(present);
+        var started = new ConcurrentLinkedQueue<ActorHandle<ShardRequest.Shard>>();
+        try {
+            startShards(fields.build(), replaces, started);
+        } catch (RuntimeException failure) {
+            started.forEach(ActorHandle::kill);
+            throw failure;
+        }
+        // After a failure the outcome is unknown. The shards then end by themselves if the journal does not name them.
+        if (!write(Definition.replacing(replaces, group, fields.build(), factory))) {
+            started.forEach(ActorHandle::kill);
+            return false;
+        }
+        present.ifPresent(this::awaitEnd);
+        return true;
+    }
+
+    private void startShards(KeyDefinitionProto fields, long replaces, Queue<ActorHandle<ShardRequest.Shard>> started) {
+        ActorBuilder options = session.withNamespace(ActorRoute.NAMESPACE)
+                .actor()
+                .detached()
+                .maxRestarts(-1)
+                .maxRetries(MAX_RETRIES);
+        for (int level = 1; level <= ShardActors.MAX_LEVEL; level++)
+            options = options.concurrencyGroup("level " + level, 1);
+        for (String selector : fields.getSelectorsList()) options = options.where(selector);
+        ActorBuilder shards = options;
+        try (ExecutorService threads = Executors.newThreadPerTaskExecutor(
+                Threads.virtual("mobula-shard-start").factory())) {
+            var _ = forEachShard(
+                    fields.getShards(),
+                    shard -> CompletableFuture.supplyAsync(
+                            () -> started.add(shards.name(group.shardPrefix(fields.getVersion()) + shard)
+                                    .start(new ShardRequest.Start(
+                                            group.namespace(), group.name(), fields.getVersion(), replaces, shard))),
+                            threads));
+        }
+        session.getAll(started.stream()
+                .map(shard -> shard.call(new ShardRequest.Ping()))
+                .toList());
+    }
+
+    void remove() {
+        while (true) {
+            Optional<Definition> present = Definition.find(storage.journal(), group);
+            if (present.isEmpty()) return;
+            checkNotInUse(present.get());
+            if (!write(present.get().removal())) continue;
+            awaitEnd(present.get());
+            return;
+        }
+    }
+
+    private boolean write(Transaction transaction) {
+        return BlockingWaits.forFuture(storage.journal().write(transaction), "Changing the " + group)
+                .isPresent();
+    }
+
+    private void awaitEnd(Definition earlier) {
+        var _ = forEachShard(
+                earlier.shards(),
+                shard -> actors.whenEnded(earlier.shardName(shard))
+                        .thenApply(_ -> shard)
+                        .completeOnTimeout(shard, ShardOpening.MAX_HANDOVER.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    private <T> List<T> forEachShard(int shards, IntFunction<CompletableFuture<T>> begin) {
+        return IntStream.range(0, shards).mapToObj(begin).toList().stream()
+                .map(future -> BlockingWaits.forFuture(future, "Changing the " + group))
+                .toList();
+    }
+}

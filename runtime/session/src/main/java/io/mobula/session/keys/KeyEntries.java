@@ -1,0 +1,84 @@
+package io.mobula.session.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.entries.Changes;
+import io.mobula.entries.EntryStore;
+import io.mobula.session.state.EntryNames;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The names of a shard's entries. They are stored.
+ *
+ * <ul>
+ *   <li>{@code S} and a key: its state.
+ *   <li>{@code K} and a key: its parts, which are its saved maps, and under {@code T} the time of each timer.
+ *   <li>{@code D}, a time, a key and a timer: all timers, in the order in which they are due.
+ *   <li>{@code A}: the {@link SavedAnswers}.
+ * </ul>
+ */
+final class KeyEntries {
+    static final byte[] DUE_TIMERS = {'D'};
+    static final byte[] ANSWERS = {'A'};
+    private static final byte[] ROOT = {};
+
+    private KeyEntries() {}
+
+    static byte[] state(String key) {
+        return EntryNames.leaf(ROOT, 'S', key);
+    }
+
+    static byte[] parts(String key) {
+        return EntryNames.branch(ROOT, 'K', key);
+    }
+
+    static byte[] timer(String key, String name) {
+        return EntryNames.leaf(parts(key), 'T', name);
+    }
+
+    static byte[] due(ShardRequest.Fire timer) {
+        byte[] time = ByteBuffer.allocate(1 + Long.BYTES)
+                .put(DUE_TIMERS)
+                .putLong(timer.dueMillis())
+                .array();
+        return EntryNames.leaf(EntryNames.branch(time, 'K', timer.key()), 'T', timer.timer());
+    }
+
+    /** The timer of a {@link #due} name. */
+    static ShardRequest.Fire timerOf(byte[] due) {
+        ByteBuffer bytes = ByteBuffer.wrap(due);
+        long millis = bytes.getLong(1);
+        int keyAt = 1 + Long.BYTES + 1 + Short.BYTES;
+        int keyBytes = bytes.getShort(keyAt - Short.BYTES);
+        int nameAt = keyAt + keyBytes + 1;
+        return new ShardRequest.Fire(
+                new String(due, keyAt, keyBytes, UTF_8), new String(due, nameAt, due.length - nameAt, UTF_8), millis);
+    }
+
+    static Optional<ShardRequest.Fire> findTimer(EntryStore store, String key, String name) {
+        return Optional.ofNullable(store.get(timer(key, name)))
+                .map(time -> new ShardRequest.Fire(key, name, EntryNames.number(time)));
+    }
+
+    static List<String> keys(EntryStore store, ShardRequest.ListKeys page) {
+        byte[] prefix = state(page.prefix());
+        return store.withPrefix(prefix, page.after().isEmpty() ? prefix : EntryNames.after(state(page.after())))
+                .limit(KeyPages.PAGE_KEYS)
+                .map(entry -> EntryNames.text(ROOT, entry.name()))
+                .toList();
+    }
+
+    /** The changes that delete everything of a key. */
+    static Changes removal(EntryStore store, String key) {
+        var changes = new Changes();
+        changes.remove(state(key));
+        store.withPrefix(timer(key, ""))
+                .flatMap(timer -> findTimer(store, key, EntryNames.text(parts(key), timer.name())).stream())
+                .forEach(timer -> changes.remove(due(timer)));
+        store.withPrefix(parts(key)).forEach(part -> changes.remove(part.name()));
+        return changes;
+    }
+}

@@ -1,0 +1,39 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.process.Cell;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The open calls of one key to other keys. Thread safety: any thread. */
+final class NestedCalls {
+    private final Map<Cell, ShardRequest.Wait> open = new HashMap<>(2);
+    private int level;
+
+    /**
+     * The level for the next call: one deeper than the running call, so that it never waits behind calls that wait for it.
+     * While calls are open their level stays, because only calls of one level keep their order (KEY-6).
+     */
+    synchronized int level(int ofRunningCall) {
+        if (open.isEmpty()) level = Math.min(ofRunningCall + 1, ShardActors.MAX_LEVEL);
+        return level;
+    }
+
+    void opened(Cell call, GroupName group, String key) {
+        synchronized (this) {
+            open.put(
+                    call,
+                    new ShardRequest.Wait(group.namespace(), group.name(), key, call.owner.toString(), call.number));
+        }
+        call.onEnd(_ -> {
+            synchronized (this) {
+                open.remove(call);
+            }
+        });
+    }
+
+    synchronized Optional<ShardRequest.Wait> find(Cell call) {
+        return Optional.ofNullable(open.get(call));
+    }
+}

@@ -1,0 +1,49 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.spi.ProjectName;
+import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.directory.DirectoryReply;
+import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.ProjectNamespace;
+import io.mobula.process.LocalProcess;
+import io.mobula.session.ActorRoute;
+import io.mobula.session.MobulaSession;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds the actors of shards in the directory. They have a namespace of their own in each project. */
+record ShardActors(LocalProcess process, ProjectName project) {
+    /** The concurrency group for requests that wait for no key. Each other group has the calls of one level (KEY-6). */
+    static final int QUESTIONS = 0;
+
+    static final int PROGRAM_LEVEL = 1;
+    static final int TASK_LEVEL = 2;
+    static final int MAX_LEVEL = 9;
+
+    static ShardActors of(MobulaSession session) {
+        return new ShardActors(session.runtime().process(), session.project());
+    }
+
+    String storedNamespace() {
+        return new ProjectNamespace(project, ActorRoute.NAMESPACE).stored();
+    }
+
+    /** The living actor with this name. */
+    CompletableFuture<Optional<ActorRecord>> find(String name) {
+        return process.directory()
+                .askForLong(new DirectoryRequest.FindActor(storedNamespace(), name))
+                .thenApply(reply ->
+                        reply instanceof DirectoryReply.Found found ? Optional.of(found.actor()) : Optional.empty());
+    }
+
+    /** Completes when no living actor has this name. */
+    CompletableFuture<Void> whenEnded(String name) {
+        return find(name).thenCompose(found -> {
+            var ended = new CompletableFuture<Void>();
+            found.ifPresentOrElse(
+                    actor -> ActorRoute.watch(process, actor, _ -> {}, () -> ended.complete(null)),
+                    () -> ended.complete(null));
+            return ended;
+        });
+    }
+}

@@ -1,0 +1,290 @@
+package io.mobula.session.state;
+
+import io.mobula.api.spi.KeyHandles;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.entries.Changes;
+import io.mobula.entries.EntryStore;
+import io.mobula.session.MobulaSession;
+import io.mobula.session.RunningTask;
+import java.io.Serializable;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link io.mobula.api.ActorContext#savedMap}. The values that calls use stay in the heap until those calls have
+ * ended and the values are saved. All others are read from the store.
+ */
+final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
+    private static final long serialVersionUID = 1L;
+    private static final char MAP = 'M';
+    private static final char ENTRY = 'E';
+    private static final char SIZE = 'S';
+
+    /** A value that was put, read or removed. */
+    private static final class Used<V> {
+        /** Null after a removal. */
+        @Nullable
+        V value;
+
+        /** The value in the store; null if it has none. */
+        byte @Nullable [] saved;
+
+        /** The calls that may still change the value. */
+        final List<RunningTask> calls = new ArrayList<>(1);
+    }
+
+    private final String name;
+    private final transient EntryStore store;
+    private final transient byte[] branch;
+    private final transient MobulaSession session;
+    private final transient StateStorage storage;
+    private final transient TreeMap<byte[], Used<V>> used = new TreeMap<>(io.mobula.entries.Entry.ORDER);
+    private long size;
+    private long savedSize;
+    private boolean closed;
+
+    SavedMap(String name, EntryStore store, byte[] owner, MobulaSession session) {
+        this.name = name;
+        this.store = store;
+        this.branch = EntryNames.branch(owner, MAP, name);
+        this.session = session;
+        this.storage = StateStorage.of(session.runtime());
+        byte[] saved = store.get(EntryNames.leaf(branch, SIZE, ""));
+        this.size = this.savedSize = saved == null ? 0 : EntryNames.number(saved);
+    }
+
+    private byte[] nameOf(String key) {
+        if (closed)
+            throw new IllegalStateException("The saved map '%s' belongs to an object that its actor no longer uses"
+                    .formatted(PrintableText.of(name)));
+        return EntryNames.leaf(branch, ENTRY, KeyHandles.checked("The key of a saved map", key));
+    }
+
+    @Override
+    public synchronized int size() {
+        return (int) Math.min(size, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public synchronized boolean containsKey(@Nullable Object key) {
+        if (!(key instanceof String text)) return false;
+        byte[] entry = nameOf(text);
+        Used<V> known = used.get(entry);
+        return known == null ? store.get(entry) != null : known.value != null;
+    }
+
+    @Override
+    public synchronized @Nullable V get(@Nullable Object key) {
+        if (!(key instanceof String text)) return null;
+        byte[] entry = nameOf(text);
+        Used<V> found = find(entry);
+        // Values that cannot change need not stay in the heap, so a call can read more of them than fit there.
+        if (found.value != null && !isConstant(found.value)) keep(entry, found);
+        return found.value;
+    }
+
+    private static boolean isConstant(Object value) {
+        return value instanceof String || value instanceof Long || value instanceof Integer || value instanceof Double;
+    }
+
+    @Override
+    public synchronized @Nullable V put(String key, V value) {
+        return set(nameOf(key), Objects.requireNonNull(value, "a value of a saved map cannot be null"));
+    }
+
+    @Override
+    public synchronized @Nullable V remove(@Nullable Object key) {
+        return key instanceof String text ? set(nameOf(text), null) : null;
+    }
+
+    private @Nullable V set(byte[] entry, @Nullable V value) {
+        Used<V> found = find(entry);
+        V before = found.value;
+        size += (value == null ? 0 : 1) - (before == null ? 0 : 1);
+        found.value = value;
+        keep(entry, found);
+        return before;
+    }
+
+    @SuppressWarnings("unchecked") // the actor knows the type of its values
+    private Used<V> find(byte[] entry) {
+        Used<V> known = used.get(entry);
+        if (known != null) return known;
+        var read = new Used<V>();
+        byte[] saved = store.get(entry);
+        read.saved = saved;
+        if (saved != null) read.value = (V) storage.loadState(new SavedValue(saved, List.of()), session);
+        return read;
+    }
+
+    private void keep(byte[] entry, Used<V> value) {
+        used.put(entry, value);
+        value.calls.removeIf(RunningTask::hasEnded);
+        RunningTask call = RunningTask.current();
+        if (call != null && !value.calls.contains(call)) value.calls.add(call);
+    }
+
+    /** See {@link SavedMaps#addChanges}. */
+    synchronized Runnable addChanges(Changes changes) {
+        var encoded = new ArrayList<Runnable>();
+        used.forEach((entry, each) -> {
+            each.calls.removeIf(RunningTask::hasEnded);
+            V value = each.value;
+            byte[] bytes = value == null ? null : storage.encodeState(value);
+            if (bytes == null && each.saved != null) changes.remove(entry);
+            if (bytes != null && !Arrays.equals(bytes, each.saved)) changes.put(entry, bytes);
+            encoded.add(() -> applied(entry, each, value, bytes));
+        });
+        long newSize = size;
+        byte[] sizeName = EntryNames.leaf(branch, SIZE, "");
+        if (newSize != savedSize && newSize == 0) changes.remove(sizeName);
+        else if (newSize != savedSize) changes.put(sizeName, EntryNames.bytes(newSize));
+        return () -> {
+            synchronized (this) {
+                encoded.forEach(Runnable::run);
+                savedSize = newSize;
+            }
+        };
+    }
+
+    @SuppressWarnings("ReferenceEquality") // another thread of the actor may have put a value since
+    private void applied(byte[] entry, Used<V> each, @Nullable V value, byte @Nullable [] bytes) {
+        each.saved = bytes;
+        if (each.value == value && each.calls.isEmpty()) used.remove(entry);
+    }
+
+    synchronized void close() {
+        closed = true;
+    }
+
+    /** The first key after this one, or the very first. */
+    private synchronized Optional<String> keyAfter(Optional<String> key) {
+        byte[] first = nameOf("");
+        byte[] from = key.isEmpty() ? first : EntryNames.after(nameOf(key.get()));
+        while (true) {
+            byte[] stored = store.withPrefix(first, from)
+                    .findFirst()
+                    .map(io.mobula.entries.Entry::name)
+                    .orElse(null);
+            Map.Entry<byte[], Used<V>> changed = used.ceilingEntry(from);
+            if (changed == null || (stored != null && Arrays.compareUnsigned(stored, changed.getKey()) < 0))
+                return Optional.ofNullable(stored).map(entry -> EntryNames.text(branch, entry));
+            if (changed.getValue().value != null) return Optional.of(EntryNames.text(branch, changed.getKey()));
+            from = EntryNames.after(changed.getKey());
+        }
+    }
+
+    @Override
+    public Set<String> keySet() {
+        return new View<>(this, key -> key) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public boolean contains(@Nullable Object key) {
+                return containsKey(key);
+            }
+
+            @Override
+            public boolean remove(@Nullable Object key) {
+                return SavedMap.this.remove(key) != null;
+            }
+        };
+    }
+
+    @Override
+    public Set<Map.Entry<String, V>> entrySet() {
+        return new View<>(this, key -> new LiveEntry(key));
+    }
+
+    private final class LiveEntry extends SimpleEntry<String, V> {
+        private static final long serialVersionUID = 1L;
+
+        LiveEntry(String key) {
+            super(key, Objects.requireNonNull(get(key)));
+        }
+
+        @Override
+        public V setValue(V value) {
+            put(getKey(), value);
+            return super.setValue(value);
+        }
+
+        private Object writeReplace() {
+            return new SimpleEntry<>(this);
+        }
+    }
+
+    @Override
+    public void clear() {
+        keySet().clear();
+    }
+
+    /** A copy travels in place of the map, for example as the result of a call. */
+    private Object writeReplace() {
+        return new LinkedHashMap<>(this);
+    }
+
+    /** A set with an element for each key. Its iterators see the changes that are made meanwhile. */
+    private static class View<T> extends AbstractSet<T> implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        private final SavedMap<?> map;
+        private final transient Function<String, T> element;
+
+        View(SavedMap<?> map, Function<String, T> element) {
+            this.map = map;
+            this.element = element;
+        }
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        Object writeReplace() {
+            return new LinkedHashSet<>(this);
+        }
+
+        @Override
+        public Iterator<T> iterator() {
+            return new Iterator<>() {
+                private Optional<String> last = Optional.empty();
+                private Optional<String> next = Optional.empty();
+
+                @Override
+                public boolean hasNext() {
+                    if (next.isEmpty() || !map.containsKey(next.get())) next = map.keyAfter(last);
+                    return next.isPresent();
+                }
+
+                @Override
+                public T next() {
+                    if (!hasNext()) throw new NoSuchElementException();
+                    last = next;
+                    next = Optional.empty();
+                    return element.apply(last.orElseThrow());
+                }
+
+                @Override
+                public void remove() {
+                    map.remove(last.orElseThrow(IllegalStateException::new));
+                }
+            };
+        }
+    }
+}

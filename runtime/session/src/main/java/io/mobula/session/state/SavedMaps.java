@@ -1,0 +1,47 @@
+package io.mobula.session.state;
+
+import io.mobula.api.spi.KeyHandles;
+import io.mobula.entries.Changes;
+import io.mobula.entries.EntryStore;
+import io.mobula.session.MobulaSession;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The saved maps of one actor or key. Thread safety: any thread. */
+public final class SavedMaps {
+    private final EntryStore store;
+    private final byte[] owner;
+    private final MobulaSession session;
+    private final Map<String, SavedMap<?>> maps = new HashMap<>(2);
+
+    /**
+     * @param owner begins the names of all entries of these maps
+     * @param session a session of the actor's job
+     */
+    public SavedMaps(EntryStore store, byte[] owner, MobulaSession session) {
+        this.store = store;
+        this.owner = owner;
+        this.session = session;
+    }
+
+    @SuppressWarnings("unchecked") // the caller knows the type of its values
+    public synchronized <V> Map<String, V> named(String name) {
+        return (Map<String, V>) maps.computeIfAbsent(
+                KeyHandles.checked("The name of a saved map", name), _ -> new SavedMap<>(name, store, owner, session));
+    }
+
+    /**
+     * Adds the changes since the last call, which the caller must apply to the store before it runs the result (MAP-1).
+     *
+     * <p>Failure: {@code ValueException} if a value cannot be saved. The maps then still have their changes.
+     */
+    public synchronized Runnable addChanges(Changes changes) {
+        var applied = maps.values().stream().map(map -> map.addChanges(changes)).toList();
+        return () -> applied.forEach(Runnable::run);
+    }
+
+    /** Makes the maps refuse all use, because their changes would no longer be saved. */
+    public synchronized void close() {
+        maps.values().forEach(SavedMap::close);
+    }
+}

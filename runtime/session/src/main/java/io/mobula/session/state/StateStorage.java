@@ -1,0 +1,30 @@
+package io.mobula.session.state;
+
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
+import io.mobula.durable.DurableValues;
+import io.mobula.session.JobRuntime;
+import io.mobula.session.MobulaSession;
+import org.jspecify.annotations.Nullable;
+
+/** The further services that the runtime's {@link RunStorage} has for the state of actors. Thread safety: any thread. */
+public interface StateStorage extends RunStorage {
+    static StateStorage of(JobRuntime runtime) {
+        return (StateStorage) runtime.runStorage(runtime.project());
+    }
+
+    /** They count towards the limits of the project. */
+    DurableValues files();
+
+    /**
+     * Encodes a value so that later versions of its classes can read it.
+     *
+     * <p>Failure: {@code ValueException} if the value cannot travel, or contains refs or handles of actors that are not
+     * detached.
+     */
+    byte[] encodeState(Object state);
+
+    /** Decodes with the classes of the job's actors. Sessions within the value become this one. */
+    @Nullable
+    Object loadState(SavedValue saved, MobulaSession session);
+}

@@ -1,0 +1,74 @@
+package io.mobula.entries;
+
+import io.mobula.api.error.ObjectLostException;
+import io.mobula.code.Blob;
+import io.mobula.core.message.DurableValue;
+import io.mobula.durable.DurableValues;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Saves layers as durable values, and sees to it that each exists until a log names it (MAP-3). Thread safety: any thread. */
+final class LayerFiles {
+    private final DurableValues values;
+
+    /** The files that this object has saved, and that no log names yet. Only a claim protects them, for a limited time. */
+    private final Set<DurableValue> unnamed = ConcurrentHashMap.newKeySet();
+
+    LayerFiles(DurableValues values) {
+        this.values = values;
+    }
+
+    SortedFile open(DurableValue file) {
+        return new SortedFile(file, values.load(file));
+    }
+
+    SortedFile save(Stream<Entry> sorted) {
+        try {
+            Path file = Files.createTempFile("mobula-state-", ".tmp");
+            try {
+                SortedFile.write(sorted.iterator(), file);
+                SortedFile saved = open(values.save(new Blob.InFile(file, Files.size(file))));
+                unnamed.add(saved.value());
+                return saved;
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(
+                    "The state of an actor could not be written to " + System.getProperty("java.io.tmpdir")
+                            + ". Free space there",
+                    failure);
+        }
+    }
+
+    /** Call it before a log names the file. A merge may have saved it hours ago, if nothing has changed since. */
+    void renew(SortedFile file) {
+        if (!unnamed.contains(file.value())) return;
+        try {
+            values.claim(file.value());
+        } catch (ObjectLostException deleted) {
+            var _ = values.save(new Blob.InSegment(file.bytes()));
+        }
+    }
+
+    /** Ends the claims of files that a log now names, so that each is deleted as soon as it is replaced. */
+    void named(Collection<DurableValue> files) {
+        for (DurableValue file : files) if (unnamed.remove(file)) values.unclaim(file);
+    }
+
+    boolean areAllNamed(Collection<DurableValue> files) {
+        return unnamed.isEmpty() || files.stream().noneMatch(unnamed::contains);
+    }
+
+    /** Forgets files that a merge has replaced. Their claims stay, because an image that is being saved may name them. */
+    void replaced(List<SortedFile> files) {
+        files.forEach(file -> unnamed.remove(file.value()));
+    }
+}

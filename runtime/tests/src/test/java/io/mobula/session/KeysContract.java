@@ -1,0 +1,341 @@
+package io.mobula.session;
+
+import static io.mobula.session.ContractBase.failure;
+import static io.mobula.session.ContractBase.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ActorContext;
+import io.mobula.api.ActorHandle;
+import io.mobula.api.ActorsByKey;
+import io.mobula.api.KeyHandle;
+import io.mobula.api.KeyOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
+import io.mobula.api.Restorable;
+import io.mobula.api.TimerListener;
+import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.TaskFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Actors by key. Most tests share one definition, and each has keys of its own. */
+interface KeysContract extends ContractBase {
+    /** Its state is a list of words. */
+    final class Notes implements Restorable<List<String>>, TimerListener, AutoCloseable {
+        final String key;
+        final Map<String, List<Integer>> pages = ActorContext.current().savedMap("pages");
+        final List<String> words = new ArrayList<>();
+        Optional<Gate> closing = Optional.empty();
+        boolean broken;
+
+        Notes(String key) {
+            if (key.equals("cannot wake")) throw new IllegalStateException("no such user");
+            this.key = key;
+        }
+
+        int add(String word) {
+            words.add(word);
+            return words.size();
+        }
+
+        @Override
+        public List<String> snapshot() {
+            if (broken) throw new IllegalStateException("cannot save");
+            return words;
+        }
+
+        @Override
+        public void restore(List<String> saved) {
+            words.addAll(saved);
+        }
+
+        @Override
+        public void onTimer(String name) {
+            if (name.equals("expire")) ActorContext.current().exit();
+            else words.add("timer " + name);
+        }
+
+        @Override
+        public void close() {
+            closing.ifPresent(gate -> gate.mark("closed"));
+        }
+    }
+
+    private ActorsByKey<Notes> notes() {
+        return mobula().byKey(Notes.class, "notes").define(KeyOptions.DEFAULT.sleepAfter(Duration.ZERO), Notes::new);
+    }
+
+    private static List<String> words(KeyHandle<Notes> key) {
+        return key.call(Notes::snapshot).get();
+    }
+
+    private void awaitSleep(KeyHandle<Notes> key) throws InterruptedException {
+        Gate gate = gate();
+        key.run(notes -> notes.closing = Optional.of(gate)).get();
+        gate.until("closed");
+    }
+
+    @Test
+    default void eachKeyGetsItsCallsInOrder() {
+        ActorsByKey<Notes> notes = notes();
+        var sizes = new ArrayList<ObjectRef<Integer>>();
+        for (int i = 0; i < 2_000; i++) sizes.add(notes.of("order/" + i % 100).call(n -> n.add("x")));
+        assertEquals(IntStream.range(0, 2_000).mapToObj(i -> i / 100 + 1).toList(), mobula().getAll(sizes));
+    }
+
+    @Test
+    default void aKeyWakesWithItsStateAndItsMaps() throws InterruptedException {
+        KeyHandle<Notes> key = notes().of("眠い");
+        key.send(n -> n.add("kept"));
+        key.send(n -> n.pages.put("one", new ArrayList<>(List.of(1))));
+        key.send(n -> n.pages.get("one").add(2));
+        awaitSleep(key);
+        assertEquals(List.of("kept"), words(key));
+        assertEquals(Map.of("one", List.of(1, 2)), key.call(n -> n.pages).get());
+        assertEquals(List.of("one"), List.copyOf(key.call(n -> n.pages.keySet()).get()));
+        assertEquals(
+                List.of(List.of(1, 2)),
+                List.copyOf(key.call(n -> n.pages.values()).get()));
+        assertEquals(
+                Map.of("one", List.of(1, 2)).entrySet(),
+                key.call(n -> n.pages.entrySet()).get());
+        assertEquals("眠い", key.call(n -> n.key).get());
+    }
+
+    @Test
+    default void aSlowKeyAndAnAwaitedRefHoldUpNoOtherKey() {
+        ActorsByKey<Notes> notes = notes();
+        Gate gate = gate();
+        ObjectRef<String> late = mobula().task().cpus(0).submit(() -> {
+            gate.pass();
+            return "late";
+        });
+        ObjectRef<Integer> first = notes.of("slow").call(n -> n.add(late.get()));
+        ObjectRef<Integer> cancelled = notes.of("slow").call(n -> n.add("cancelled"));
+        ObjectRef<Integer> last = notes.of("slow").call(n -> n.add("last"));
+        cancelled.cancel();
+        mobula().getAll(IntStream.range(0, 200)
+                .mapToObj(i -> notes.of("fast/" + i).call(n -> n.add("x")))
+                .toList());
+        gate.open();
+        assertEquals(List.of(1, 2), mobula().getAll(List.of(first, last)));
+    }
+
+    @Test
+    default void aCallThatThrowsKeepsItsChangesButOneThatCannotBeSavedLosesThem() {
+        KeyHandle<Notes> key = notes().of("failing");
+        failure(TaskFailedException.class, ErrorCode.TASK_FAILED, key.run(n -> {
+            n.add("before the exception");
+            throw new IOException("on purpose");
+        }));
+        failure(TaskFailedException.class, ErrorCode.TASK_FAILED, key.run(n -> {
+            n.add("unsaved");
+            n.pages.put("unsaved", List.of());
+            n.broken = true;
+        }));
+        assertEquals(List.of("before the exception"), words(key));
+        assertEquals(0, key.call(n -> n.pages.size()).get());
+    }
+
+    @Test
+    default void aKeyThatCannotWakeFailsOnlyItsOwnCalls() {
+        ActorsByKey<Notes> notes = notes();
+        var failed = failure(
+                TaskFailedException.class,
+                ErrorCode.TASK_FAILED,
+                notes.of("cannot wake").call(Notes::snapshot));
+        assertEquals("no such user", failed.getCause().getMessage());
+        assertEquals(List.of(), notes.keys("cannot").toList());
+    }
+
+    @Test
+    default void keysAreListedInOrderAndDeleted() {
+        ActorsByKey<Notes> notes = notes();
+        List<String> keys =
+                IntStream.range(0, 100).mapToObj(i -> "list/" + i).sorted().toList();
+        mobula().getAll(keys.stream()
+                .map(key -> notes.of(key).run(n -> n.pages.put("p", List.of(n.add("x")))))
+                .toList());
+        assertEquals(keys, notes.keys("list/").toList());
+        notes.of("list/0").delete().get();
+        assertEquals(keys.subList(1, 100), notes.keys("list/").toList());
+        assertEquals(
+                0, notes.of("list/0").call(n -> n.words.size() + n.pages.size()).get());
+    }
+
+    @Test
+    default void timersFireOnceAndMayDeleteTheirKey() {
+        ActorsByKey<Notes> notes = notes();
+        KeyHandle<Notes> key = notes.of("timers");
+        key.run(_ -> {
+            ActorContext.current().setTimer("cancelled", Duration.ZERO);
+            ActorContext.current().cancelTimer("cancelled");
+            ActorContext.current().setTimer("moved", Duration.ofDays(1));
+            ActorContext.current().setTimer("far", Duration.ofDays(365_000));
+        });
+        key.run(_ -> ActorContext.current().setTimer("moved", Duration.ofMillis(20)));
+        until("the timer fires", () -> !words(key).isEmpty());
+        assertEquals(List.of("timer moved"), words(key));
+        key.run(_ -> ActorContext.current().setTimer("expire", Duration.ZERO));
+        until("the key is deleted", () -> notes.keys("timers").findAny().isEmpty());
+    }
+
+    @Test
+    default void tasksAndKeysCallKeys() {
+        ActorsByKey<Notes> notes = notes();
+        KeyHandle<Notes> inner = notes.of("inner");
+        assertEquals(
+                1, mobula().submit(() -> inner.call(n -> n.add("task")).get()).get());
+        List<ObjectRef<Integer>> calls = IntStream.range(0, 100)
+                .mapToObj(i -> notes.of("outer/" + i)
+                        .call(_ -> inner.call(n -> n.add("key")).get()))
+                .toList();
+        assertEquals(101, Collections.max(mobula().getAll(calls)));
+    }
+
+    @Test
+    default void oneOfTwoKeysThatWaitForEachOtherIsToldSo() {
+        ActorsByKey<Notes> notes = notes();
+        Gate gate = gate();
+        var calls = new ArrayList<ObjectRef<Integer>>();
+        for (List<String> pair : List.of(List.of("ping", "pong"), List.of("pong", "ping")))
+            calls.add(notes.of(pair.getFirst()).call(n -> {
+                gate.mark(n.key);
+                gate.until(pair.getLast());
+                return notes.of(pair.getLast()).call(other -> other.add("x")).get();
+            }));
+        assertEquals(1, calls.getFirst().get());
+        Throwable cause = failure(TaskFailedException.class, ErrorCode.TASK_FAILED, calls.getLast());
+        while (cause.getCause() != null) cause = cause.getCause();
+        assertEquals(
+                ErrorCode.KEY_DEADLOCK,
+                assertInstanceOf(MobulaException.class, cause).code());
+        assertTrue(cause.getMessage().contains("key 'ping' of notes waits for key 'pong'"), cause.getMessage());
+    }
+
+    @Test
+    default void aStreamOfAKeyChangesItsState() {
+        KeyHandle<Notes> key = notes().of("stream");
+        var sizes = new ArrayList<Integer>();
+        try (ObjectStream<Integer> stream = key.stream((n, out) -> {
+            for (int i = 0; i < 200; i++) out.emit(n.add("x"));
+        })) {
+            stream.forEach(sizes::add);
+        }
+        assertEquals(IntStream.rangeClosed(1, 200).boxed().toList(), sizes);
+        assertEquals(200, words(key).size());
+    }
+
+    @Test
+    default void aNewVersionTakesOverTheStateAndTheOpenCalls() {
+        ActorsByKey<Notes> notes = mobula().byKey(Notes.class, "versions").define(_ -> new Notes("first"));
+        var sizes = new ArrayList<ObjectRef<Integer>>();
+        var defined = CompletableFuture.runAsync(() -> notes.define(_ -> new Notes("second")));
+        for (int i = 0; i < 100 || !defined.isDone(); i++) {
+            sizes.add(notes.of("key " + i % 10).call(n -> n.add("x")));
+            if (i >= 50) sizes.get(i - 50).get();
+        }
+        defined.join();
+        assertEquals(IntStream.range(0, sizes.size()).mapToObj(i -> i / 10 + 1).toList(), mobula().getAll(sizes));
+        assertEquals("second", notes.of("key 1").call(n -> n.key).get());
+
+        notes.remove();
+        assertThrows(
+                ActorDiedException.class,
+                () -> notes.of("key 1").call(Notes::snapshot).get());
+        assertEquals(List.of(), words(notes.define(Notes::new).of("key 1")));
+        notes.remove();
+    }
+
+    @Test
+    default void theStateOutlivesItsProgram() {
+        try (Mobula first = another()) {
+            first.byKey(Notes.class, "lasting")
+                    .define(Notes::new)
+                    .of("ada")
+                    .call(n -> n.add("first"))
+                    .get();
+        }
+        try (Mobula second = another()) {
+            ActorsByKey<Notes> notes = second.byKey(Notes.class, "lasting").define(Notes::new);
+            assertEquals(2, notes.of("ada").call(n -> n.add("second")).get());
+            notes.remove();
+        }
+    }
+
+    @Test
+    default void badKeysAndUnknownNamesAreRefused() {
+        ActorsByKey<Notes> notes = notes();
+        for (String key : List.of("", "x".repeat(1 << 20), "\ud83d"))
+            assertThrows(IllegalArgumentException.class, () -> notes.of(key));
+        KeyHandle<Notes> unknown = mobula().byKey(Notes.class, "unknown").of("ada");
+        assertEquals(
+                ErrorCode.KEYS_NOT_DEFINED,
+                assertThrows(ActorDiedException.class, () -> unknown.call(Notes::snapshot))
+                        .code());
+        KeyHandle<String> wrong = mobula().byKey(String.class, "notes").of("ada");
+        assertThrows(IllegalArgumentException.class, () -> wrong.call(String::length));
+        assertFalse(notes.keys("ada").findAny().isPresent());
+    }
+
+    @Test
+    default void aSavedMapOfAPlainActorBehavesLikeATreeMap() {
+        ActorHandle<Notes> actor = mobula().start(() -> new Notes("plain"));
+        var expected = new TreeMap<String, List<Integer>>();
+        var random = new Random(1);
+        for (int round = 0; round < 40; round++) {
+            long seed = random.nextLong();
+            change(expected, seed);
+            actor.send(n -> change(n.pages, seed));
+        }
+        assertEquals(
+                List.copyOf(expected.entrySet()),
+                List.copyOf(actor.call(n -> n.pages).get().entrySet()));
+        assertEquals(expected.size(), actor.call(n -> n.pages.size()).get());
+    }
+
+    private static void change(Map<String, List<Integer>> map, long seed) {
+        var random = new Random(seed);
+        for (int i = 0; i < 100; i++) {
+            String key = "key " + random.nextInt(500);
+            switch (random.nextInt(4)) {
+                case 0 -> map.remove(key);
+                case 1 -> map.put(key, new ArrayList<>(random.ints(200).boxed().toList()));
+                default -> map.computeIfAbsent(key, _ -> new ArrayList<>()).add(map.size());
+            }
+        }
+        map.keySet().removeIf(key -> key.endsWith("" + Math.floorMod(seed, 100)));
+    }
+
+    @Test
+    default void savedMapsNeedARestorableActorAndTimersAKey() {
+        ActorHandle<Object> plain = mobula().start(Object::new);
+        var noMap = failure(
+                TaskFailedException.class,
+                ErrorCode.TASK_FAILED,
+                plain.call(_ -> ActorContext.current().savedMap("map")));
+        assertTrue(noMap.getMessage().contains("is not Restorable"), noMap.getMessage());
+        var noTimer = failure(
+                TaskFailedException.class,
+                ErrorCode.TASK_FAILED,
+                plain.run(_ -> ActorContext.current().setTimer("timer", Duration.ZERO)));
+        assertTrue(noTimer.getMessage().contains("Only actors by key"), noTimer.getMessage());
+    }
+}
