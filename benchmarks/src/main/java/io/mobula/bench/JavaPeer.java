@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A peer whose programs are written in Java. Its libraries are fetched into the cache, and are no part of Mobula's build.
@@ -23,14 +24,22 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
     /** A server's heap has a fixed size and is touched at the start, so that no program waits for its growth. */
     private static final List<String> SERVER_HEAP = List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch");
 
-    private record Library(String group, String artifact, String version) {
+    record Library(String group, String artifact, String version) {
         /** Returns the folder with this library and its dependencies. Fetches them unless they are in the cache. */
         Path install(Folders folders, Consumer<String> progress) throws IOException, InterruptedException {
-            Path folder = folders.cache().resolve(artifact + "-" + version);
+            return install(List.of(this), folders, progress);
+        }
+
+        /** The same for libraries that are used together. The first names the folder, and its versions count. */
+        static Path install(List<Library> all, Folders folders, Consumer<String> progress)
+                throws IOException, InterruptedException {
+            Library first = all.getFirst();
+            Path folder = folders.cache().resolve(first.artifact + "-" + first.version);
             Path installed = folder.resolve("installed");
             if (!Files.exists(installed)) {
-                progress.accept("Installing " + artifact + " " + version + " into " + folder + " (once) ...");
-                Path pom = Files.writeString(Files.createDirectories(folder).resolve("pom.xml"), pom());
+                progress.accept(
+                        "Installing " + first.artifact + " " + first.version + " into " + folder + " (once) ...");
+                Path pom = Files.writeString(Files.createDirectories(folder).resolve("pom.xml"), pom(all));
                 ChildProcess.lastLineOf(List.of(
                         folders.root().resolve("mvnw").toString(),
                         "--batch-mode",
@@ -44,16 +53,19 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
             return folder;
         }
 
-        private String pom() {
+        private static String pom(List<Library> all) {
+            String dependencies = all.stream()
+                    .map(each ->
+                            "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>"
+                                    .formatted(each.group, each.artifact, each.version))
+                    .collect(Collectors.joining());
             return """
                     <project>
                       <modelVersion>4.0.0</modelVersion>
                       <groupId>io.mobula.bench</groupId><artifactId>peer</artifactId><version>1</version>
-                      <dependencies>
-                        <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></dependency>
-                      </dependencies>
+                      <dependencies>%s</dependencies>
                     </project>
-                    """.formatted(group, artifact, version);
+                    """.formatted(dependencies);
         }
     }
 
@@ -74,8 +86,8 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
                 String name = "DBOS for Java " + DBOS.version() + " (PostgreSQL " + server.version() + ")";
                 yield durable(name, peer, "DbosSteps", DBOS.install(folders, progress), server::start, folders);
             }
-            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB ->
-                throw new IllegalArgumentException(peer.word() + " is not written in Java");
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB, PEKKO ->
+                throw new IllegalArgumentException(peer.word() + " has no whole programs in Java");
         };
     }
 

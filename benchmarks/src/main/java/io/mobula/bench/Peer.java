@@ -27,7 +27,8 @@ enum Peer {
     PREFECT,
     LUIGI,
     DAFT,
-    DUCKDB;
+    DUCKDB,
+    PEKKO;
 
     static Peer parse(String name) {
         for (Peer peer : values()) if (peer.word().equals(name)) return peer;
@@ -40,10 +41,11 @@ enum Peer {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Whether the peer has whole programs in Java. */
     boolean isJava() {
         return switch (this) {
             case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA -> true;
-            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB -> false;
+            case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB, PEKKO -> false;
         };
     }
 
@@ -54,7 +56,7 @@ enum Peer {
     boolean hasDurableSteps() {
         return switch (this) {
             case TEMPORAL_JAVA, DBOS_JAVA, DBOS, TEMPORAL, PREFECT, LUIGI -> true;
-            case HAZELCAST, IGNITE, RAY, DAFT, DUCKDB -> false;
+            case HAZELCAST, IGNITE, RAY, DAFT, DUCKDB, PEKKO -> false;
         };
     }
 
@@ -65,7 +67,7 @@ enum Peer {
                 List.of(ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS);
             case RAY -> List.of(ONE_TASK, TASKS, TASKS_IN_TURN, ACTOR_CALLS);
             case TEMPORAL_JAVA, DBOS_JAVA -> List.of(MAP, CHAIN);
-            case DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB -> List.of();
+            case DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB, PEKKO -> List.of();
         };
     }
 }

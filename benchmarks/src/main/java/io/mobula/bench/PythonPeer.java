@@ -33,7 +33,7 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
                 case LUIGI -> new Release("Luigi", "luigi", "3.8.1", "40 MB");
                 case DAFT -> new Release("Daft", "daft", "0.7.26", "350 MB");
                 case DUCKDB -> new Release("DuckDB", "duckdb", "2.0.1", "70 MB");
-                case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA ->
+                case HAZELCAST, IGNITE, TEMPORAL_JAVA, DBOS_JAVA, PEKKO ->
                     throw new IllegalArgumentException(peer.word() + " is not written in Python");
             };
         }

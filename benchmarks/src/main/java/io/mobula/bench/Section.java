@@ -13,7 +13,8 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
         RATES("<!-- figures of mobula bench -->"),
         DURABLE("<!-- figures of mobula bench, durable steps -->"),
         TABLES("<!-- figures of mobula bench, tables -->"),
-        PYTHON("<!-- figures of mobula bench, python -->");
+        PYTHON("<!-- figures of mobula bench, python -->"),
+        KEYS("<!-- figures of mobula bench, keys -->");
 
         private final String marker;
 
@@ -73,6 +74,11 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     Kind.PYTHON,
                     PythonRuns.ALL,
                     peers.stream().filter(Peer.RAY::equals).toList()));
+        if (selection.names(KeyRuns.PREFIX) || peers.contains(Peer.PEKKO))
+            offered.add(new Section(
+                    Kind.KEYS,
+                    KeyRuns.ALL,
+                    peers.stream().filter(Peer.PEKKO::equals).toList()));
         if (peers.isEmpty() || (peers.contains(Peer.RAY) && !tables)) {
             Stream<Benchmark> rates = Stream.concat(
                     (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),

@@ -45,6 +45,7 @@ final class WarmRates {
             }
             case HAZELCAST, IGNITE -> throw new IllegalArgumentException(peer.word() + " runs only whole programs");
             case DAFT, DUCKDB -> throw new IllegalArgumentException(peer.word() + " runs only jobs on tables");
+            case PEKKO -> throw new IllegalArgumentException(peer.word() + " runs only actors by key");
         };
     }
 

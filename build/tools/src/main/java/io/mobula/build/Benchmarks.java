@@ -23,6 +23,7 @@ final class Benchmarks {
                                      temporal-java, dbos-java        whole programs, durable steps
                                      dbos, temporal, prefect, luigi  durable steps, in Python
                                      daft, duckdb                    jobs on tables; beside them, ray runs those instead of rates
+                                     pekko                           actors by key, with PostgreSQL as for DBOS
                                      ray                             all rates but the durable ones; whole programs too, if
                                                                      another peer or --only program asks for them
                                    The first time, this installs them in your cache folder (Ray: 750 MB, all others: 1.2 GB).
@@ -32,7 +33,7 @@ final class Benchmarks {
                                    whole programs. Only --only embeddings runs the service of that example, which downloads its
                                    model and libraries (150 MB). --only tables runs the jobs on tables, and installs DuckDB for
                                    Python, which checks their results. --only python runs Python code on Python workers, in the
-                                   environment of Ray.
+                                   environment of Ray. --only keys runs actors by key and saved maps, and writes several gigabytes.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.
@@ -42,6 +43,7 @@ final class Benchmarks {
                                      <!-- figures of mobula bench, durable steps -->   with peers that have durable steps
                                      <!-- figures of mobula bench, tables -->
                                      <!-- figures of mobula bench, python -->
+                                     <!-- figures of mobula bench, keys -->
                                      <!-- figures of mobula bench -->                  all others
                   --nodes N,...    Instead, start a cluster of each size and run 100,000 tasks on it. Prints the times, the memory and
                                    the number of deaths. Fails if a process dies.

@@ -10,6 +10,7 @@ import io.mobula.store.proto.EntryLogHeader;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -44,12 +45,16 @@ public final class EntryLog {
      * @param ownership the condition of each commit. No earlier owner may be able to write any more
      */
     public EntryLog(Journal journal, String stream, Transaction.Expect ownership, DurableValues values) {
+        this(journal, stream, ownership, values, EntryStore.NEW_THREAD);
+    }
+
+    EntryLog(Journal journal, String stream, Transaction.Expect ownership, DurableValues values, Executor merges) {
         this.journal = journal;
         this.stream = stream;
         this.ownership = ownership;
         Optional<Journal.Stream> found = journal.find(stream);
         this.named = found.map(EntryLog::files).orElse(List.of());
-        this.store = new EntryStore(new Image(named, new Changes()), values);
+        this.store = new EntryStore(new Image(named, new Changes()), values, merges);
         long records = found.map(Journal.Stream::records).orElse(0L);
         for (long next = 0; next < records; ) {
             List<byte[]> page = journal.read(stream, next);

@@ -23,6 +23,8 @@ import org.slf4j.Logger;
  * <p>Cost: a read searches each layer, of which there are O(log size).
  */
 public final class EntryStore implements AutoCloseable {
+    static final Executor NEW_THREAD = merge -> Threads.daemon("mobula-merge").start(merge);
+
     private static final Logger LOG = LazyLogger.of(EntryStore.class);
     private static final byte[] FIRST = {};
 
@@ -37,7 +39,7 @@ public final class EntryStore implements AutoCloseable {
 
     /** Failure: {@code ObjectLostException} if no node has one of the files. */
     public EntryStore(Image image, DurableValues values) {
-        this(image, values, merge -> Threads.daemon("mobula-merge").start(merge));
+        this(image, values, NEW_THREAD);
     }
 
     EntryStore(Image image, DurableValues values, Executor merges) {
