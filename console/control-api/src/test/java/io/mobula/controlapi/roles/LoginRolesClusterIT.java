@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.access.LoginProjects;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.cluster.Until;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,7 +25,10 @@ class LoginRolesClusterIT {
                 "login.client-id=mobula",
                 "login.roles=[\"cn=ads:team=sales:runner\", \"platform=admin\"]")) {
             var recorded = new LoginProjects(RunStorage.of(teams.admin).wholeJournal());
-            while (!recorded.contains(new ProjectName("sales"))) Thread.sleep(20);
+            Until.holds(
+                    "the node has recorded the project of the role",
+                    Duration.ofSeconds(60),
+                    () -> recorded.contains(new ProjectName("sales")));
 
             TwoTeams.Result refusal = teams.run(TwoTeams.TOKEN, "project remove sales --force");
 

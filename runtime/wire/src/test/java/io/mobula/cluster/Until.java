@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /** Polls a condition until it holds or a time limit has passed. */
-final class Until {
+public final class Until {
     private static final long LOOK_EVERY_NANOS = 20_000_000;
 
     /** The pause after a check is this many times as long as the check, to leave the CPU to other processes. */
@@ -13,12 +13,13 @@ final class Until {
 
     private Until() {}
 
-    static void holds(String claim, Duration atMost, Callable<Boolean> condition) throws Exception {
+    public static void holds(String claim, Duration atMost, Callable<Boolean> condition) throws Exception {
         value(claim, atMost, condition, Boolean::booleanValue);
     }
 
     /** Returns the first value that matches. After the time limit, fails with the last value. */
-    static <T> T value(String claim, Duration atMost, Callable<T> look, Predicate<? super T> wanted) throws Exception {
+    public static <T> T value(String claim, Duration atMost, Callable<T> look, Predicate<? super T> wanted)
+            throws Exception {
         long end = System.nanoTime() + atMost.toNanos();
         for (; ; ) {
             long began = System.nanoTime();
