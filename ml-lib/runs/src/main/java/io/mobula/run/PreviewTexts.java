@@ -9,6 +9,7 @@ import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.view.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -69,7 +70,7 @@ final class PreviewTexts {
         group(actions())
                 .values()
                 .forEach(byAction -> byAction.forEach((action, paths) -> {
-                    lines.add("  " + names(paths) + ": " + action);
+                    lines.add("  " + Words.firstOf(paths, MAX_NAMED_ITEMS) + ": " + action);
                     for (String path : paths)
                         notes.task(path)
                                 .filter(task -> task.cache() != PreviewNotes.Cache.HIT)
@@ -194,11 +195,5 @@ final class PreviewTexts {
                         .computeIfAbsent(actions.getOrDefault(path, ""), _ -> new ArrayList<>())
                         .add(path));
         return groups;
-    }
-
-    private static String names(List<String> paths) {
-        int shown = Math.min(paths.size(), MAX_NAMED_ITEMS);
-        return String.join(", ", paths.subList(0, shown))
-                + (shown < paths.size() ? " and " + (paths.size() - shown) + " more" : "");
     }
 }

@@ -13,11 +13,17 @@ public final class StepContext {
     private static final ScopedValue<StepContext> CURRENT = ScopedValue.newInstance();
 
     private final AttemptId attempt;
-    private final String effectId;
+    /** Tells the run from others with its id. */
+    private final String origin;
+    /** How often this step has succeeded before. */
+    private final int successes;
 
+    /** @param effectId the origin, a space and the number of successes, as {@link SavedBody} stores them */
     StepContext(AttemptId attempt, String effectId) {
+        int space = effectId.lastIndexOf(' ');
         this.attempt = attempt;
-        this.effectId = effectId;
+        this.origin = effectId.substring(0, space);
+        this.successes = Integer.parseInt(effectId.substring(space + 1));
     }
 
     /** The context of the step that runs on this thread. Throws {@link IllegalStateException} if none does. */
@@ -51,39 +57,36 @@ public final class StepContext {
      * meant to have its effect again: after its undo, or after {@link Run#retryFrom}.
      */
     public String idempotencyKey() {
-        return keyOf(effectId);
+        return keyAfter(successes);
     }
 
-    private String keyOf(String effect) {
-        return UUID.nameUUIDFromBytes((effect + " " + run() + " " + path()).getBytes(UTF_8))
+    private String keyAfter(int earlierSuccesses) {
+        return UUID.nameUUIDFromBytes((origin + " " + earlierSuccesses + " " + run() + " " + path()).getBytes(UTF_8))
                 .toString();
     }
 
     /** A text that the steps of one run share until the run is retried. Outside a step it is new each time. */
     static String occasion() {
-        return find().map(step -> step.effectId + " " + step.run() + " " + step.attempt.generation())
+        return find().map(
+                        step -> step.origin + " " + step.successes + " " + step.run() + " " + step.attempt.generation())
                 .orElseGet(() -> Long.toString(System.nanoTime()));
     }
 
     <T extends @Nullable Object> T call(ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
-        // The id of the effect has the origin of the run, and then the number of the step's earlier successes.
         CurrentRun run = new CurrentRun() {
             @Override
             public String runKey() {
-                return effectId.substring(0, effectId.lastIndexOf(' ') + 1) + run();
+                return origin + " " + run();
             }
 
             @Override
             public boolean repeatsStep() {
-                return effectId.matches(".* [1-9]\\d*");
+                return successes > 0;
             }
 
             @Override
             public Optional<String> earlierStepKey() {
-                if (!repeatsStep()) return Optional.empty();
-                int start = effectId.lastIndexOf(' ') + 1;
-                int successes = Integer.parseInt(effectId.substring(start));
-                return Optional.of(keyOf(effectId.substring(0, start) + (successes - 1)));
+                return repeatsStep() ? Optional.of(keyAfter(successes - 1)) : Optional.empty();
             }
         };
         return ScopedValue.where(CURRENT, this).where(CurrentRun.VALUE, run).call(body);

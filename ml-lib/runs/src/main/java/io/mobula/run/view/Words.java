@@ -1,9 +1,10 @@
 package io.mobula.run.view;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
-/** Times, counts and states as messages and tables show them. */
+/** Times, counts, lists and states as messages and tables show them. */
 public final class Words {
     private Words() {}
 
@@ -22,6 +23,13 @@ public final class Words {
 
     public static String count(long count, String one, String several) {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : several);
+    }
+
+    /** The first items of a list, such as "a, b, c and 4 more". */
+    public static String firstOf(List<String> items, int maxShown) {
+        int shown = Math.min(items.size(), maxShown);
+        return String.join(", ", items.subList(0, shown))
+                + (shown < items.size() ? " and " + (items.size() - shown) + " more" : "");
     }
 
     public static String of(Enum<?> state) {

@@ -7,7 +7,6 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.workflow.Graph;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -134,7 +133,7 @@ public final class AssetFlow {
                     .toList();
             boolean isShared = read.contains(inner.workflow())
                     && receivers.stream().map(this::wholeStep).distinct().count() > 1;
-            Set<String> earlier = allInputs(assetsOf(inner.workflow()), inputs);
+            Set<String> earlier = Reachable.from(assetsOf(inner.workflow()), List.of(inputs));
             Optional<PartitionSet> partitions = inner.outputs().getFirst().partitions();
             for (String id : receivers)
                 if (isShared
@@ -143,14 +142,6 @@ public final class AssetFlow {
                                         || !made.partitions().equals(partitions)))
                     Objects.requireNonNull(received.get(id)).remove(entry);
         });
-    }
-
-    /** The inputs of these assets, the inputs of those, and so on. */
-    private static Set<String> allInputs(List<String> assets, Map<String, Set<String>> inputs) {
-        var found = new HashSet<String>();
-        for (var open = new ArrayDeque<>(assets); !open.isEmpty(); )
-            for (String input : inputs.getOrDefault(open.remove(), Set.of())) if (found.add(input)) open.add(input);
-        return found;
     }
 
     /**

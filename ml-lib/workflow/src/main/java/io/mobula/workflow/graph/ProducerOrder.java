@@ -1,14 +1,11 @@
 package io.mobula.workflow.graph;
 
 import io.mobula.workflow.Graph;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,12 +67,6 @@ public final class ProducerOrder {
 
     /** Whether the first node is the second, or waits for it by any of these orders. */
     private static boolean reaches(String from, String to, List<Map<String, List<String>>> orders) {
-        Set<String> seen = new HashSet<>(Set.of(from));
-        for (var open = new ArrayDeque<>(seen); !open.isEmpty() && !seen.contains(to); ) {
-            String id = open.remove();
-            for (Map<String, List<String>> order : orders)
-                for (String next : order.getOrDefault(id, List.of())) if (seen.add(next)) open.add(next);
-        }
-        return seen.contains(to);
+        return from.equals(to) || Reachable.from(List.of(from), orders).contains(to);
     }
 }

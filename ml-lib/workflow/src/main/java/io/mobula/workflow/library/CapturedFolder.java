@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>Its stored text has a hash of the files, the time of the newest one, and their types.
  */
-record CapturedFolder(RunStorage storage, Path folder, List<Entry> files) {
+final class CapturedFolder {
     private static final int MAX_ENTRIES = 20_000;
     private static final int MAX_TYPES = 50;
 
@@ -34,6 +36,18 @@ record CapturedFolder(RunStorage storage, Path folder, List<Entry> files) {
             String suffix = name.substring(name.lastIndexOf('.') + 1);
             return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
         }
+    }
+
+    private final RunStorage storage;
+    private final Path folder;
+    private final List<Entry> files;
+    /** The hashes of the files that have been read, so that a start reads each file once. */
+    private final Map<Entry, String> hashes = new ConcurrentHashMap<>();
+
+    private CapturedFolder(RunStorage storage, Path folder, List<Entry> files) {
+        this.storage = storage;
+        this.folder = folder;
+        this.files = files;
     }
 
     /** Empty unless the path is a readable folder with files, and within the limit. Hidden files do not count. */
@@ -88,7 +102,8 @@ record CapturedFolder(RunStorage storage, Path folder, List<Entry> files) {
         List<Entry> counted = ofTypes(types);
         boolean isRead = counted.size() <= WorkReader.MAX_NAMED_FILES;
         return ValueText.hash(counted.stream()
-                .map(file -> file.name + "\0" + file.sizeBytes + "\0" + (isRead ? contents(file) : ""))
+                .map(file -> file.name + "\0" + file.sizeBytes + "\0"
+                        + (isRead ? hashes.computeIfAbsent(file, this::contents) : ""))
                 .collect(Collectors.joining("\0")));
     }
 

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
+import io.mobula.run.view.Words;
 import java.io.Serializable;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,8 @@ public final class WorkFacts {
 
     /** Begins the name of the fact of a captured path. */
     static final String PATH = "the path ";
+
+    private static final int MAX_PHRASES = 5;
 
     private final StoredFingerprint fingerprint;
     /** The words for facts whose stored names must not depend on the compiler's options or show a text. */
@@ -99,8 +102,6 @@ public final class WorkFacts {
 
     /** Joins phrases for a message, and leaves out all but the first few. */
     public static String sentence(List<String> phrases) {
-        int shown = Math.min(phrases.size(), 5);
-        return String.join(", ", phrases.subList(0, shown))
-                + (shown < phrases.size() ? " and " + (phrases.size() - shown) + " more" : "");
+        return Words.firstOf(phrases, MAX_PHRASES);
     }
 }
