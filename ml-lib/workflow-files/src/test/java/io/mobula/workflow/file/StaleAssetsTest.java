@@ -202,6 +202,25 @@ class StaleAssetsTest extends FileTests {
     }
 
     @Test
+    void twoWorkflowsThatReadOneInnerWorkflowStayFreshIfItsStepHasACache() throws Exception {
+        write("inner.yaml", withLog("""
+                name: inner
+                steps: {load: {shell: 'echo load >>LOG; echo OK', cache: 1d, produces: raw}}
+                result: ${{ steps.load }}
+                """));
+        for (String name : List.of("a", "b")) apply("""
+                name: %1$s
+                steps:
+                  inner: {workflow: inner.yaml}
+                  use: {shell: 'echo %1$s >>LOG', env: {R: '${{ steps.inner }}'}, produces: %1$s-made}
+                """.formatted(name));
+
+        assertEquals(List.of("a", "load"), refresh(Refresh.of("a-made")));
+        assertEquals(List.of("b"), refresh(Refresh.of("b-made")));
+        assertEquals(List.of(), refresh(Refresh.of("a-made")));
+    }
+
+    @Test
     void aNewNameOfAStepOrAWorkflowMakesNothingStaleAndHidesNoLaterEdit() throws Exception {
         apply(RATE);
         assertEquals(List.of("1"), refresh(Refresh.of("prices")));
