@@ -179,6 +179,20 @@ def test_each_change_is_one_request_of_the_control_api(server, call, expected):
     assert changes == [expected]
 
 
+@pytest.mark.parametrize(
+    ("options", "query", "input"),
+    [({"if_changed": "repeat", "with_": {"epochs": 2}}, {"ifChanged": "repeat"}, {"epochs": 2}), ({}, {}, None)],
+)
+def test_a_retry_of_a_sweep_names_its_step_and_always_sends_its_input(server, flows, options, query, input):
+    mobula.connect().sweep("line.v2", flows.loop, retry_run="line.v2-1", **options)
+
+    [upload] = server.to("/definitions")
+    assert (
+        upload.query == {"action": "start", "file": "mobula-client.yaml", "retry": "line.v2-1", "from": "sweep"} | query
+    )
+    assert json.loads(upload.files()[".mobula-input.json"]) == input
+
+
 def test_a_sweep_is_a_workflow_file_and_its_mistakes_come_back(server, tmp_path):
     mistake = {"file": "a.yaml", "line": 2, "column": 3, "message": "wrong"}
     outcome = {"state": "failed", "code": "DEFINITION_INVALID", "mistakes": [mistake], "output": ["a.yaml:2:3: wrong"]}

@@ -205,7 +205,7 @@ def test_watch_prints_no_frames_of_java(server, capsys):
 @pytest.mark.parametrize(
     ("run", "actions", "advice"),
     [
-        ({}, ["retry"], "a run of Client.sweep() or Client.train() must be started again"),
+        ({}, ["retry"], "Client.sweep(retry_run=…) for a sweep"),
         ({"parent": "nightly-1"}, ["delete"], "Retry the run nightly-1"),
         ({}, ["delete"], "Start its program again"),
     ],

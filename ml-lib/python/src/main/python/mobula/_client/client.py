@@ -111,13 +111,18 @@ class Client:
         self._api.get(path_of("runs", id))
         return Run(self._api, id, allow_pickle=allow_pickle)
 
-    def sweep(self, name: str, function: Code, /, **options: object) -> Run[Any]:
-        """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`."""
-        return self._start_step("sweep", name, function, options)
+    def sweep(self, name: str, function: Code, /, *, retry_run: str | None = None, **options: object) -> Run[Any]:
+        """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`.
+
+        Args:
+            retry_run: the id of an ended run of this sweep, which continues with this code and these options. With
+                `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
+        """
+        return self._start_step("sweep", name, function, options, retry_run)
 
     def train(self, name: str, function: Code, /, **options: object) -> Run[Any]:
         """Starts a training run. The options are the keys of the step `train`, with `_` for `-`."""
-        return self._start_step("train", name, function, options)
+        return self._start_step("train", name, function, options, None)
 
     def deploy(
         self, name: str, model: Code, /, *, listen: Mapping[str, object] | None = None, **options: object
@@ -147,7 +152,9 @@ class Client:
             self._api, self._upload("start", _code(workflow), folder, file, extra, **query)["run"], allow_pickle=True
         )
 
-    def _start_step(self, verb: str, name: str, function: Code, options: Mapping[str, object]) -> Run[Any]:
+    def _start_step(
+        self, verb: str, name: str, function: Code, options: Mapping[str, object], retried: str | None
+    ) -> Run[Any]:
         step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
         keys, inputs, files = step_options(options)
         file = {
@@ -156,7 +163,11 @@ class Client:
             "result": f"${{{{ steps.{step} }}}}",
         } | ({"inputs": inputs} if inputs else {})
         uploaded = files | {_OWN_FILE: json_file(file)}
-        outcome = self._upload("start", function, self._folder(function), _OWN_FILE, uploaded)
+        query = {}
+        if retried is not None:
+            query = {"retry": retried, "from": step, "ifChanged": keys.get("if-changed")}
+            uploaded.setdefault(INPUT_FILE, json_file(None))  # the cluster compares it with the run's input
+        outcome = self._upload("start", function, self._folder(function), _OWN_FILE, uploaded, **query)
         return Run(self._api, outcome["run"], allow_pickle=True)
 
     def _folder(self, code: Code) -> Path:

@@ -173,5 +173,6 @@ def _retry_advice(details: dict[str, Any]) -> str:
         return f"Retry the run {parent}, which has started it" if parent else "Start its program again"
     return (
         "Run.retry() continues the run with the same code. After a change of the code, use Client.retry() for a"
-        " workflow function or file; a run of Client.sweep() or Client.train() must be started again"
+        " workflow function or file, and Client.sweep(retry_run=…) for a sweep. A run of Client.train() must be"
+        " started again"
     )

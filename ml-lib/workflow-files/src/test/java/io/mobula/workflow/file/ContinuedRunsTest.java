@@ -171,6 +171,18 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
+    void aRetryTakesOnlyTheInputThatItsRunHas() {
+        write("w.yaml", "{name: job, inputs: {day: text}, steps: {a: {value: '${{ input.day }}'}}}");
+        String monday = "{\"day\": \"monday\"}";
+        run(0, monday);
+        assertContains(
+                "monday", run(0, monday, "--retry", "job-1", "--from", "a").out());
+        assertRefused(
+                "Run job-1 keeps its input, and this one differs",
+                () -> run(2, monday.replace("mon", "sun"), "--retry", "job-1", "--from", "a"));
+    }
+
+    @Test
     void anUpgradeSaysWhetherTheCodeIsNewAndItsRefusalNamesCommands() throws Exception {
         try (Mobula mobula = connect()) {
             startAndWait(mobula);

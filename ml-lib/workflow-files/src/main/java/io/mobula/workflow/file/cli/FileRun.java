@@ -5,6 +5,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
+import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
@@ -134,6 +135,16 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                             .formatted(id, request.key().orElseThrow(), Data.text(stored.atZone(time.getZone())))));
     }
 
+    /** Otherwise a result of the earlier input would be printed as that of this one. */
+    private void checkSameInput(String id) {
+        RunCommand.Start start = client().store().commands(id).start();
+        Object stored = values().load(start.input());
+        if (start.isJson()) stored = Data.parse((String) Objects.requireNonNull(stored), "The input", _ -> {});
+        if (!Objects.equals(stored, input()))
+            throw new IllegalArgumentException(
+                    "Run " + id + " keeps its input, and this one differs. Start a new run for another input");
+    }
+
     private int takeUp(String id) {
         Workflows workflows = workflows();
         RunSummary before = summary(id);
@@ -145,6 +156,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                 && before.state() == RunSummary.State.SUCCEEDED
                 && request.from().isEmpty())
             throw new IllegalArgumentException("Run " + id + " has succeeded. Add `--from STEP` to run a step again");
+        if (request.input().isPresent()) checkSameInput(id);
         return rejoin(before, workflow -> {
             Run<Object> run = workflows.find(workflow, id).orElseThrow();
             if (request.retried().isEmpty()) return run;
@@ -207,9 +219,8 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     @SuppressWarnings("unchecked") // a file's workflow checks its input itself
     private Optional<Workflow<Object, Object>> ownVersion(String id) {
         try {
-            var values = new Values(client().storage(), Thread.currentThread().getContextClassLoader());
             var own = (Workflow<Object, Object>) Objects.requireNonNull(
-                    values.load(client().store().commands(id).definition().definition()));
+                    values().load(client().store().commands(id).definition().definition()));
             var _ = own.graph(); // reads the stored file, which finds the classes of its records
             return Optional.of(own);
         } catch (RuntimeException needsOtherClasses) {
@@ -315,6 +326,10 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
 
     private RunClient client() {
         return RunClient.of(mobula());
+    }
+
+    private Values values() {
+        return new Values(client().storage(), Thread.currentThread().getContextClassLoader());
     }
 
     private RunHints hints(String id) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The arguments of {@code workflow run} that choose the run: a new one, or one that exists.
  *
- * @param input JSON text
+ * @param input JSON text. A retry takes only the input that its run has
  * @param continued the id after {@code --continue}
  * @param retried the id after {@code --retry}
  * @param slice the slice of a new run; for a retry, the step to run again
@@ -36,7 +36,7 @@ record RunRequest(
                 && !slice.equals(new StoredSlice(List.of(), again, List.of(), false)))
             throw new IllegalArgumentException("A run keeps its slice. --retry takes one --from, and --continue none");
         if ((continued.isPresent() || retried.isPresent())
-                && (input.isPresent() || key.isPresent() || scheduledFor.isPresent()))
+                && ((input.isPresent() && continued.isPresent()) || key.isPresent() || scheduledFor.isPresent()))
             throw new IllegalArgumentException(
                     "A run keeps its input, key and time. Leave them out with --continue and --retry");
     }
