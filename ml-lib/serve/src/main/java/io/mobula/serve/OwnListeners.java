@@ -110,6 +110,7 @@ final class OwnListeners {
             try {
                 unlessAway(ingress, there -> there.run(Ingress::close).get());
                 ingress.kill();
+                ingress.stop().get(); // waits until its name is free
             } catch (ActorDiedException ended) {
                 LOG.debug("The listener had already ended: {}", ended.getMessage());
             }

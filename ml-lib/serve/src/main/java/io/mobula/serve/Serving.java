@@ -393,6 +393,7 @@ final class Serving implements Serve {
         if (!controllerEnds()) return;
         listeners.end();
         controller.kill();
+        controller.stop().get(); // kill does not wait, and the next Serve must not find this controller
     }
 
     private boolean controllerEnds() {

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests whose replica is lost, busy or slow, or whose client leaves. */
-abstract class DeliveryContract extends ServeFixture {
+abstract class DeliveryContract extends ContractFixture {
     @Test
     void aReplicaThatDiesIsReplacedAndItsRequestsAreAnsweredByOthers() throws Exception {
         adder().replicas(2).deploy(() -> new Adder(1));
         var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
-        for (int i = 0; i < 8; i++) answers.add(sendAsync("/gated", "{\"x\":1,\"y\":2}"));
-        until(() -> Adder.ENTERED.get() >= 8); // the requests of a replica that stalls run twice
+        for (int i = 0; i < 8; i++) answers.add(sendAsync("/held", "{\"x\":1,\"y\":2}"));
+        until(() -> gate.entered() >= 8); // the requests of a replica that stalls run twice
         killFirstReplica();
         until(() -> replicas().stream().filter(r -> r.state().equals("READY")).count() == 2);
-        Adder.GATE.release(100);
+        gate.open();
         for (var each : answers)
             assertEquals(
                     "{\"sum\":3.0,\"version\":1}",
@@ -41,8 +41,8 @@ abstract class DeliveryContract extends ServeFixture {
     @Test
     void withoutRetriesALostRequestIsReportedAsLost() throws Exception {
         adder().maxRetries(0).deploy(() -> new Adder(1));
-        var lost = sendAsync("/gated", "{\"x\":1,\"y\":2}");
-        until(() -> Adder.ENTERED.get() == 1);
+        var lost = sendAsync("/held", "{\"x\":1,\"y\":2}");
+        until(() -> gate.entered() == 1);
         killFirstReplica();
         HttpResponse<String> response = lost.get(20, TimeUnit.SECONDS);
         assertEquals(503, response.statusCode());
@@ -51,13 +51,14 @@ abstract class DeliveryContract extends ServeFixture {
 
     @Test
     void aFullQueueIsRefusedWithRetryAfter() throws Exception {
+        FileGate held = gate;
         Handle<Adder> handle = serve.deployment("small", Adder.class)
-                .post("/small", Point.class, Adder::gated)
+                .post("/small", Point.class, gate::add)
                 .maxOngoing(1)
                 .maxQueued(1)
                 .deploy(() -> new Adder(1));
         var first = sendAsync("/small", "{\"x\":1,\"y\":2}");
-        until(() -> Adder.ENTERED.get() == 1);
+        until(() -> gate.entered() == 1);
         var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
         for (int i = 0; i < 3; i++) answers.add(sendAsync("/small", "{\"x\":1,\"y\":2}"));
         until(() -> answers.stream().filter(CompletableFuture::isDone).count() == 2);
@@ -66,22 +67,23 @@ abstract class DeliveryContract extends ServeFixture {
             assertEquals(503, each.get().statusCode());
             assertTrue(each.get().headers().firstValue("Retry-After").isPresent());
         }
-        handle.call(a ->
-                a.gated(new Point(1, 1))); // this process has its own queue: the call is sent, and one more can wait
-        handle.call(a -> a.gated(new Point(1, 1)));
-        assertThrows(ActorQueueFullException.class, () -> handle.call(a -> a.gated(new Point(1, 1))));
-        Adder.GATE.release(10);
+        handle.call(a -> held.add(
+                a, new Point(1, 1))); // this process has its own queue: the call is sent, and one more can wait
+        handle.call(a -> held.add(a, new Point(1, 1)));
+        assertThrows(ActorQueueFullException.class, () -> handle.call(a -> held.add(a, new Point(1, 1))));
+        gate.open();
         assertEquals(200, first.get(20, TimeUnit.SECONDS).statusCode());
     }
 
     @Test
     void aRequestThatTakesTooLongIsGivenUp() throws Exception {
+        FileGate held = gate;
         Handle<Adder> handle = adder().timeout(Duration.ofMillis(200)).deploy(() -> new Adder(1));
-        assertTrue(answer("/gated", "{\"x\":1,\"y\":2}").startsWith("504 "));
+        assertTrue(answer("/held", "{\"x\":1,\"y\":2}").startsWith("504 "));
         assertThrows(
                 TaskTimedOutException.class,
                 () -> handle.withTimeout(Duration.ofMillis(100))
-                        .call(a -> a.gated(new Point(1, 1)))
+                        .call(a -> held.add(a, new Point(1, 1)))
                         .get());
     }
 
@@ -89,11 +91,11 @@ abstract class DeliveryContract extends ServeFixture {
     void aClientThatGoesAwayEndsItsRequestInTheReplica() throws Exception {
         adder().maxOngoing(1).deploy(() -> new Adder(1));
         byte[] request =
-                "POST /gated HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n{\"x\":1,\"y\":2}"
+                "POST /held HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n{\"x\":1,\"y\":2}"
                         .getBytes(StandardCharsets.US_ASCII);
         try (var socket = new Socket(serve.uri().getHost(), serve.uri().getPort())) {
             socket.getOutputStream().write(request);
-            until(() -> Adder.ENTERED.get() == 1);
+            until(() -> gate.entered() == 1);
         }
         // The gate stays closed, so only the end of that request makes room for this one.
         assertEquals("200 {\"sum\":3.0,\"version\":1}", answer("/add", "{\"x\":1,\"y\":2}"));

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Updates and removals of deployments, and the end of listeners and the controller. */
-abstract class LifecycleContract extends ServeFixture {
+abstract class LifecycleContract extends ContractFixture {
     @Test
     void anUpdateReplacesTheVersionWithoutAFailedRequest() throws Exception {
         adder().replicas(2).deploy(() -> new Adder(1));
@@ -100,11 +100,11 @@ abstract class LifecycleContract extends ServeFixture {
     @Test
     void aRemovedDeploymentAnswersWhatItHasAndIsGone() throws Exception {
         adder().deploy(() -> new Adder(1));
-        var running = sendAsync("/gated", "{\"x\":1,\"y\":2}");
-        until(() -> Adder.ENTERED.get() == 1);
+        var running = sendAsync("/held", "{\"x\":1,\"y\":2}");
+        until(() -> gate.entered() == 1);
         Thread removal = Thread.ofVirtual().start(() -> serve.remove("adder"));
         until(() -> send(post("/add", "{\"x\":1,\"y\":2}")).statusCode() != 200);
-        Adder.GATE.release();
+        gate.open();
         assertEquals(200, running.get(20, TimeUnit.SECONDS).statusCode());
         assertTrue(removal.join(Duration.ofSeconds(20)));
         assertEquals(404, send(post("/add", "{}")).statusCode());
@@ -114,13 +114,13 @@ abstract class LifecycleContract extends ServeFixture {
     @Test
     void aRemovalEndsWhenTheNameIsDeployedAgain() throws Exception {
         adder().deploy(() -> new Adder(1));
-        var running = sendAsync("/gated", "{\"x\":1,\"y\":2}");
-        until(() -> Adder.ENTERED.get() == 1);
+        var running = sendAsync("/held", "{\"x\":1,\"y\":2}");
+        until(() -> gate.entered() == 1);
         Thread removal = Thread.ofVirtual().start(() -> serve.remove("adder"));
         until(() -> serve.status().deployments().getFirst().state() == ServeStatus.State.REMOVING);
         adder().deploy(() -> new Adder(2));
         assertTrue(removal.join(Duration.ofSeconds(20)));
-        Adder.GATE.release();
+        gate.open();
         assertEquals(
                 "{\"sum\":3.0,\"version\":1}", running.get(20, TimeUnit.SECONDS).body());
         assertEquals("200 {\"sum\":3.0,\"version\":2}", answer("/add", "{\"x\":1,\"y\":2}"));
@@ -186,8 +186,8 @@ abstract class LifecycleContract extends ServeFixture {
         adder().deploy(() -> new Adder(1));
         serve.close();
         Mobula serving = mobula.withNamespace(Serve.NAMESPACE);
+        assertTrue(serving.find(Controller.class, Controller.NAME).isEmpty());
         until(() -> serving.find(Replica.class, "replica adder#1").isEmpty());
-        until(() -> serving.find(Controller.class, Controller.NAME).isEmpty());
         assertTrue(Serve.status(mobula).isEmpty());
     }
 }

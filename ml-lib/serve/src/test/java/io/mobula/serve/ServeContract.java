@@ -5,14 +5,22 @@ import org.junit.jupiter.api.Nested;
 
 /** All end-to-end tests of serving. Each subclass runs them on another kind of session. */
 abstract class ServeContract {
-    /** Opens a session whose actors run in this JVM. */
     abstract Mobula connect();
+
+    void disconnect(Mobula session) {
+        session.close();
+    }
 
     @Nested
     class Requests extends RequestContract {
         @Override
         Mobula connect() {
             return ServeContract.this.connect();
+        }
+
+        @Override
+        void disconnect(Mobula session) {
+            ServeContract.this.disconnect(session);
         }
     }
 
@@ -22,6 +30,11 @@ abstract class ServeContract {
         Mobula connect() {
             return ServeContract.this.connect();
         }
+
+        @Override
+        void disconnect(Mobula session) {
+            ServeContract.this.disconnect(session);
+        }
     }
 
     @Nested
@@ -29,6 +42,11 @@ abstract class ServeContract {
         @Override
         Mobula connect() {
             return ServeContract.this.connect();
+        }
+
+        @Override
+        void disconnect(Mobula session) {
+            ServeContract.this.disconnect(session);
         }
     }
 }

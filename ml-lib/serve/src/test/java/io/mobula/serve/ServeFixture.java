@@ -23,8 +23,11 @@ abstract class ServeFixture {
     Serve serve;
     HttpClient http;
 
-    /** Opens a session whose actors run in this JVM. */
     abstract Mobula connect();
+
+    void disconnect(Mobula session) {
+        session.close();
+    }
 
     List<ServeStatus.ReplicaStatus> replicas() {
         return serve.status().deployments().stream()
@@ -53,7 +56,7 @@ abstract class ServeFixture {
         serve.close();
         Adder.GATE.drainPermits();
         Adder.ENTERED.set(0);
-        mobula.close();
+        disconnect(mobula);
         http.close();
     }
 
