@@ -119,7 +119,7 @@ public final class JsonRules {
     /** Failure: {@link JacksonException} if JSON cannot represent the value, such as NaN. */
     public byte[] write(@Nullable Object value) {
         var out = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = new FiniteNumbers(mapper.createGenerator(out))) {
+        try (JsonGenerator json = new FiniteNumbers(new DistinctKeys(mapper.createGenerator(out)))) {
             mapper.writeValue(json, value);
         }
         return out.toByteArray();

@@ -204,6 +204,18 @@ class JsonRulesTest {
     }
 
     @Test
+    void aMapWithTwoKeysOfOneTextIsNotWritten() {
+        for (Map<?, ?> map : List.of(Map.of(1, "a", "1", "b"), Map.of(DayOfWeek.MONDAY, 1, "MONDAY", 2))) {
+            String message = assertThrows(JacksonException.class, () -> ROUTES.write(map))
+                    .getMessage();
+            assertTrue(message.contains("two keys of its map"), message);
+        }
+        assertEquals(
+                "[{\"1\":{\"1\":2}},{\"1\":3}]",
+                new String(ROUTES.write(List.of(Map.of(1, Map.of(1, 2)), Map.of(1, 3))), UTF_8));
+    }
+
+    @Test
     void allRulesAcceptAValueWhoseMeaningIsCertain() {
         for (JsonRules rules : ALL) {
             assertEquals(12, rules.binder(int.class).read("\"12\""));
