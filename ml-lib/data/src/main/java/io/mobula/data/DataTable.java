@@ -121,7 +121,7 @@ public final class DataTable implements Serializable {
         return from(new JdbcSource(database.database(), query, null, 1));
     }
 
-    /** The result of a query, in ranges of a column of whole numbers. Each range is read in its own transaction. */
+    /** The result of a query, in ranges of a column of whole numbers, each in its own transaction. With {@code ORDER BY} there is one range. */
     public static DataTable jdbc(Jdbc database, String query, String splitColumn, int shards) {
         return from(new JdbcSource(database.database(), query, splitColumn, shards));
     }

@@ -160,4 +160,10 @@ class JdbcTest extends FormatFixture {
                 () -> DataTable.jdbc(Jdbc.url("jdbc:none:shop"), "SELECT 1").count(mobula),
                 "no JDBC driver");
     }
+
+    @Test
+    void rangesKeepTheOrderOfTheQuery() throws SQLException {
+        Jdbc shop = database("CREATE TABLE t AS SELECT id FROM generate_series(1, 4) t(id)");
+        assertEquals("[[4], [3], [2], [1]]", text(DataTable.jdbc(shop, "SELECT * FROM t ORDER BY id DESC", "id", 2)));
+    }
 }

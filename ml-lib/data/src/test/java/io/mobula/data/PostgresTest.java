@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,5 +64,28 @@ class PostgresTest extends JdbcTest {
                 shop, "SELECT 'NaN'::NUMERIC(5,2) AS odd, 1 / (i - 50000) AS n FROM generate_series(1, 50000) r(i)");
 
         assertFails(TableException.Code.TABLE_DATABASE_FAILED, () -> table.count(mobula), "cannot hold exactly");
+    }
+
+    @Test
+    void aColumnThatCutsAnIntervalOrAListOfTimesIsRefused() throws SQLException {
+        Jdbc shop = database("CREATE TABLE t (d INTERVAL DAY, s INTERVAL(0), z TIMETZ(0), l TIMESTAMP(0)[])");
+        DataTable row = DataTable.parquet(parquet(
+                "in.parquet",
+                "SELECT INTERVAL 2 DAY AS d, INTERVAL 90 SECOND AS s, '12:00+02' AS z, '{2026-01-01 12:00}' AS l"));
+        assertEquals(1, row.writeJdbc(mobula, shop, "t", Jdbc.Mode.APPEND));
+        Map.of(
+                        "d",
+                        "INTERVAL 30 HOUR",
+                        "s",
+                        "INTERVAL '1.6 s'",
+                        "z",
+                        "'12:00:00.6+02'",
+                        "l",
+                        "'{2026-01-01 12:00:00.6}'")
+                .forEach((column, value) -> assertFails(
+                        TableException.Code.TABLE_QUERY_FAILED,
+                        () -> row.withColumn(column, value).writeJdbc(mobula, shop, "t", Jdbc.Mode.APPEND),
+                        "column " + column,
+                        "would store"));
     }
 }

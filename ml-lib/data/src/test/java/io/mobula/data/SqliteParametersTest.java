@@ -83,4 +83,10 @@ class SqliteParametersTest extends SqliteFixture {
         var _ = result("run: DELETE FROM t WHERE id NOT IN (SELECT value FROM json_each(:keep)" + with);
         assertEquals("1 2", content("SELECT id FROM t"));
     }
+
+    @Test
+    void aTextThatIsNotUtf8IsNamed() throws Exception {
+        assertFails("run: SELECT CAST(x'4bf66c6e' AS TEXT) AS town", "the column town has a text that is not UTF-8");
+        assertEquals("[{\"sign\":\"\uFFFD\"}]", rows("run: SELECT char(65533) AS sign"));
+    }
 }

@@ -18,10 +18,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One embedded node for a test class, a folder for each test, and plain DuckDB as the reference. */
+/**
+ * One embedded node for a test class, a folder for each test, and plain DuckDB as the reference.
+ * {@link TableContractProcessIT} runs some of these classes again with the session of a cluster.
+ */
 public abstract class TableFixture {
     @SuppressWarnings("NullAway.Init")
     protected static Mobula mobula;
+
+    @SuppressWarnings("NullAway.Init")
+    private static Mobula embedded;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -29,12 +35,13 @@ public abstract class TableFixture {
 
     @BeforeAll
     static void connect(@TempDir Path directory) {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(directory));
+        embedded = Mobula.connect(ConnectOptions.embedded().withDirectory(directory));
+        mobula = embedded;
     }
 
     @AfterAll
     static void disconnect() {
-        mobula.close();
+        embedded.close();
     }
 
     protected String path(String name) {

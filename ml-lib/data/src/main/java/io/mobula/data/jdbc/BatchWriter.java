@@ -10,9 +10,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * and no driver tells all such rules.
  */
 final class BatchWriter {
+    /** PostgreSQL's types that travel as texts, and whose columns can limit the precision. An underscore marks an array. */
+    private static final Set<String> ROUNDING_TYPES =
+            Set.of("interval", "timetz", "_interval", "_timetz", "_time", "_timestamp", "_timestamptz");
+
     private final Connection connection;
     private final JdbcValues mapping;
     private final String staging;
@@ -78,18 +85,49 @@ final class BatchWriter {
     /** Returns the number of rows. */
     private int compare(List<List<@Nullable Object>> rows, ResultSet stored) throws SQLException {
         List<JdbcField> fields = mapping.fields(stored);
+        var respelled = new LinkedHashMap<Target, Map<String, String>>();
         for (List<@Nullable Object> row : rows) {
             if (!stored.next()) throw new SQLException("the database has lost a row of the table " + staging);
             for (int i = 0; i < fields.size(); i++) {
                 Object found = mapping.read(stored, fields.get(i));
                 if (!SameValue.isSame(row.get(i), found, targets.get(i).field()))
-                    throw new TableException(
-                            TableException.Code.TABLE_QUERY_FAILED,
-                            targets.get(i).refusal(SameValue.describe(row.get(i))) + ", and would store "
-                                    + SameValue.describe(found) + ". Cast or round it first.");
+                    throw changed(targets.get(i), row.get(i), found);
+                if (found != null && isJudgedByServer(targets.get(i)))
+                    respelled
+                            .computeIfAbsent(targets.get(i), _ -> new LinkedHashMap<>())
+                            .put(String.valueOf(row.get(i)), found.toString());
             }
         }
+        for (var column : respelled.entrySet()) compareOnServer(column.getKey(), column.getValue());
         return rows.size();
+    }
+
+    private boolean isJudgedByServer(Target target) {
+        return mapping.dialect() == SqlDialect.POSTGRES
+                && ROUNDING_TYPES.contains(target.field().typeName());
+    }
+
+    /** A cast to the bare type keeps all fields and digits, which a column such as {@code interval day} cuts. */
+    private void compareOnServer(Target target, Map<String, String> storedBySent) throws SQLException {
+        String type = target.field().typeName();
+        String query = "SELECT sent, kept FROM unnest(?, ?) t(sent, kept) WHERE CAST(sent AS " + type
+                + ") <> CAST(kept AS " + type + ") LIMIT 1";
+        try (PreparedStatement statement = connection.prepareStatement(query)) {
+            statement.setArray(
+                    1, connection.createArrayOf("text", storedBySent.keySet().toArray()));
+            statement.setArray(
+                    2, connection.createArrayOf("text", storedBySent.values().toArray()));
+            try (ResultSet differing = statement.executeQuery()) {
+                if (differing.next()) throw changed(target, differing.getString(1), differing.getString(2));
+            }
+        }
+    }
+
+    private static TableException changed(Target target, @Nullable Object sent, @Nullable Object stored) {
+        return new TableException(
+                TableException.Code.TABLE_QUERY_FAILED,
+                target.refusal(SameValue.describe(sent)) + ", and would store " + SameValue.describe(stored)
+                        + ". Cast or round it first.");
     }
 
     /** The error of a batch seldom names the column and the value, so they are searched for by trial. */

@@ -41,12 +41,15 @@ public record JdbcSource(
     @Override
     public Scan open(Job job) {
         Schema schema = ask(job, (connection, mapping) -> QuerySchema.find(connection, mapping, query));
-        if (splitColumn == null) return new Scan(schema, () -> List.of(part(job, query, schema)));
+        var whole = new Scan(schema, () -> List.of(part(job, query, schema)));
+        if (splitColumn == null) return whole;
         Column column = schema.column(splitColumn);
         if (!column.type().matches(".*INT(EGER)?|DECIMAL\\(\\d+,0\\)"))
             throw new TableException(
                     TableException.Code.TABLE_BAD_COLUMN,
                     "A query is split by a column of whole numbers, but " + column + " is none.");
+        // Ranges would mix the order, and each range could choose other rows for a LIMIT.
+        if (isOrdered()) return whole;
         return new Scan(
                 schema,
                 () -> ask(job, (connection, _) -> conditions(connection, column)).stream()
@@ -56,8 +59,11 @@ public record JdbcSource(
 
     /** Without {@code ORDER BY}, a database may return the rows in another order each time. */
     private Part part(Job job, String rows, Schema schema) {
-        boolean isOrdered = query.matches("(?is).*\\bORDER\\s+BY\\b.*");
-        return new Part(database, rows, schema, job.drawsByPosition() && !isOrdered);
+        return new Part(database, rows, schema, job.drawsByPosition() && !isOrdered());
+    }
+
+    private boolean isOrdered() {
+        return query.matches("(?is).*\\bORDER\\s+BY\\b.*");
     }
 
     private <R> R ask(Job job, Database.Use<R> use) {
@@ -94,7 +100,7 @@ public record JdbcSource(
     @Override
     public String describe() {
         return "read " + database.url() + ": " + query.replaceAll("\\s+", " ")
-                + (splitColumn == null ? "" : " in " + shards + " ranges of " + splitColumn);
+                + (splitColumn == null || isOrdered() ? "" : " in " + shards + " ranges of " + splitColumn);
     }
 
     private record Part(Database database, String query, Schema schema, boolean sorts) implements Shard {

@@ -1,17 +1,27 @@
 package io.mobula.workflow.file.kind;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.Secret;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.workflow.file.StepValues;
 import io.mobula.workflow.spi.JdbcUrls;
 import io.mobula.workflow.spi.jdbc.JdbcValues;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Connects a step {@code sql} to its database. It holds the values of secrets. */
 final class SqlDatabase {
+    /** A colon within the name marks a database that is no plain file, as in {@code :memory:} or {@code md:shop}. */
+    private static final Pattern RELATIVE_FILE =
+            Pattern.compile("jdbc:(?:sqlite:(?:file:)?|duckdb:)(?!.*mode=memory)([^/~:?;][^:?;]*+)(?:[?;]|$)");
+
     private final String url;
     private final Properties login = new Properties();
 
@@ -41,6 +51,17 @@ final class SqlDatabase {
         // The server then finds the ends of a script's statements. Values are still bound.
         if (JdbcValues.isMySql(database.url)) database.login.setProperty("allowMultiQueries", "true");
         return database;
+    }
+
+    /** On a cluster, a relative path would create an empty database in the folder in which the node was started. */
+    void refuseNewFileOnNode() throws SqlFailure {
+        Matcher file = RELATIVE_FILE.matcher(url);
+        if (file.lookingAt()
+                && !RunStorage.of(Mobula.current()).isEmbedded()
+                && Files.notExists(Path.of(file.group(1))))
+            throw SqlFailure.refusal("the URL has a relative path, and the node's folder "
+                    + Path.of("").toAbsolutePath()
+                    + " has no such database. Write an absolute path that every node sees");
     }
 
     private static Driver driver(String url) {

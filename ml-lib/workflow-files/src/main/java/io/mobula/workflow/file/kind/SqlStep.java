@@ -92,7 +92,9 @@ public final class SqlStep implements StepKind {
             parameters.put(name, values.group("with").value(name));
         var work = new SqlSession.Work(
                 statements(values), parameters, batch(values), isTransaction(values), maxRows(values));
-        return new SqlSession(SqlDatabase.of(values.group("database")), work).run();
+        SqlDatabase database = SqlDatabase.of(values.group("database"));
+        database.refuseNewFileOnNode();
+        return new SqlSession(database, work).run();
     }
 
     /** With a URL from a secret, only the run can do this. */

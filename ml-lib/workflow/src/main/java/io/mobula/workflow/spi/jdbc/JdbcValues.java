@@ -2,6 +2,7 @@ package io.mobula.workflow.spi.jdbc;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,6 +13,7 @@ import java.sql.Types;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.temporal.Temporal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcValues {
     private static final int ROWS_PER_TRIP = 1_000;
     private static final int MAX_DUCKDB_DIGITS = 38;
+    private static final int MAX_SHOWN_CHARACTERS = 100;
+    private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
     private final SqlDialect dialect;
     private final MySqlZone zone;
@@ -100,10 +104,24 @@ public final class JdbcValues {
             case TEXT, OTHER -> row.getString(index);
             case BYTES -> row.getBytes(index);
             case DATE, TIME, TIMESTAMP, INSTANT -> JdbcTimes.read(row, field, dialect, zone);
-            case ANY -> row.getObject(index);
+            case ANY -> ofSqlite(row, field);
         };
         if (value == null || row.wasNull()) return null;
         return value instanceof Integer small ? (Object) small.longValue() : value;
+    }
+
+    /** SQLite stores any bytes as a text, and its driver replaces those that are not UTF-8. */
+    private static @Nullable Object ofSqlite(ResultSet row, JdbcField field) throws SQLException {
+        Object value = row.getObject(field.index());
+        if (value instanceof String text
+                && text.indexOf(REPLACEMENT_CHARACTER) >= 0
+                && !Arrays.equals(row.getBytes(field.index()), text.getBytes(StandardCharsets.UTF_8)))
+            throw new SQLDataException(
+                    "the column " + field.name() + " has a text that is not UTF-8: '"
+                            + text.substring(0, Math.min(text.length(), MAX_SHOWN_CHARACTERS))
+                            + "'. Cast it to BLOB in the query",
+                    "22021");
+        return value;
     }
 
     private static @Nullable Object integer(ResultSet row, JdbcField field) throws SQLException {
