@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
@@ -236,30 +235,6 @@ abstract class DatabaseContract extends FormatFixture {
     }
 
     /** The action must fail, and name the column {@code price} and this value. */
-    @Test
-    void aReplaceKeepsTheRowsThatReferToItsKeys() throws Exception {
-        assumeFalse(url().startsWith("jdbc:duckdb:"), "DuckDB has no rules for ON DELETE");
-        var _ = client("""
-                CREATE TABLE towns (id INTEGER PRIMARY KEY);
-                CREATE TABLE trips (a INTEGER, b INTEGER, FOREIGN KEY (a) REFERENCES towns (id) ON DELETE CASCADE,
-                  FOREIGN KEY (b) REFERENCES towns (id) ON DELETE CASCADE);
-                INSERT INTO towns VALUES (1), (2);
-                INSERT INTO trips VALUES (1, 2);
-                """);
-        Jdbc shop = url().startsWith("jdbc:sqlite:") ? Jdbc.url(url() + "?foreign_keys=on") : database();
-        DataTable towns = DataTable.parquet(parquet("towns.parquet", "FROM range(1, 4) t(id)"));
-
-        assertFails(
-                TableException.Code.TABLE_DATABASE_FAILED,
-                () -> towns.writeJdbc(mobula, shop, "towns", Jdbc.Mode.REPLACE),
-                "ON DELETE",
-                "trips");
-        assertEquals("1", client("SELECT count(*) FROM trips;").strip());
-
-        assertEquals(1, towns.where("id = 3").writeJdbc(mobula, shop, "towns", Jdbc.Mode.REPLACE));
-        assertEquals("0", client("SELECT count(*) FROM trips;").strip());
-    }
-
     static void assertNames(Executable action, String value) {
         String detail = assertThrows(TableException.class, action, value).detail();
         assertTrue(detail.contains("column price") && detail.contains(value), detail);

@@ -183,10 +183,7 @@ public final class JdbcOutput {
         try (Statement statement = connection.createStatement()) {
             if (dialect == SqlDialect.MYSQL) // else an id of 0 would become the next free one
             statement.execute("SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'NO_AUTO_VALUE_ON_ZERO')");
-            if (mode == Jdbc.Mode.REPLACE) {
-                new ReferringRows(connection, dialect).refuseLoss(table, staging, targets);
-                statement.executeUpdate("DELETE FROM " + target);
-            }
+            if (mode == Jdbc.Mode.REPLACE) statement.executeUpdate("DELETE FROM " + target);
             for (var some : attempts.stream()
                     .gather(Gatherers.windowFixed(MAX_LISTED_ATTEMPTS))
                     .toList()) {
