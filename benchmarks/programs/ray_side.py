@@ -1,6 +1,7 @@
 """Ray's side of `mobula bench --peer ray`: runs what its first argument names, and prints a line for each repeat: "sample", the benchmark's name and the value, separated by tabs.
 
 micro PATTERNS WARM_UP REPEATS SECONDS   Ray's own microbenchmarks, with arrays that have been written
+actors                                   starts and calls actors: 20 at once, then one at a time by name
 puts BYTES COUNT                         large puts into memory that the store has never used, then into used memory
 first                                    one result; then waits for the end of its standard input
 head                                     a cluster for ray_programs.py, until SIGTERM; prints its address
@@ -65,6 +66,35 @@ def micro(patterns, warm_up, repeats, seconds):
     perf.np = Written
     perf.client_microbenchmark_main = lambda results: None  # Mobula has no second kind of client
     perf.main()
+
+
+def actors():
+    ray.init()
+
+    @ray.remote(num_cpus=0)
+    class Numbered:
+        def __init__(self, number):
+            self.value = number
+
+        def number(self):
+            return self.value
+
+    count, names = 20, 5  # each actor is a process
+    for name in "actor starts, new program", None, None, "actor starts, warm":
+        time.sleep(2)  # lets processes finish starting or ending
+        start = time.perf_counter()
+        started = [Numbered.remote(i) for i in range(count)]
+        assert ray.get([actor.number.remote() for actor in started]) == list(range(count))
+        if name:
+            sample(name, count / (time.perf_counter() - start))
+        for actor in started:
+            ray.kill(actor)
+    time.sleep(2)
+    started, start = [], time.perf_counter()
+    for i in range(names):
+        started.append(Numbered.options(name=f"actor-{i}", get_if_exists=True).remote(i))
+        assert ray.get(started[-1].number.remote()) == i
+    sample("actor starts by name", (time.perf_counter() - start) * 1000 / names)
 
 
 def puts(size, count):

@@ -57,7 +57,7 @@ record Benchmark(String name, Unit unit, String description) {
             rate("placement group create/removal", "group of one bundle, 100 at once"));
 
     static final List<Benchmark> BESIDE_RAY = Stream.concat(
-                    MICRO.stream(),
+                    Stream.concat(MICRO.stream(), ActorStarts.ALL.stream()),
                     Stream.of(
                             gigabytes(
                                     FRESH, "10 arrays of 100 MB, all kept, into memory that the store has never used"),

@@ -10,6 +10,9 @@ interface MeasuredSystem {
     /** Runs the selected ones of Ray's microbenchmarks. */
     void micro(Selection selection, Timing timing, Results results) throws IOException, InterruptedException;
 
+    /** Measures {@link ActorStarts#ALL} once, on a new node. */
+    void actorStarts(Results results) throws IOException, InterruptedException;
+
     /** Measures {@value Benchmark#FRESH} and {@value Benchmark#USED}. */
     void puts(int bytes, int count, Results results) throws IOException, InterruptedException;
 

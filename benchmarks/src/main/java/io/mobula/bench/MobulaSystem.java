@@ -35,6 +35,11 @@ record MobulaSystem(String name, Path programs) implements MeasuredSystem {
     }
 
     @Override
+    public void actorStarts(Results results) throws IOException, InterruptedException {
+        run(ActorStarts.class, List.of(), results);
+    }
+
+    @Override
     public void puts(int bytes, int count, Results results) throws IOException, InterruptedException {
         run(LargePuts.class, List.of(Integer.toString(bytes), Integer.toString(count)), results);
     }

@@ -20,6 +20,11 @@ record RaySystem(PythonPeer python) implements MeasuredSystem {
     }
 
     @Override
+    public void actorStarts(Results results) throws IOException, InterruptedException {
+        python.measure(results, "actors");
+    }
+
+    @Override
     public void puts(int bytes, int count, Results results) throws IOException, InterruptedException {
         python.measure(results, "puts", Integer.toString(bytes), Integer.toString(count));
     }

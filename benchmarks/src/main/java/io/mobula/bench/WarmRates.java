@@ -123,6 +123,10 @@ final class WarmRates {
         var results = new Results(system.name(), role, System.err);
         if (hasAny(Benchmark.MICRO))
             attempt("microbenchmarks", results, () -> system.micro(options.selection(), timing, results));
+        if (hasAny(ActorStarts.ALL))
+            attempt("actor starts", results, () -> {
+                for (int i = 0; i < timing.starts(); i++) system.actorStarts(results);
+            });
         if (has(Benchmark.FRESH) || has(Benchmark.USED))
             attempt("large puts", results, () -> {
                 for (int i = 0; i < timing.starts(); i++) system.puts(PUT_BYTES, PUTS, results);
