@@ -9,8 +9,6 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
-import io.mobula.system.Threads;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +29,6 @@ import java.util.function.Function;
 final class DirectoryRequests implements AutoCloseable {
     /** The largest number of open requests. Further ones fail at once. */
     static final int LIMIT = 10_000;
-
-    /** Sends the requests in order. Writing may block until the node reads. */
-    private final ExecutorService sender = Executors.newSingleThreadExecutor(
-            Threads.virtual("attach-directory").factory());
 
     private final ExecutorService answers = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -74,7 +68,7 @@ final class DirectoryRequests implements AutoCloseable {
         }
         var one = new Pending<T>(++lastNumber, request, read, new CompletableFuture<>());
         pending.put(one.number(), one);
-        home.ifPresent(link -> sender.execute(() -> send(one, link)));
+        home.ifPresent(link -> send(one, link));
         return one.answer();
     }
 
@@ -82,12 +76,11 @@ final class DirectoryRequests implements AutoCloseable {
     synchronized void setHome(Link link) {
         if (over.isPresent()) return;
         home = Optional.of(link);
-        List<Pending<?>> again = new ArrayList<>(pending.values());
-        sender.execute(() -> again.forEach(one -> send(one, link)));
+        List.copyOf(pending.values()).forEach(one -> send(one, link));
     }
 
     private void send(Pending<?> one, Link link) {
-        var _ = link.request(one.request()).whenComplete((answer, broken) -> {
+        var _ = link.requestSoon(one.request()).whenComplete((answer, broken) -> {
             if (broken == null) answered(one, answer, link);
         });
     }
@@ -116,7 +109,6 @@ final class DirectoryRequests implements AutoCloseable {
         over = Optional.of(cause);
         pending.values().forEach(one -> answers.execute(() -> one.answer().completeExceptionally(cause)));
         pending.clear();
-        sender.shutdown();
         answers.shutdown();
     }
 

@@ -233,6 +233,21 @@ final class Link implements AutoCloseable {
         return question;
     }
 
+    /** Like {@link #request}, but does not block. Questions are sent in the order of the calls. */
+    CompletableFuture<ToDriver.Answer> requestSoon(ToNode message) {
+        long id = lastId.incrementAndGet();
+        var question = new CompletableFuture<ToDriver.Answer>();
+        asked.put(id, question);
+        // If the link has ended already, its channel is closed and the write fails.
+        var _ = connection.send(() -> AttachCodec.encode(id, message)).exceptionally(failure -> {
+            asked.remove(id);
+            connection.fail("writing to it failed: " + failure.getMessage());
+            question.completeExceptionally(failure);
+            return null;
+        });
+        return question;
+    }
+
     /** @throws ConnectionException if no answer comes in time or the link breaks; the link is then closed */
     ToDriver.Answer ask(ToNode message, Duration timeout) {
         try {

@@ -8,8 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -25,6 +26,9 @@ public final class Connection implements AutoCloseable {
     /** The memory allocated when a peer announces a long message. */
     private static final int FIRST_READ_BYTES = 64 << 10;
 
+    /** Many short messages need only one read. Small, because a node may have thousands of connections. */
+    private static final int READ_AHEAD_BYTES = 4 << 10;
+
     private static final long LOOKS_PER_SILENCE = 8;
 
     private static final Logger LOG = LazyLogger.of(Connection.class);
@@ -32,7 +36,10 @@ public final class Connection implements AutoCloseable {
     private final ByteChannel channel;
     private final AttachTiming timing;
     private final ByteBuffer head = ByteBuffer.allocate(Integer.BYTES);
-    private final ReentrantLock writing = new ReentrantLock();
+    private final MessageWriter writer = new MessageWriter(this::writeFully);
+
+    /** Bytes that were read from the channel and not used yet. */
+    private final ByteBuffer ahead = ByteBuffer.allocate(READ_AHEAD_BYTES).flip();
 
     /**
      * The time of the last received bytes or of the last call to {@code read}. The peer is judged only while a thread
@@ -64,8 +71,7 @@ public final class Connection implements AutoCloseable {
     private void ping(byte[] ping) {
         try {
             while (!closed) {
-                Optional<IOException> failure = write(frame(ping)); // nobody interrupts this thread
-                if (failure.isPresent()) throw failure.get();
+                write(ping);
                 LockSupport.parkNanos(this, timing.ping().toNanos());
             }
         } catch (IOException e) {
@@ -107,9 +113,8 @@ public final class Connection implements AutoCloseable {
         heardNanos = System.nanoTime();
         reading = true;
         try {
-            head.clear();
-            if (channel.read(head) < 0) return Optional.empty();
-            fill(head);
+            if (!ahead.hasRemaining() && !readAhead()) return Optional.empty();
+            fill(head.clear());
             int length = head.getInt(0);
             if (length <= 0 || length > MAX_MESSAGE_BYTES)
                 throw new AttachProtocolException("it announced a message of " + Integer.toUnsignedString(length)
@@ -134,51 +139,62 @@ public final class Connection implements AutoCloseable {
 
     private void fill(ByteBuffer buffer) throws IOException {
         while (buffer.hasRemaining()) {
-            if (channel.read(buffer) < 0)
+            if (ahead.hasRemaining()) {
+                int bytes = Math.min(ahead.remaining(), buffer.remaining());
+                buffer.put(ahead.array(), ahead.position(), bytes);
+                ahead.position(ahead.position() + bytes);
+            } else if (!(buffer.remaining() < READ_AHEAD_BYTES ? readAhead() : readInto(buffer))) {
                 throw new EOFException("the other end closed the connection within a message");
-            heardNanos = System.nanoTime();
+            }
+        }
+    }
+
+    private boolean readAhead() throws IOException {
+        try {
+            return readInto(ahead.clear());
+        } finally {
+            ahead.flip();
+        }
+    }
+
+    /** Returns false at the end of the stream. */
+    private boolean readInto(ByteBuffer buffer) throws IOException {
+        if (channel.read(buffer) < 0) return false;
+        heardNanos = System.nanoTime();
+        return true;
+    }
+
+    /** Returns when the channel has accepted the message. An interrupt does not end the wait, and stays set. */
+    public void write(byte[] message) throws IOException {
+        try {
+            send(() -> message).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof AttachProtocolException tooLong) throw tooLong;
+            if (e.getCause() instanceof IOException failed) throw new IOException(failed.getMessage(), failed);
+            throw e;
         }
     }
 
     /**
-     * Returns when the channel has accepted the message.
+     * Sends a message after all earlier ones, without waiting.
      *
-     * <p>Another thread does the writing. The calling thread may run user code and be interrupted at any time, and an
-     * interrupt during a write would close the channel. The caller keeps its interrupt flag.
+     * @param message encodes the message, on the thread that writes
+     * @return completes when the channel has accepted the message. Dependent stages must not block
      */
-    public void write(byte[] message) throws IOException {
-        if (message.length > MAX_MESSAGE_BYTES)
-            throw new AttachProtocolException(
-                    "a message of " + message.length + " bytes is too long, allowed are " + MAX_MESSAGE_BYTES);
-        ByteBuffer frame = frame(message);
-        Optional<IOException> failure = CompletableFuture.supplyAsync(
-                        () -> write(frame), Threads.virtual("attach-writer")::start)
-                .join();
-        if (failure.isPresent()) throw new IOException(failure.get().getMessage(), failure.get());
+    public CompletableFuture<Void> send(Supplier<byte[]> message) {
+        return writer.add(message);
     }
 
-    private static ByteBuffer frame(byte[] message) {
-        return ByteBuffer.allocate(Integer.BYTES + message.length)
-                .putInt(message.length)
-                .put(message)
-                .flip();
-    }
-
-    private Optional<IOException> write(ByteBuffer frame) {
-        writing.lock();
+    private void writeFully(ByteBuffer frames) throws IOException {
+        wroteNanos = System.nanoTime();
+        stuckable = true;
         try {
-            wroteNanos = System.nanoTime();
-            stuckable = true;
-            while (frame.hasRemaining()) {
-                channel.write(frame);
+            while (frames.hasRemaining()) {
+                channel.write(frames);
                 wroteNanos = System.nanoTime();
             }
-            return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(failed);
         } finally {
             stuckable = false;
-            writing.unlock();
         }
     }
 

@@ -394,10 +394,7 @@ final class ServedConnection {
         }
     }
 
-    /**
-     * Forwards a request to the directory. The answer is sent later on its own thread: the log may be slow to answer,
-     * and the other end slow to read.
-     */
+    /** Forwards a request to the directory, without waiting for its answer. */
     private void ask(long id, DirectoryRequest request) throws AttachProtocolException {
         String what = "The directory did not answer " + identity("sent a request to the directory");
         answerLater(id, directory.ask(request).thenApply(ToDriver.Replied::new), what);
@@ -427,7 +424,12 @@ final class ServedConnection {
     /** @param what begins the text of a failure */
     private void answerLater(long id, CompletionStage<ToDriver.Answer> answer, String what) {
         var _ = answer.exceptionally(failure -> failed(what, Failures.cause(failure)))
-                .thenAcceptAsync(ready -> deliver(id, ready), services.answers());
+                .thenCompose(ready -> connection.send(() -> AttachCodec.encode(id, ready)))
+                .exceptionally(failure -> {
+                    connection.fail("sending an answer failed: "
+                            + Failures.cause(failure).getMessage());
+                    return null;
+                });
     }
 
     /**
