@@ -67,6 +67,7 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
 
     /**
      * Starts the actor and returns at once. Calls can be made immediately; they wait until the actor is ready.
+     * A loop that starts thousands of actors is slowed down to the rate at which the cluster registers them.
      *
      * <p>Failure: {@code ActorException} if the name is taken, {@code CaptureException} if the factory captures
      * something that cannot be sent to another process. If the factory throws, the actor ends, and its calls fail with

@@ -6,6 +6,8 @@ import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.directory.RecordSize;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import java.util.function.Consumer;
  */
 final class DirectoryRequestQueue {
     /** Most requests in one entry. */
-    static final int REQUESTS_PER_ENTRY = 256;
+    static final int REQUESTS_PER_ENTRY = 1_024;
 
     /** Most bytes of requests in one entry, unless a single request is longer. An entry must fit into the log's buffers. */
     static final int BYTES_PER_ENTRY = 1 << 20;
@@ -32,10 +34,24 @@ final class DirectoryRequestQueue {
     /** Most waiting requests. Further ones are dropped; the agents repeat them. */
     static final int QUEUE_LIMIT = 20_000;
 
+    /** This many actors that are created one by one show that a program starts them in a loop. */
+    static final int SERIES = 16;
+
+    /** A longer pause between two creations ends a series. */
+    static final long SERIES_PAUSE_NANOS = 100_000_000;
+
+    /** Most reports of started actors that wait for the next creation of a series. */
+    private static final int MAX_WAITING_REPORTS = 8;
+
     private final DirectoryLeader decisions;
     private final Map<UUID, Asked> queue = new LinkedHashMap<>();
     private Map<UUID, Asked> underWay = Map.of();
     private boolean logging;
+
+    /** The number of entries with a single creation in the present series, up to {@link #SERIES}. */
+    private int series;
+
+    private long lastCreationNanos;
 
     private record Asked(DirectoryRequest request, Consumer<DirectoryReply> answer) {}
 
@@ -66,7 +82,8 @@ final class DirectoryRequestQueue {
     /** The next entry to log; empty while one is being logged, or if there is nothing to do. The caller must call {@link #logged} when the log has answered or failed. */
     Optional<Batch> next(ControlState state, long nowNanos) {
         if (logging) return Optional.empty();
-        Map<UUID, Asked> taken = take();
+        Map<UUID, Asked> taken = awaitsNextCreation(nowNanos) ? Map.of() : take();
+        countCreations(taken.values(), nowNanos);
         List<DirectoryEntry> steps = decisions.steps(
                 state, taken.values().stream().map(Asked::request).toList(), nowNanos);
         if (steps.isEmpty()) return Optional.empty();
@@ -75,6 +92,26 @@ final class DirectoryRequestQueue {
         return Optional.of(new Batch(
                 new ControlEntry.Directed(steps),
                 taken.values().stream().map(Asked::answer).toList()));
+    }
+
+    /**
+     * Whether the queue has only reports of started actors, and a creation will probably follow at once. An entry for the
+     * reports alone would delay that creation by a forced write. If none follows, the leader's tick logs them.
+     */
+    private boolean awaitsNextCreation(long nowNanos) {
+        return series >= SERIES
+                && nowNanos - lastCreationNanos < SERIES_PAUSE_NANOS
+                && queue.size() <= MAX_WAITING_REPORTS
+                && queue.values().stream().allMatch(one -> one.request() instanceof DirectoryRequest.ActorStarted);
+    }
+
+    private void countCreations(Collection<Asked> taken, long nowNanos) {
+        int creations = 0;
+        for (Asked one : taken) if (one.request() instanceof DirectoryRequest.CreateActor) creations++;
+        if (creations == 0) return;
+        boolean continues = creations == 1 && nowNanos - lastCreationNanos < SERIES_PAUSE_NANOS;
+        series = continues ? Math.min(series + 1, SERIES) : 1;
+        lastCreationNanos = nowNanos;
     }
 
     private Map<UUID, Asked> take() {
@@ -97,15 +134,15 @@ final class DirectoryRequestQueue {
     }
 
     /** Size of the parts of a request that can be long. */
-    private static long bytes(DirectoryRequest request) {
+    static long bytes(DirectoryRequest request) {
         return switch (request) {
-            case DirectoryRequest.CreateActor create -> create.creation().bytes().length;
+            case DirectoryRequest.CreateActor create -> create.creation().bytes().length + RecordSize.of(create.spec());
             case DirectoryRequest.SaveSnapshot save -> save.state().inlineBytes();
             case DirectoryRequest.ActorEnded ended -> ended.failure().bytes().length;
             case DirectoryRequest.CreateGroup create ->
                 64L * create.spec().bundles().size();
-            case DirectoryRequest.FindActor _,
-                    DirectoryRequest.LookUpActor _,
+            case DirectoryRequest.FindActor find -> find.name().length();
+            case DirectoryRequest.LookUpActor _,
                     DirectoryRequest.FetchCreation _,
                     DirectoryRequest.EndActor _,
                     DirectoryRequest.ActorStarted _,

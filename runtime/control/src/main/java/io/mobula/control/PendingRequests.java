@@ -3,6 +3,7 @@ package io.mobula.control;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.core.directory.DirectoryRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,15 +19,26 @@ import java.util.concurrent.TimeUnit;
 /**
  * A node's requests that the leader has not answered yet, oldest first. The agent repeats them until they are answered; the leader recognizes repetitions by their ids.
  *
- * <p>There can be thousands of requests to the directory at once. Only {@link #WINDOW} of them are sent at a time and the others wait here, because a heartbeat behind thousands of messages would
- * arrive too late, and the leader would declare the node dead.
+ * <p>There can be thousands of requests to the directory at once. Only a window of them is sent at a time and the others wait here, because a heartbeat behind thousands of messages would
+ * arrive too late, and the leader would declare the node dead. Other requests, such as the report of a death, neither wait for these nor share their limit.
  */
 final class PendingRequests {
-    /** Most pending requests. Further ones fail at once. */
+    /** Most pending requests of other kinds than those to the directory. Further ones fail at once. */
     static final int LIMIT = 10_000;
 
-    /** Most requests to the directory that are sent and not answered. */
-    static final int WINDOW = 128;
+    /** The same for requests to the directory. */
+    static final int DIRECTORY_LIMIT = 50_000;
+
+    /** The windows of all nodes together, unless that leaves each less than {@link #MIN_WINDOW}. */
+    private static final int CLUSTER_WINDOW = 4_096;
+
+    static final int MIN_WINDOW = 128;
+
+    /** A larger window lets more requests share a log entry. */
+    static final int MAX_WINDOW = 1_024;
+
+    /** Requests above this size count as long. */
+    private static final int SHORT_BYTES = 1_024;
 
     /** The wait before a repetition doubles after every second one, this many times. */
     private static final int MOST_DOUBLINGS = 3;
@@ -43,8 +55,14 @@ final class PendingRequests {
     /** Requests to the directory that wait for room in the window. */
     private final ArrayDeque<Pending> held = new ArrayDeque<>();
 
-    /** Requests to the directory that were sent and not answered. */
+    /** Pending requests to the directory. */
     private int directed;
+
+    /** Those of them that were sent. */
+    private int directedSent;
+
+    /** Those of the sent ones that are {@linkplain #isLong long}. At most {@link #MIN_WINDOW}, in any window. */
+    private int longSent;
 
     /** @param leaderAddresses the control nodes, for error messages */
     PendingRequests(String leaderAddresses) {
@@ -63,14 +81,16 @@ final class PendingRequests {
 
     /** Adds a request. If there are too many, fails it and returns false. */
     boolean add(Pending one) {
-        if (pending.size() >= LIMIT) {
-            String message = "Refused a request to the control node at " + leaderAddresses + ": " + LIMIT
+        int limit = isDirected(one) ? DIRECTORY_LIMIT : LIMIT;
+        if ((isDirected(one) ? directed : pending.size() - directed) >= limit) {
+            String message = "Refused a request to the control node at " + leaderAddresses + ": " + limit
                     + " requests are already waiting. Start the control node.";
             one.answer().completeExceptionally(new ConnectionException(ErrorCode.CONNECTION_REFUSED, message, null));
             return false;
         }
         pending.put(one.request(), one);
         (isDirected(one) ? held : prompt).add(one);
+        if (isDirected(one)) directed++;
         return true;
     }
 
@@ -82,18 +102,38 @@ final class PendingRequests {
     }
 
     private void forget(Pending one) {
-        if (sent.remove(one.request()) != null && isDirected(one)) directed--;
+        boolean wasSent = sent.remove(one.request()) != null;
+        if (!isDirected(one)) return;
+        directed--;
+        if (wasSent) countSent(one, -1);
     }
 
-    /** Returns the requests that were not sent yet, as far as the window allows, and records them as sent. */
-    List<Pending> fresh(long nowNanos) {
-        var fresh = new ArrayList<Pending>();
-        fresh.addAll(prompt);
+    private void countSent(Pending one, int change) {
+        directedSent += change;
+        if (isLong(one)) longSent += change;
+    }
+
+    /** Whether the request or its answer may be long. */
+    private static boolean isLong(Pending one) {
+        return one.ask() instanceof ToLeader.Ask.AskDirectory(DirectoryRequest request)
+                && (request instanceof DirectoryRequest.FetchCreation
+                        || DirectoryRequestQueue.bytes(request) > SHORT_BYTES);
+    }
+
+    /**
+     * Returns the requests that were not sent yet, as far as the window allows, and records them as sent.
+     *
+     * @param nodes the number of nodes in the cluster, which all send to one leader
+     */
+    List<Pending> fresh(int nodes, long nowNanos) {
+        var fresh = new ArrayList<Pending>(prompt);
         prompt.clear();
-        while (directed < WINDOW && !held.isEmpty()) {
+        int window = Math.clamp(CLUSTER_WINDOW / Math.max(1, nodes), MIN_WINDOW, MAX_WINDOW);
+        while (directedSent < window && !held.isEmpty()) {
+            if (longSent >= MIN_WINDOW && isLong(held.element())) break;
             Pending one = held.remove();
             if (!pending.containsKey(one.request())) continue; // expired
-            directed++;
+            countSent(one, 1);
             fresh.add(one);
         }
         for (Pending one : fresh) sent.put(one.request(), new Attempt(nowNanos, 0));
@@ -167,5 +207,7 @@ final class PendingRequests {
         prompt.clear();
         held.clear();
         directed = 0;
+        directedSent = 0;
+        longSent = 0;
     }
 }

@@ -105,7 +105,11 @@ final class RequestHandler {
 
     private void ask(Leadership leadership, ToLeader.Request request, DirectoryRequest asked, ActorRef<ToAgent> agent) {
         Consumer<DirectoryReply> answer = reply -> answer(request, agent, new ToAgent.Answer.Replied(reply));
-        if (leadership.state.directory().read(asked).isPresent()) {
+        Optional<DirectoryReply> read = leadership.state.directory().read(asked);
+        if (read.isPresent() && read.get() instanceof DirectoryReply.Creation) {
+            // The factory and the snapshot with which a life begins never change, so even a replaced leader knows them.
+            answer.accept(read.get());
+        } else if (read.isPresent()) {
             operators.confirmed(
                     leadership, () -> leadership.state.directory().read(asked).ifPresent(answer));
         } else {

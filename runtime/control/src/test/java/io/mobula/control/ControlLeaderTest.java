@@ -13,8 +13,13 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
+import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.directory.DirectoryReply;
+import io.mobula.core.directory.DirectoryRequest;
+import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.Opaque;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +146,41 @@ class ControlLeaderTest {
         assertEquals(
                 new ToAgent.Answer.Jobs(List.of()),
                 assertInstanceOf(ToAgent.Answered.class, answer()).answer());
+    }
+
+    @Test
+    void givesTheFactoryForThePresentLifeAtOnceButConfirmsThatALifeIsOver() {
+        found();
+        ProcessId worker = register();
+        send(1, startJob(worker));
+        commit();
+        answers();
+        ProcessId job = log.state().jobs().firstKey();
+        var id = new ActorId(1, 1);
+        var policy = new ActorSpec.Policy(0, 0, Integer.MAX_VALUE, false, 0);
+        var lanes = List.of(new ActorSpec.Lane("", 1));
+        var spec = new ActorSpec(
+                id, job, job, Optional.empty(), "default", "", "A", Demand.NONE, Optional.empty(), lanes, policy);
+        ask(worker, new DirectoryRequest.CreateActor(spec, Opaque.EMPTY));
+        commit();
+        assertInstanceOf(DirectoryReply.Found.class, reply());
+
+        ask(worker, new DirectoryRequest.FetchCreation(id, 1));
+        assertInstanceOf(DirectoryReply.Creation.class, reply());
+
+        ask(worker, new DirectoryRequest.FetchCreation(id, 2));
+        assertEquals(List.of(), answers());
+        log.completeConfirmations();
+        assertInstanceOf(DirectoryReply.Outdated.class, reply());
+    }
+
+    private void ask(ProcessId node, DirectoryRequest request) {
+        send(1, new ToLeader.Request(UUID.randomUUID(), CLUSTER, node, new ToLeader.Ask.AskDirectory(request)));
+    }
+
+    private DirectoryReply reply() {
+        var answered = assertInstanceOf(ToAgent.Answered.class, answer());
+        return assertInstanceOf(ToAgent.Answer.Replied.class, answered.answer()).reply();
     }
 
     @Test

@@ -30,6 +30,9 @@ public final class DirectoryAccess {
 
     private static final long LOOK_AGAIN_NANOS = 250_000_000;
 
+    /** Far below the number of open requests at which further ones are refused. */
+    private static final int MAX_STARTING = 2_048;
+
     private final DirectoryClient client;
     private final Timers timers;
     private final ActorRegistry actors;
@@ -78,6 +81,11 @@ public final class DirectoryAccess {
             }
             var _ = timers.after(pauseNanos, () -> ask(request, answer, Math.min(2 * pauseNanos, LONGEST_PAUSE_NANOS)));
         });
+    }
+
+    /** Whether so many new actors wait for the directory's answer that their creator should pause. */
+    public boolean isBacklogged() {
+        return starting.size() > MAX_STARTING;
     }
 
     /** Registers a new actor. Its calls may be made at once. */

@@ -53,11 +53,16 @@ final class ActorStart {
         return settings.policy().detached() ? request.askDetached(settings.remote()) : request.ask(settings.remote());
     }
 
-    /** Starts the actor. Waits for the directory only if the actor has a name, because the name may be taken. */
+    /** Starts the actor. Waits for the directory only if the actor has a name, which may be taken, or if many starts are unanswered. */
     <A> ActorHandle<A> start() {
         Entry entry = entry(factory.answerType().getName());
         CompletableFuture<DirectoryReply> answer = entry.register();
-        if (settings.name().isEmpty()) return entry.handle();
+        if (settings.name().isEmpty()) {
+            // A failure reaches the user through the actor's calls, as it does without the wait.
+            if (runtime.process().directory().isBacklogged())
+                answered(answer.exceptionally(_ -> new DirectoryReply.Done()), entry.spec);
+            return entry.handle();
+        }
         if (answered(answer, entry.spec) instanceof DirectoryReply.NameTaken(ActorRecord by)) throw taken(by);
         return entry.started();
     }

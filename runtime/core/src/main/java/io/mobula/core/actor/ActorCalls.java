@@ -8,8 +8,10 @@ import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.RepeatState;
 import io.mobula.core.owner.Shape;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Sends this process's calls to actors: in their order, to the process that the directory names, and again after a restart. {@link io.mobula.core.owner.OwnerTasks} keeps each call as a task.
@@ -20,10 +22,16 @@ public final class ActorCalls {
     /** Maximum number of dead actors to remember without open calls. A later call to a forgotten one asks the directory. */
     private static final int REMEMBERED_DEAD = 10_000;
 
+    /** With more actors than these starting, a host probably hears of a new one later than its callers do. */
+    static final int FEW_STARTING = 64;
+
     private final Map<ActorId, CalledActor> actors = new HashMap<>();
     private final LinkedHashMap<ActorId, CalledActor> ended = new LinkedHashMap<>();
     private final DeadProcesses dead = new DeadProcesses();
     private final CallEffects out;
+
+    /** The actors that have a host, which has not reported their start yet. */
+    private final Set<ActorId> starting = new HashSet<>();
 
     public ActorCalls(CallEffects out) {
         this.out = out;
@@ -34,11 +42,14 @@ public final class ActorCalls {
             case CallEvent.Learned(ActorRecord record) -> {
                 CalledActor actor = actor(record.id());
                 if (!actor.learn(record)) return;
+                if (!(record.state() instanceof ActorRecord.Placed)) starting.remove(actor.id);
+                else if (starting.add(actor.id) && starting.size() > FEW_STARTING) actor.awaitStart(out);
                 settle(actor);
             }
             case CallEvent.Forgotten(ActorId id) -> {
                 CalledActor actor = actor(id);
                 actor.forget();
+                starting.remove(id);
                 settle(actor);
             }
             case CallEvent.Queued(OwnedTask task, RepeatState repeat) -> {

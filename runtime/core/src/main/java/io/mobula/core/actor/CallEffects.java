@@ -17,4 +17,7 @@ public interface CallEffects extends MessageSender {
 
     /** Reports {@link CallEvent.RecheckDue} after a pause. The pause grows with {@code bounces}, the number of refusals in a row, starting at 1. */
     void recheckLater(ActorId actor, int bounces);
+
+    /** Sends {@link CallEvent.RecheckDue} after a pause in which a host usually hears of a new actor, also a busy one. */
+    void recheckAfterStart(ActorId actor);
 }

@@ -150,7 +150,9 @@ final class CallLane {
     }
 
     int waiting() {
-        return returned.size() + early().size();
+        int waiting = returned.size();
+        for (Object call : fresh.values()) if (call instanceof OwnedTask) waiting++;
+        return waiting;
     }
 
     int sentCount() {

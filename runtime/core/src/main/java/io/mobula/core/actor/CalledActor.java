@@ -25,7 +25,7 @@ final class CalledActor {
     private @Nullable Binding target;
 
     private boolean forgotten;
-    /** True after the actor was not where the directory said. Nothing is sent until the directory sends a new state or a pause is over. */
+    /** True after the actor was not where the directory said, or while it is probably not there yet. Nothing is sent until the directory sends a new state or a pause is over. */
     private boolean doubted;
 
     /** The last life whose host has reported its end, which the directory may not know yet; -1 if there is none. */
@@ -72,6 +72,13 @@ final class CalledActor {
         out.recheckLater(id, bounces);
     }
 
+    /** Holds back the waiting calls, which would probably bounce, until the actor has started or a pause is over. */
+    void awaitStart(CallEffects out) {
+        if (isIdle()) return;
+        doubted = true;
+        out.recheckAfterStart(id);
+    }
+
     void lifeEnded(int epoch) {
         endedEpoch = Math.max(endedEpoch, epoch);
     }
@@ -92,7 +99,8 @@ final class CalledActor {
     }
 
     boolean isIdle() {
-        return lanes.stream().allMatch(lane -> lane.waiting() == 0 && lane.sentCount() == 0);
+        for (CallLane lane : lanes) if (lane.waiting() > 0 || lane.sentCount() > 0) return false;
+        return true;
     }
 
     /** Sends the actor's waiting calls or fails them, depending on its state. */

@@ -46,7 +46,9 @@ public final class DirectoryLeader {
         Directory updated = state.directory();
         for (DirectoryRequest request : asked) {
             var step = new DirectoryEntry.Asked(request);
-            updated = updated.apply(step, cluster).directory();
+            // The start of a life changes nothing that decisions depend on.
+            if (!(request instanceof DirectoryRequest.ActorStarted))
+                updated = updated.apply(step, cluster).directory();
             steps.add(step);
         }
         Decisions decisions = DirectoryDecisions.decide(

@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class DirectoryDecisions {
     /** Maximum number of placements in one pass, which keeps log entries small. The next pass continues. */
-    static final int PER_PASS = 256;
+    static final int PER_PASS = 1_024;
 
     private static final String AGAIN = "; it had a node before, and waits until one like it is back";
 

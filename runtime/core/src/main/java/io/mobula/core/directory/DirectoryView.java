@@ -87,14 +87,12 @@ public record DirectoryView(
         var changedGroups = new ArrayList<GroupRecord>();
         long bytes = 0;
         for (var change : changes.tailMap(known, false).entrySet()) {
-            Subject subject = change.getValue();
-            bytes += RecordSize.of(this, subject);
+            ActorRecord actor = change.getValue() instanceof Subject.OfActor(ActorId id) ? actors.get(id) : null;
+            bytes += actor != null ? RecordSize.of(actor) : RecordSize.of(this, change.getValue());
             if (bytes > limitBytes && !(changedActors.isEmpty() && changedGroups.isEmpty()))
                 return new DirectoryChange(known, change.getKey() - 1, changedActors, changedGroups);
-            switch (subject) {
-                case Subject.OfActor(ActorId id) -> changedActors.add(actors.get(id));
-                case Subject.OfGroup(GroupId id) -> changedGroups.add(groups.get(id));
-            }
+            if (actor != null) changedActors.add(actor);
+            else if (change.getValue() instanceof Subject.OfGroup(GroupId id)) changedGroups.add(groups.get(id));
         }
         return new DirectoryChange(known, last, changedActors, changedGroups);
     }
@@ -137,9 +135,9 @@ public record DirectoryView(
         ActorRecord before = actors.get(actor.id());
         if (before != null && before.version() >= actor.version()) return this;
         var subject = new Subject.OfActor(actor.id());
-        DirectoryView rest = before == null ? this : unlisted(subject);
+        DirectoryView rest = before == null ? this : unlisted(subject, Summary.of(before));
         return rest.holding(actors.plus(actor.id(), actor), groups)
-                .listed(subject, changed)
+                .listed(subject, Summary.of(actor), changed)
                 .forgetting();
     }
 
@@ -147,9 +145,9 @@ public record DirectoryView(
         GroupRecord before = groups.get(group.id());
         if (before != null && before.version() >= group.version()) return this;
         var subject = new Subject.OfGroup(group.id());
-        DirectoryView rest = before == null ? this : unlisted(subject);
+        DirectoryView rest = before == null ? this : unlisted(subject, Summary.of(before));
         return rest.holding(actors, groups.plus(group.id(), group))
-                .listed(subject, changed)
+                .listed(subject, Summary.of(group), changed)
                 .forgetting();
     }
 
@@ -157,40 +155,47 @@ public record DirectoryView(
         return new DirectoryView(version, newActors, newGroups, byVersion, byJob, merged, dead, deadBytes);
     }
 
-    /** The parts of a record that the indexes need. */
-    private record Summary(ProcessId job, long version, boolean ended) {}
+    /**
+     * The parts of a record that the indexes need.
+     *
+     * @param deadBytes the record's size if it has ended, else 0
+     */
+    private record Summary(ProcessId job, long version, boolean ended, long deadBytes) {
+        static Summary of(ActorRecord actor) {
+            boolean ended = actor.isDead();
+            return new Summary(actor.spec().job(), actor.version(), ended, ended ? RecordSize.of(actor) : 0);
+        }
+
+        static Summary of(GroupRecord group) {
+            boolean ended = group.isRemoved();
+            return new Summary(group.spec().job(), group.version(), ended, ended ? RecordSize.of(group) : 0);
+        }
+    }
 
     private Summary summary(Subject subject) {
         return switch (subject) {
-            case Subject.OfActor(ActorId id) -> {
-                ActorRecord actor = actors.get(id);
-                yield new Summary(actor.spec().job(), actor.version(), actor.isDead());
-            }
-            case Subject.OfGroup(GroupId id) -> {
-                GroupRecord group = groups.get(id);
-                yield new Summary(group.spec().job(), group.version(), group.isRemoved());
-            }
+            case Subject.OfActor(ActorId id) -> Summary.of(actors.get(id));
+            case Subject.OfGroup(GroupId id) -> Summary.of(groups.get(id));
         };
     }
 
     /** Adds the subject's record to the indexes. */
-    private DirectoryView listed(Subject subject, long changed) {
-        Summary record = summary(subject);
+    private DirectoryView listed(Subject subject, Summary record, long changed) {
+        Long key = changed; // one object for all indexes
         return new DirectoryView(
                 Math.max(version, changed),
                 actors,
                 groups,
-                byVersion.plus(changed, subject),
-                byJob.plus(record.job(), changesOf(record.job()).plus(changed, subject)),
-                changed == record.version() ? merged : merged.plus(subject, changed),
-                record.ended() ? dead.plus(changed, subject) : dead,
-                record.ended() ? deadBytes + RecordSize.of(this, subject) : deadBytes);
+                byVersion.plus(key, subject),
+                byJob.plus(record.job(), changesOf(record.job()).plus(key, subject)),
+                changed == record.version() ? merged : merged.plus(subject, key),
+                record.ended() ? dead.plus(key, subject) : dead,
+                deadBytes + record.deadBytes());
     }
 
     /** Removes the subject's record from the indexes. */
-    private DirectoryView unlisted(Subject subject) {
-        Summary record = summary(subject);
-        long changed = merged.getOrDefault(subject, record.version());
+    private DirectoryView unlisted(Subject subject, Summary record) {
+        Long changed = merged.getOrDefault(subject, record.version());
         TreePMap<Long, Subject> rest = changesOf(record.job()).minus(changed);
         return new DirectoryView(
                 version,
@@ -199,15 +204,15 @@ public record DirectoryView(
                 byVersion.minus(changed),
                 rest.isEmpty() ? byJob.minus(record.job()) : byJob.plus(record.job(), rest),
                 merged.minus(subject),
-                dead.minus(changed),
-                record.ended() ? deadBytes - RecordSize.of(this, subject) : deadBytes);
+                record.ended() ? dead.minus(changed) : dead,
+                deadBytes - record.deadBytes());
     }
 
     private DirectoryView forgetting() {
         var now = this;
         while (now.dead.size() > TOMBSTONES || (now.deadBytes > TOMBSTONE_BYTES && now.dead.size() > 1)) {
             Subject subject = now.dead.firstEntry().getValue();
-            now = now.unlisted(subject)
+            now = now.unlisted(subject, now.summary(subject))
                     .holding(
                             subject instanceof Subject.OfActor(ActorId id) ? now.actors.minus(id) : now.actors,
                             subject instanceof Subject.OfGroup(GroupId id) ? now.groups.minus(id) : now.groups);

@@ -3,7 +3,7 @@ package io.mobula.core.directory;
 import io.mobula.core.message.Demand;
 
 /** Estimates the size of a record in memory and in messages. */
-final class RecordSize {
+public final class RecordSize {
     /** Ids, numbers and object overhead. */
     private static final long FIXED_BYTES = 128;
 
@@ -18,8 +18,7 @@ final class RecordSize {
         };
     }
 
-    static long of(ActorRecord actor) {
-        ActorSpec spec = actor.spec();
+    public static long of(ActorSpec spec) {
         long bytes = FIXED_BYTES
                 + spec.namespace().length()
                 + spec.name().length()
@@ -27,7 +26,11 @@ final class RecordSize {
         bytes += of(spec.demand());
         for (ActorSpec.Lane lane : spec.lanes())
             bytes += PER_ITEM_BYTES + lane.name().length();
-        return bytes
+        return bytes;
+    }
+
+    static long of(ActorRecord actor) {
+        return of(actor.spec())
                 + switch (actor.state()) {
                     case ActorRecord.Waiting waiting -> waiting.why().length();
                     case ActorRecord.Placed _, ActorRecord.Alive _ -> 0;

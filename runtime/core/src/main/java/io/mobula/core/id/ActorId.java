@@ -1,5 +1,7 @@
 package io.mobula.core.id;
 
+import java.util.HexFormat;
+
 /**
  * Identifies an actor across all its restarts. Like a task's id, it is a hash of the parent, the index among the
  * parent's children, and the code.
@@ -14,6 +16,6 @@ public record ActorId(long high, long low) implements Comparable<ActorId> {
     /** 16 hex digits: enough to tell actors of one cluster apart. */
     @Override
     public String toString() {
-        return "actor-%016x".formatted(high);
+        return "actor-" + HexFormat.of().toHexDigits(high);
     }
 }

@@ -13,6 +13,7 @@ import io.mobula.core.owner.TaskEvent;
  */
 final class CallRouter extends Router implements CallEffects {
     private static final long FIRST_PAUSE_NANOS = 2_000_000;
+    private static final long START_PAUSE_NANOS = 1_000_000_000;
     private static final int MOST_DOUBLINGS = 6;
 
     CallRouter(ProcessCore core, ProcessEffects effects) {
@@ -27,6 +28,11 @@ final class CallRouter extends Router implements CallEffects {
     @Override
     public void giveUp(OwnedTask task, Failure failure) {
         core.tasks.of(task.number).accept(new TaskEvent.GivenUp(task.number, failure));
+    }
+
+    @Override
+    public void recheckAfterStart(ActorId actor) {
+        effects.recheckLater(actor, START_PAUSE_NANOS);
     }
 
     @Override

@@ -84,6 +84,11 @@ class ActorCallsTest {
         }
 
         @Override
+        public void recheckAfterStart(ActorId actor) {
+            orders.add("recheck after start");
+        }
+
+        @Override
         public void lookUp(ActorId actor) {
             orders.add("look up");
         }
@@ -309,5 +314,54 @@ class ActorCallsTest {
         orders.clear();
         answered(1);
         expect("assign 1025 to node-1.1");
+    }
+
+    private void othersAre(ActorRecord.State state) {
+        ActorSpec like = record(0, 1, state).spec();
+        for (int i = 0; i < ActorCalls.FEW_STARTING; i++) {
+            var spec = new ActorSpec(
+                    new ActorId(2, i),
+                    SELF,
+                    SELF,
+                    Optional.empty(),
+                    "default",
+                    "",
+                    "A",
+                    Demand.NONE,
+                    Optional.empty(),
+                    like.lanes(),
+                    like.policy());
+            calls.handle(new CallEvent.Learned(new ActorRecord(spec, ++version, 1, state)));
+        }
+    }
+
+    @Test
+    void whileManyActorsStartACallWaitsForTheStartOfItsActor() {
+        othersAre(new ActorRecord.Placed(ONE));
+        queued(1);
+        learned(1, new ActorRecord.Placed(ONE));
+        queued(2);
+        expect("look up", "recheck after start");
+        learned(1, new ActorRecord.Alive(ONE));
+        expect("bind reads 4 life 1 at node-1.1", "assign 1 to node-1.1", "assign 2 to node-1.1");
+    }
+
+    @Test
+    void aCallDoesNotDependOnTheNewsOfTheStart() {
+        othersAre(new ActorRecord.Placed(ONE));
+        queued(1);
+        learned(1, new ActorRecord.Placed(ONE));
+        orders.clear();
+        calls.handle(new CallEvent.RecheckDue(ACTOR));
+        expect("bind reads 4 life 1 at node-1.1", "assign 1 to node-1.1");
+    }
+
+    @Test
+    void actorsThatHaveStartedHoldNoCallBack() {
+        othersAre(new ActorRecord.Placed(ONE));
+        othersAre(new ActorRecord.Alive(ONE));
+        queued(1);
+        learned(1, new ActorRecord.Placed(ONE));
+        expect("look up", "bind reads 4 life 1 at node-1.1", "assign 1 to node-1.1");
     }
 }

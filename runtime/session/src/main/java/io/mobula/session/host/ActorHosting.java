@@ -15,8 +15,10 @@ import io.mobula.core.process.Port;
 import io.mobula.process.ActorHost;
 import io.mobula.process.LocalProcess;
 import io.mobula.system.LazyLogger;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /** The actors that live in this process. */
@@ -28,8 +30,8 @@ public final class ActorHosting implements ActorHost {
     private final LocalProcess process;
     private final JobRuntimes runtimes;
     private final String node;
-    /** The actors that were started here and are not dropped and closed yet. */
-    private final ConcurrentHashMap<HostedActor, ActorInstance> lives = new ConcurrentHashMap<>();
+    /** The lives that were started here and are not dropped and closed yet. One may still close while the actor's next one runs. */
+    private final ConcurrentHashMap<ActorId, List<ActorInstance>> lives = new ConcurrentHashMap<>();
 
     private final DeadProcesses dead = new DeadProcesses();
 
@@ -56,7 +58,10 @@ public final class ActorHosting implements ActorHost {
     public void make(HostedActor actor) {
         var life = new ActorInstance(actor, this);
         actor.shell = life;
-        lives.put(actor, life);
+        lives.merge(
+                actor.spec.id(),
+                List.of(life),
+                (earlier, _) -> Stream.concat(earlier.stream(), Stream.of(life)).toList());
         var fetch = new DirectoryRequest.FetchCreation(actor.spec.id(), actor.epoch);
         Port<HostEvent> host = process.core().host();
         var _ = process.directory().askForLong(fetch).thenAccept(reply -> {
@@ -73,10 +78,7 @@ public final class ActorHosting implements ActorHost {
 
     @Override
     public void actorDied(ActorId actor) {
-        if (lives.isEmpty()) return;
-        lives.forEach((hosted, life) -> {
-            if (hosted.spec.id().equals(actor)) life.actorDied();
-        });
+        for (ActorInstance life : lives.getOrDefault(actor, List.of())) life.actorDied();
     }
 
     @Override
@@ -92,7 +94,7 @@ public final class ActorHosting implements ActorHost {
     @Override
     public void callerDied(ProcessId process) {
         dead.add(process);
-        lives.values().forEach(life -> life.callerDied(process));
+        for (List<ActorInstance> ofActor : lives.values()) ofActor.forEach(life -> life.callerDied(process));
     }
 
     /** Whether this caller of an earlier life has died. If it is not known to, {@link #callerDied} tells of its death. */
@@ -104,10 +106,13 @@ public final class ActorHosting implements ActorHost {
 
     @Override
     public void drop(HostedActor actor) {
-        ActorInstance life = lives.get(actor);
-        if (life == null) return;
+        if (!(actor.shell instanceof ActorInstance life)) return;
         life.drop(() -> {
-            lives.remove(actor);
+            lives.computeIfPresent(actor.spec.id(), (_, all) -> {
+                List<ActorInstance> rest =
+                        all.stream().filter(other -> other != life).toList();
+                return rest.isEmpty() ? null : rest;
+            });
             if (actor.gpuUnits() > 0) process.core().host().accept(new HostEvent.ActorDropped(actor));
         });
     }
@@ -116,9 +121,7 @@ public final class ActorHosting implements ActorHost {
     public void awaitDropped() {
         long end = System.nanoTime() + DROP_LIMIT_NANOS;
         while (!lives.isEmpty() && System.nanoTime() < end) LockSupport.parkNanos(this, LOOK_NANOS);
-        lives.keySet()
-                .forEach(left ->
-                        LOG.warn("{} is still in a call or in close(); no longer waiting for it", left.spec.id()));
+        lives.keySet().forEach(left -> LOG.warn("{} is still in a call or in close(); no longer waiting for it", left));
     }
 
     /** Called when the record of a task hosted here is removed. */
