@@ -8,13 +8,9 @@ import java.util.List;
 
 /** Measures how fast actors start on a new node: many at once, and one after the other by name. */
 final class ActorStarts {
-    static final Benchmark FIRST = new Benchmark(
-            "actor starts, new program", Unit.PER_SECOND, "actor started and called, 10,000 at once (Ray: 20)");
-    static final Benchmark WARM =
-            new Benchmark("actor starts, warm", Unit.PER_SECOND, "the same in the program's fourth round");
-    static final Benchmark NAMED = new Benchmark(
-            "actor starts by name", Unit.MILLISECONDS, "`getOrStart` of a new name and a call, one at a time");
-    static final List<Benchmark> ALL = List.of(FIRST, WARM, NAMED);
+    static final String FIRST = "actor starts, new program";
+    static final String WARM = "actor starts, warm";
+    static final String NAMED = "actor starts by name";
 
     private static final int AT_ONCE = 10_000;
     private static final int ROUNDS = 4;
@@ -30,11 +26,11 @@ final class ActorStarts {
             for (int round = 1; round <= ROUNDS; round++) {
                 IdleWait.await(parent);
                 double perSecond = atOnce(mobula);
-                if (round == 1) Results.report(FIRST.name(), perSecond);
-                if (round == ROUNDS) Results.report(WARM.name(), perSecond);
+                if (round == 1) Results.report(FIRST, perSecond);
+                if (round == ROUNDS) Results.report(WARM, perSecond);
             }
             IdleWait.await(parent);
-            Results.report(NAMED.name(), millisPerName(mobula));
+            Results.report(NAMED, millisPerName(mobula));
         }
     }
 

@@ -56,8 +56,14 @@ record Benchmark(String name, Unit unit, String description) {
             rate("n:n async-actor calls async", "the same by each of 4 tasks to n actors"),
             rate("placement group create/removal", "group of one bundle, 100 at once"));
 
+    static final List<Benchmark> ACTOR_STARTS = List.of(
+            rate(ActorStarts.FIRST, "actor started and called, 10,000 at once (Ray: 20)"),
+            rate(ActorStarts.WARM, "the same in the program's fourth round"),
+            new Benchmark(
+                    ActorStarts.NAMED, Unit.MILLISECONDS, "`getOrStart` of a new name and a call, one at a time"));
+
     static final List<Benchmark> BESIDE_RAY = Stream.concat(
-                    Stream.concat(MICRO.stream(), ActorStarts.ALL.stream()),
+                    Stream.concat(MICRO.stream(), ACTOR_STARTS.stream()),
                     Stream.of(
                             gigabytes(
                                     FRESH, "10 arrays of 100 MB, all kept, into memory that the store has never used"),

@@ -10,7 +10,7 @@ interface MeasuredSystem {
     /** Runs the selected ones of Ray's microbenchmarks. */
     void micro(Selection selection, Timing timing, Results results) throws IOException, InterruptedException;
 
-    /** Measures {@link ActorStarts#ALL} once, on a new node. */
+    /** Measures {@link Benchmark#ACTOR_STARTS} once, on a new node. */
     void actorStarts(Results results) throws IOException, InterruptedException;
 
     /** Measures {@value Benchmark#FRESH} and {@value Benchmark#USED}. */

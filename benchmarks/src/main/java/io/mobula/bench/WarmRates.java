@@ -123,7 +123,7 @@ final class WarmRates {
         var results = new Results(system.name(), role, System.err);
         if (hasAny(Benchmark.MICRO))
             attempt("microbenchmarks", results, () -> system.micro(options.selection(), timing, results));
-        if (hasAny(ActorStarts.ALL))
+        if (hasAny(Benchmark.ACTOR_STARTS))
             attempt("actor starts", results, () -> {
                 for (int i = 0; i < timing.starts(); i++) system.actorStarts(results);
             });
