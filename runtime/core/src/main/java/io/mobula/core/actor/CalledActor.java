@@ -24,7 +24,7 @@ final class CalledActor {
     private @Nullable Binding target;
 
     private boolean forgotten;
-    /** True after the actor was not where the directory said. Nothing is sent until the directory sends a new state or a pause is over. */
+    /** True after the actor was not where the directory said, or while it is probably not there yet. Nothing is sent until the directory sends a new state or a pause is over. */
     private boolean doubted;
 
     /** The last life whose host has reported its end, which the directory may not know yet. */
@@ -67,6 +67,13 @@ final class CalledActor {
         out.recheckLater(id, bounces);
     }
 
+    /** Holds back the waiting calls, which would probably bounce, until the actor has started or a pause is over. */
+    void awaitStart(CallEffects out) {
+        if (isIdle()) return;
+        doubted = true;
+        out.recheckAfterStart(id);
+    }
+
     void lifeEnded(Binding life) {
         if (!life.isNotAfter(ended)) ended = life;
     }
@@ -87,7 +94,8 @@ final class CalledActor {
     }
 
     boolean isIdle() {
-        return lanes.stream().allMatch(lane -> lane.waiting() == 0 && lane.sentCount() == 0);
+        for (CallLane lane : lanes) if (lane.waiting() > 0 || lane.sentCount() > 0) return false;
+        return true;
     }
 
     /** Sends the actor's waiting calls or fails them, depending on its state. */
