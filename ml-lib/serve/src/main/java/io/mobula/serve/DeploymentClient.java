@@ -190,7 +190,7 @@ final class DeploymentClient {
 
     /** Accepts an HTTP request. If the deployment is not ready, it is refused at once, so that a load balancer can send it elsewhere. */
     PendingRequest submitHttp(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
-        var request = new PendingRequest(item, group, demands.version(), span);
+        var request = new PendingRequest(item, group, demands, span);
         if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
         else withLock(now -> core.arrived(request.ticket(), now));
         accepted(request, group, demands.limit(facts.limits().timeout()));
@@ -198,10 +198,10 @@ final class DeploymentClient {
     }
 
     /** Accepts a request that also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
-    PendingRequest submit(Object item, BatchGroup group, Optional<Duration> timeout) {
-        var request = new PendingRequest(item, group, Optional.empty(), tracer.current());
+    PendingRequest submit(Object item, BatchGroup group, Demands demands) {
+        var request = new PendingRequest(item, group, demands, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
-        accepted(request, group, timeout.orElse(facts.limits().timeout()));
+        accepted(request, group, demands.timeout().orElse(facts.limits().timeout()));
         return request;
     }
 
@@ -210,8 +210,9 @@ final class DeploymentClient {
         Optional<ScalingRule> scaling = facts.rules().scaling();
         if (scaling.isPresent()) load.measure(request.answer(), scaling.get(), hasReplicas);
         Shadow copies = shadow;
-        if (copies != null && ThreadLocalRandom.current().nextInt(100) < copies.percent) {
-            var _ = copies.client.submitHttp(request.itemForShadow(), group, Demands.NONE, request.span());
+        if (copies != null && request.ticket().isInShare(copies.percent, ThreadLocalRandom.current())) {
+            Demands sameKey = Demands.NONE.withKey(request.ticket().key());
+            var _ = copies.client.submitHttp(request.itemForShadow(), group, sameKey, request.span());
         }
     }
 

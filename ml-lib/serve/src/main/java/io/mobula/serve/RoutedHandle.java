@@ -11,6 +11,7 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Body;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.PendingRequest;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +48,7 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
     @Override
     public <R extends @Nullable Object> ObjectRef<R> call(ActorCall<? super A, ? extends R> call) {
         DeploymentClient deployment = deployment();
-        return ref(deployment, deployment.submit(call, CALLS, limit));
+        return ref(deployment, deployment.submit(call, CALLS, demands()));
     }
 
     @Override
@@ -62,7 +63,11 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
         DeploymentClient deployment = deployment();
         var kind = new CallKind.HandleBatch(
                 body.code(), (Route<Object, List<Object>, List<Object>>) (Route<?, ?, ?>) method, deployment.repeat());
-        return ref(deployment, deployment.submit(item, deployment.batched(kind), limit));
+        return ref(deployment, deployment.submit(item, deployment.batched(kind), demands()));
+    }
+
+    private Demands demands() {
+        return new Demands(Optional.empty(), limit);
     }
 
     @SuppressWarnings("unchecked") // the answer is the call's

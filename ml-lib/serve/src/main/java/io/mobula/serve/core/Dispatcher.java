@@ -2,7 +2,6 @@ package io.mobula.serve.core;
 
 import io.mobula.serve.core.DispatchEffects.Refusal;
 import io.mobula.serve.core.Ticket.Place;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when and to which replica the requests of one deployment go. It limits the queue, builds batches, chooses replicas, and sends requests again after a replica was lost.
  *
- * <p>Only the calls of this process count. A canary gets a random share of the requests. If it loses one, or has no usable replica, the other replicas answer. A request that names a version of the model goes only to replicas of that version.
+ * <p>Only the calls of this process count. A canary gets a random share of the requests. If it loses one, or has no usable replica, the other replicas answer. A request that names a version of the model goes only to replicas of that version. If a request has a key, the key decides between the canary and the others, and {@link KeyAffinity} chooses the replica.
  *
- * <p>Cost: O(1) for each request while replicas are free and only one group has waiting requests; otherwise O(number of waiting groups).
+ * <p>Cost: O(1) for each request while replicas are free and only one group has waiting requests; otherwise O(number of waiting groups). A key adds O(number of replicas).
  *
  * <p>Thread safety: none; the owner must guard it with a lock.
  */
@@ -28,6 +27,8 @@ public final class Dispatcher<T> {
     private static final long AVOID_NANOS = 2_000_000_000L;
     /** The largest number of calls for one request. It also counts calls that a draining replica refused, which {@code retries} does not limit. */
     private static final int MOST_CALLS = 32;
+    /** With this many queues, the empty ones are dropped. A group may belong to one key, so there is no limit to the groups. */
+    private static final int MAX_QUEUES = 4_096;
 
     /**
      * The limits of a deployment.
@@ -49,7 +50,8 @@ public final class Dispatcher<T> {
         public static final Canary NONE = new Canary(List.of(), 0);
     }
 
-    private record QueueKey(BatchGroup group, TargetPool pool) {}
+    private record QueueKey(
+            BatchGroup group, TargetPool pool, @Nullable Target preferred) {}
 
     /** Whether the requests of a lost call may have run. */
     public enum Loss {
@@ -72,7 +74,7 @@ public final class Dispatcher<T> {
     private final SilentReplicas silentReplicas = new SilentReplicas();
     private final Map<QueueKey, RequestQueue<T>> queues = new HashMap<>();
 
-    /** The queues that are not empty. */
+    /** The queues that are not empty, in the order of their turns. */
     private final Set<RequestQueue<T>> waiting = new LinkedHashSet<>();
 
     private int waitingCount;
@@ -119,28 +121,37 @@ public final class Dispatcher<T> {
         versions.forEach((version, ids) -> byVersion
                 .computeIfAbsent(version, _ -> new SplitPools(random))
                 .setToPartOf(anyVersion, target -> ids.contains(target.id)));
-        moveRequestsWithoutReplicas();
-        queues.keySet()
-                .removeIf(key -> !anyVersion.has(key.pool)
-                        && byVersion.values().stream().noneMatch(pools -> pools.has(key.pool)));
+        moveRequestsWithoutReplicas(nowNanos);
+        queues.keySet().removeIf(this::isGone);
         send(nowNanos);
     }
 
-    private void moveRequestsWithoutReplicas() {
+    private boolean isGone(QueueKey key) {
+        if (key.preferred != null && !key.pool.targets().contains(key.preferred)) return true;
+        return !anyVersion.has(key.pool) && byVersion.values().stream().noneMatch(pools -> pools.has(key.pool));
+    }
+
+    private void moveRequestsWithoutReplicas(long nowNanos) {
         for (RequestQueue<T> queue : List.copyOf(waiting)) {
-            if (!queue.pool.targets().isEmpty()) continue;
+            if (!queue.isOutdated()) continue;
             for (Ticket<T> ticket : List.copyOf(queue.tickets).reversed()) {
                 leave(ticket);
-                waitFirst(ticket);
+                waitFirst(ticket, nowNanos);
             }
         }
     }
 
-    /** Puts a request that has waited before at the head of its usual queue. */
-    private void waitFirst(Ticket<T> ticket) {
+    /** Puts a request that has waited before at the head of a queue. It returns to a canary only because of its key, and only if it cannot have caused a loss. */
+    private void waitFirst(Ticket<T> ticket, long nowNanos) {
         SplitPools pools = pools(ticket);
-        if (pools == null) refuse(ticket, Refusal.VERSION_GONE);
-        else enter(queue(ticket.group, pools.usual()), ticket).addFirst(ticket);
+        if (pools == null) {
+            refuse(ticket, Refusal.VERSION_GONE);
+            return;
+        }
+        boolean keepsSide = ticket.key.isPresent() && ticket.mayHaveRun == 0;
+        RequestQueue<T> queue = queue(ticket, keepsSide ? side(ticket, pools, nowNanos) : pools.usual(), nowNanos);
+        queue.tickets.addFirst(ticket);
+        entered(queue, ticket);
     }
 
     /** Null if the request names a version that does not serve. */
@@ -192,23 +203,25 @@ public final class Dispatcher<T> {
 
     private @Nullable TargetPool choosePool(Ticket<T> ticket, long nowNanos) {
         SplitPools pools = pools(ticket);
-        if (pools == null) return null;
-        return canaryPercent > 0 && random.nextInt(100) < canaryPercent
-                ? pools.canaryIfUsable(nowNanos)
-                : pools.usual();
+        return pools == null ? null : side(ticket, pools, nowNanos);
+    }
+
+    private TargetPool side(Ticket<T> ticket, SplitPools pools, long nowNanos) {
+        return ticket.isInShare(canaryPercent, random) ? pools.canaryIfUsable(nowNanos) : pools.usual();
     }
 
     private void accept(Ticket<T> ticket, TargetPool pool, long nowNanos) {
-        RequestQueue<T> queue = queue(ticket.group, pool);
+        RequestQueue<T> queue = queue(ticket, pool, nowNanos);
         if (ticket.group.max() == 1 && waitingCount == 0) {
-            Target target = pool.pick(ticket.group, limits.maxOngoing(), nowNanos);
+            Target target = queue.pick(limits.maxOngoing(), nowNanos);
             if (target != null) {
                 call(target, queue, List.of(ticket), nowNanos);
                 return;
             }
         }
         ticket.sinceNanos = nowNanos;
-        enter(queue, ticket).addLast(ticket);
+        queue.tickets.addLast(ticket);
+        entered(queue, ticket);
         send(nowNanos);
         if (waitingCount > limits.maxQueued() && ticket.place == Place.WAITING) {
             leave(ticket);
@@ -251,7 +264,7 @@ public final class Dispatcher<T> {
             return;
         }
         ticket.sinceNanos = nowNanos;
-        waitFirst(ticket);
+        waitFirst(ticket, nowNanos);
     }
 
     /** Removes a request whose answer is no longer needed. */
@@ -301,22 +314,29 @@ public final class Dispatcher<T> {
         return true;
     }
 
-    private RequestQueue<T> queue(BatchGroup group, TargetPool pool) {
-        return queues.computeIfAbsent(new QueueKey(group, pool), key -> new RequestQueue<>(key.group, key.pool));
+    private RequestQueue<T> queue(Ticket<T> ticket, TargetPool pool, long nowNanos) {
+        Target preferred = ticket.key.isEmpty()
+                ? null
+                : KeyAffinity.choose(ticket.key.get(), pool.targets(), limits.maxOngoing(), nowNanos);
+        if (queues.size() >= MAX_QUEUES) queues.values().removeIf(queue -> queue.tickets.isEmpty());
+        return queues.computeIfAbsent(
+                new QueueKey(ticket.group, pool, preferred),
+                key -> new RequestQueue<>(key.group, key.pool, key.preferred));
     }
 
-    /** Counts a request as waiting, and returns the list to which the caller must add it. */
-    private ArrayDeque<Ticket<T>> enter(RequestQueue<T> queue, Ticket<T> ticket) {
+    /** Counts a request that was added to this queue as waiting. */
+    private void entered(RequestQueue<T> queue, Ticket<T> ticket) {
         ticket.place = Place.WAITING;
         ticket.queue = queue;
         waiting.add(queue);
         waitingCount++;
-        return queue.tickets;
+        queue.changed();
     }
 
     private void leave(Ticket<T> ticket) {
         RequestQueue<T> queue = Objects.requireNonNull(ticket.queue);
         queue.tickets.remove(ticket);
+        queue.changed();
         if (queue.tickets.isEmpty()) waiting.remove(queue);
         ticket.place = Place.GONE;
         waitingCount--;
@@ -334,12 +354,12 @@ public final class Dispatcher<T> {
     }
 
     private boolean sendNext(RequestQueue<T> queue, long nowNanos) {
-        if (nowNanos - queue.dueNanos() < 0) return false;
-        Target target = queue.pool.pick(queue.group, limits.maxOngoing(), nowNanos);
+        Target target = queue.pickIfDue(limits.maxOngoing(), nowNanos);
         if (target == null) return false;
         List<Ticket<T>> batch = queue.take();
         waitingCount -= batch.size();
-        if (queue.tickets.isEmpty()) waiting.remove(queue);
+        waiting.remove(queue);
+        if (!queue.tickets.isEmpty()) waiting.add(queue); // its next turn comes after those of all others
         call(target, queue, batch, nowNanos);
         return true;
     }
@@ -360,10 +380,7 @@ public final class Dispatcher<T> {
     /** Orders a wake-up for the next batch that is due, or for the first avoided replica that may get calls again. Full replicas need none, because their next answer triggers sending. */
     private void orderWake(long nowNanos) {
         long next = Long.MAX_VALUE;
-        for (RequestQueue<T> queue : waiting) {
-            long dueNanos = queue.dueNanos();
-            next = Math.min(next, nowNanos - dueNanos < 0 ? dueNanos : queue.pool.avoidedUntilNanos(nowNanos));
-        }
+        for (RequestQueue<T> queue : waiting) next = Math.min(next, queue.wakeNanos(nowNanos));
         if (next != Long.MAX_VALUE) effects.wakeAt(next);
     }
 
@@ -380,8 +397,13 @@ public final class Dispatcher<T> {
                 queued == waitingCount,
                 "SERVE-1: " + waitingCount + " requests are counted as waiting, but " + queued + " are in queues");
         check(ongoing >= 0, "SERVE-1: " + ongoing + " calls are ongoing");
-        for (Target target : targets)
+        for (Target target : targets) {
             check(target.ongoing >= 0, "SERVE-2: " + target.id + " has " + target.ongoing + " calls");
+            int calls = 0;
+            for (RequestQueue<T> queue : waiting)
+                if (target.equals(queue.preferred)) calls += Math.ceilDiv(queue.tickets.size(), queue.group.max());
+            check(calls == target.waitingCalls, "SERVE-8: the load of " + target.id + " is counted wrongly");
+        }
     }
 
     private static void check(boolean holds, String broken) {

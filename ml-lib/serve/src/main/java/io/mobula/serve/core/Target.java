@@ -3,8 +3,14 @@ package io.mobula.serve.core;
 /** A replica to which a {@link Dispatcher} sends calls, with the number of open calls and the times of its answers. */
 final class Target {
     final String id;
+    /** See {@link RoutingKey#rank}. */
+    final long hash;
     /** The number of open calls. */
     int ongoing;
+    /** The number of calls that the requests will need which wait for this replica because of their keys. */
+    int waitingCalls;
+    /** The time of the last call; has no meaning while {@link #ongoing} is 0. */
+    long calledNanos;
     /** The replica gets no calls before this time, because it has lost or refused one. */
     long avoidUntilNanos = Long.MIN_VALUE;
 
@@ -21,6 +27,15 @@ final class Target {
 
     Target(String id) {
         this.id = id;
+        this.hash = RoutingKey.hash(id);
+    }
+
+    int load() {
+        return ongoing + waitingCalls;
+    }
+
+    boolean isAvoided(long nowNanos) {
+        return nowNanos < avoidUntilNanos;
     }
 
     boolean takes(int maxOngoing, long nowNanos) {
@@ -28,6 +43,7 @@ final class Target {
     }
 
     void called(long nowNanos) {
+        calledNanos = nowNanos;
         if (ongoing++ == 0) quietSinceNanos = nowNanos;
     }
 

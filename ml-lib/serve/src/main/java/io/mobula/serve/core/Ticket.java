@@ -1,6 +1,7 @@
 package io.mobula.serve.core;
 
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one request in a {@link Dispatcher}. Guarded by the same lock. */
@@ -19,6 +20,8 @@ public final class Ticket<T> {
     /** The version of the model that must answer; empty if any may. */
     final Optional<String> version;
 
+    final Optional<RoutingKey> key;
+
     Place place = Place.NEW;
     /** The number of lost calls that may have run the request. */
     int mayHaveRun;
@@ -35,13 +38,24 @@ public final class Ticket<T> {
     ReplicaCall<T> call;
 
     public Ticket(T request, BatchGroup group) {
-        this(request, group, Optional.empty());
+        this(request, group, Optional.empty(), Optional.empty());
     }
 
-    public Ticket(T request, BatchGroup group, Optional<String> version) {
+    public Ticket(T request, BatchGroup group, Optional<String> version, Optional<RoutingKey> key) {
+        this.key = key;
         this.version = version;
         this.request = request;
         this.group = group;
+    }
+
+    public Optional<RoutingKey> key() {
+        return key;
+    }
+
+    /** Whether the request belongs to the share of a canary or a shadow. Its key decides, or else chance. */
+    public boolean isInShare(int percent, RandomGenerator random) {
+        if (percent == 0) return false;
+        return key.isPresent() ? key.get().isInShare(percent) : random.nextInt(100) < percent;
     }
 
     public T request() {

@@ -1,5 +1,6 @@
 package io.mobula.serve.routing;
 
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.grpc.ModelMessages;
 import io.mobula.serve.http.Answer;
 import java.nio.charset.StandardCharsets;
@@ -12,13 +13,23 @@ import java.util.Optional;
  *
  * @param version the version of the model that must answer; empty if any may
  * @param timeout the client's own time limit. That of the deployment holds, too
+ * @param key chooses the replica; empty if any will do
  */
-public record Demands(Optional<String> version, Optional<Duration> timeout) {
+public record Demands(Optional<String> version, Optional<Duration> timeout, Optional<RoutingKey> key) {
     public static final Demands NONE = new Demands(Optional.empty(), Optional.empty());
+
+    /** The demands of a request without a key. */
+    public Demands(Optional<String> version, Optional<Duration> timeout) {
+        this(version, timeout, Optional.empty());
+    }
+
+    public Demands withKey(Optional<RoutingKey> other) {
+        return new Demands(version, timeout, other);
+    }
 
     /** Returns a copy whose time limit is at most this one. */
     public Demands within(Optional<Duration> limit) {
-        return new Demands(version, limit.map(this::limit).or(() -> timeout));
+        return new Demands(version, limit.map(this::limit).or(() -> timeout), key);
     }
 
     /** The shorter one of the client's time limit and another. */

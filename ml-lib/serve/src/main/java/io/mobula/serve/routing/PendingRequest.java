@@ -16,11 +16,10 @@ public final class PendingRequest {
     /** Why the last call with this request was lost; null if none was. Set before the request is sent again or refused. */
     public volatile @Nullable Throwable lost;
 
-    /** @param version the version of the model that must answer; empty if any may */
-    public PendingRequest(Object item, BatchGroup group, Optional<String> version, Optional<TraceContext> span) {
+    public PendingRequest(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
         this.span = span;
         this.item = item;
-        this.ticket = new Ticket<>(this, group, version);
+        this.ticket = new Ticket<>(this, group, demands.version(), demands.key());
     }
 
     public Object item() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -117,8 +118,11 @@ class DispatcherPropertyTest {
             now += random.nextInt(500);
             switch (random.nextInt(10)) {
                 case 0, 1, 2, 3 -> {
-                    var ticket = new Ticket<>(
-                            requests++, List.of(SINGLE, BATCHED, PACED).get(random.nextInt(3)));
+                    Optional<RoutingKey> key = random.nextBoolean()
+                            ? Optional.of(RoutingKey.of("key" + random.nextInt(5)))
+                            : Optional.empty();
+                    BatchGroup group = List.of(SINGLE, BATCHED, PACED).get(random.nextInt(3));
+                    var ticket = new Ticket<>(requests++, group, Optional.empty(), key);
                     open.add(ticket);
                     dispatcher.arrived(ticket, now);
                 }
