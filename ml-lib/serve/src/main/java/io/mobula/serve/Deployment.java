@@ -298,6 +298,23 @@ public final class Deployment<A> {
         return with(new RouteDraft.Streamed(draft.getKey(path, input), input, route));
     }
 
+    /**
+     * Adds an HTTP route for any method, whose path may have parameters. It can return a {@link WebResponse}, like every route.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if some request would also fit another route, and neither path is narrower than the other.
+     *
+     * @param methodAndPath such as {@code PUT /items/{id}}. A path alone takes all methods. {@code {rest...}} at the end takes the rest of the path
+     * @param input {@link WebRequest}, or a record with a component for each parameter of the path. Its other components come from the query for GET, DELETE and OPTIONS, and otherwise from the JSON body
+     */
+    public <I, O> Deployment<A> route(String methodAndPath, Class<I> input, Route<? super A, I, O> route) {
+        return with(new RouteDraft.Single(draft.key(methodAndPath, input), input, route));
+    }
+
+    /** Adds an HTTP route with the input of {@link #route} and the answer of {@link #postStream}. */
+    public <I, O> Deployment<A> routeStream(String methodAndPath, Class<I> input, StreamRoute<? super A, I, O> route) {
+        return with(new RouteDraft.Streamed(draft.key(methodAndPath, input), input, route));
+    }
+
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
     public Deployment<A> inference(ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
         return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route, false));

@@ -48,11 +48,17 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     }
 
     String postKey(String path, Class<?> input) {
-        return RouteKey.post(checked(path), input).text();
+        return RouteKey.of("POST", checked(path), input).text();
     }
 
     String getKey(String path, Class<?> input) {
-        return RouteKey.get(checked(path), input).text();
+        return RouteKey.of("GET", checked(path), input).text();
+    }
+
+    String key(String methodAndPath, Class<?> input) {
+        RouteKey key = RouteKey.of(methodAndPath, input);
+        var _ = checked(key.path());
+        return key.text();
     }
 
     private String checked(String path) {
@@ -65,9 +71,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
 
     DeploymentDraft with(RouteDraft route) {
         var next = new ArrayList<>(routes);
-        if (next.stream().anyMatch(route::collidesWith)) {
-            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.key());
-        }
+        for (RouteDraft other : routes) if (route.collidesWith(other)) throw route.collision(name, other);
         next.add(route);
         return new DeploymentDraft(name, type, options, next);
     }

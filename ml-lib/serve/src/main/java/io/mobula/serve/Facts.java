@@ -162,14 +162,15 @@ record Facts(
                 .toList();
     }
 
-    List<String> paths() {
-        return keys().stream().map(RouteKey::path).toList();
+    /** Whether one of its routes claims the paths of this route of another deployment. */
+    boolean claims(RouteKey other) {
+        return keys().stream().anyMatch(other::sharesPathWith);
     }
 
     /** All paths that take requests with {@code POST}. */
     List<String> postPaths() {
         return keys().stream()
-                .filter(key -> key.kind() != RouteKey.Kind.QUERY)
+                .filter(key -> key.takes("POST"))
                 .map(RouteKey::path)
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
@@ -79,15 +80,22 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     Catalog.Target route(Facts.Path route) {
         RouteKey.Kind kind = route.key().kind();
         return new Catalog.Target(
-                this, kind, (request, exchange) -> call(route, input(kind, request), request, exchange));
+                this, route.key(), (request, exchange) -> call(route, input(kind, request), request, exchange));
     }
 
-    private static byte[] input(RouteKey.Kind kind, Request request) {
+    private byte[] input(RouteKey.Kind kind, Request request) {
         return switch (kind) {
             case JSON -> request.body();
             case MEDIA -> TypedBody.pack(request);
             case QUERY -> request.query().getBytes(StandardCharsets.ISO_8859_1);
+            case TYPED -> PackedRequest.pack(request, "content-type"::equals);
+            case WHOLE -> PackedRequest.pack(request, name -> !isOwnToken(name));
         };
+    }
+
+    /** The deployment's token ends at the listener, so that no route can log it or pass it on. */
+    private boolean isOwnToken(String header) {
+        return header.equals("authorization") && deployment.facts().tokenHash().isPresent();
     }
 
     private void call(Facts.Path route, byte[] input, Request request, Exchange exchange) {

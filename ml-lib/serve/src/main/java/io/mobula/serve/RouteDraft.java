@@ -36,9 +36,17 @@ sealed interface RouteDraft {
 
     /** Whether both would answer the same requests. */
     default boolean collidesWith(RouteDraft other) {
-        return RouteKey.parse(key())
-                .methodAndPath()
-                .equals(RouteKey.parse(other.key()).methodAndPath());
+        return RouteKey.parse(key()).collidesWith(RouteKey.parse(other.key()));
+    }
+
+    default IllegalArgumentException collision(String deployment, RouteDraft earlier) {
+        RouteKey own = RouteKey.parse(key());
+        RouteKey other = RouteKey.parse(earlier.key());
+        String start = "Deployment " + deployment + " already has a route ";
+        if (own.path().equals(other.path()))
+            return new IllegalArgumentException(start + (own.kind().isPacked() ? own.methodAndPath() : key()));
+        return new IllegalArgumentException(start + other.methodAndPath() + ". Some requests would also fit "
+                + own.methodAndPath() + ", and neither path is narrower than the other. Change one of them");
     }
 
     /** The route as replicas get it. */

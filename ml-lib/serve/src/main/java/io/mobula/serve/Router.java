@@ -9,15 +9,14 @@ import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.Tracer;
 import io.mobula.serve.core.Load;
 import io.mobula.serve.endpoint.Catalog;
+import io.mobula.serve.endpoint.RouteTable;
 import io.mobula.serve.endpoint.ServedDeployment;
-import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.Timers;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,8 @@ final class Router implements DeploymentClient.Notices {
     /** Open calls to the controller. They are cancelled when this router is closed. */
     private final Set<ObjectRef<?>> calls = ConcurrentHashMap.newKeySet();
 
-    private volatile View view = new View(new Table(0, List.of()), Map.of(), new Catalog(0, Map.of(), Map.of()));
+    private volatile View view =
+            new View(new Table(0, List.of()), Map.of(), new Catalog(0, Map.of(), new RouteTable(List.of())));
     /** The model of each replica, by its id. The table lacks them, because routers of earlier releases read it, too. */
     private Map<String, Optional<ModelSignature>> models = Map.of();
 
@@ -210,7 +210,7 @@ final class Router implements DeploymentClient.Notices {
         models = known;
         var deployments = new LinkedHashMap<String, DeploymentClient>();
         var served = new LinkedHashMap<String, ServedDeployment>();
-        var routes = new HashMap<String, List<Catalog.Target>>();
+        var routes = new ArrayList<Catalog.Target>();
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
@@ -220,11 +220,9 @@ final class Router implements DeploymentClient.Notices {
             deployments.put(name, deployment);
             var http = new HttpCalls(deployment);
             served.put(name, http);
-            for (Facts.Path route : entry.facts().routes())
-                routes.computeIfAbsent(RequestTarget.decoded(route.key().path()), _ -> new ArrayList<>())
-                        .add(http.route(route));
+            for (Facts.Path route : entry.facts().routes()) routes.add(http.route(route));
         }
-        view = new View(table, deployments, new Catalog(table.version(), served, routes));
+        view = new View(table, deployments, new Catalog(table.version(), served, new RouteTable(routes)));
         before.deployments().forEach((name, deployment) -> {
             if (!deployments.containsKey(name)) deployment.close();
         });

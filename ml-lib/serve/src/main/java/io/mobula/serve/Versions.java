@@ -9,7 +9,6 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,7 @@ final class Versions {
                         null);
             }
             for (Facts.Path route : facts.routes()) {
-                if (!there.facts().paths().contains(route.key().path())) continue;
+                if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,
                         "Deployment " + facts.name() + " cannot be deployed: its route "
@@ -110,7 +109,8 @@ final class Versions {
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "
-                            + path + " of the version that serves. Add the route, or deploy it as a plain update.",
+                            + (key.kind().isPacked() ? key.methodAndPath() : path)
+                            + " of the version that serves. Add the route, or deploy it as a plain update.",
                     null);
         }
     }
@@ -121,7 +121,7 @@ final class Versions {
                 .filter(other -> !other.name().equals(facts.name()))
                 .filter(other -> other.previous()
                         .flatMap(plan -> facts(plan.version()))
-                        .filter(previous -> !Collections.disjoint(previous.paths(), facts.paths()))
+                        .filter(previous -> facts.keys().stream().anyMatch(previous::claims))
                         .isPresent())
                 .map(DeploymentState::name)
                 .toList();

@@ -14,11 +14,11 @@ import java.util.function.BiConsumer;
  * Everything that a listener serves at one moment.
  *
  * @param version the version of the routing table; 0 before the first one has come
- * @param routes the routes by their decoded paths: at most one for each method
+ *
  */
-public record Catalog(long version, Map<String, ServedDeployment> deployments, Map<String, List<Target>> routes) {
+public record Catalog(long version, Map<String, ServedDeployment> deployments, RouteTable routes) {
     /** @param send sends a request to a replica */
-    public record Target(ServedDeployment deployment, RouteKey.Kind kind, BiConsumer<Request, Exchange> send) {}
+    public record Target(ServedDeployment deployment, RouteKey key, BiConsumer<Request, Exchange> send) {}
 
     Optional<ServedDeployment> deployment(String name) {
         return Optional.ofNullable(deployments.get(name));

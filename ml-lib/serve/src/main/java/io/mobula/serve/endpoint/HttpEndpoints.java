@@ -5,6 +5,7 @@ import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.replica.Json;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Answers the HTTP requests of a listener: the routes of deployments, the Open Inference Protocol under {@code /v2}, and the health check and list of routes under {@code /-}. */
 public final class HttpEndpoints implements HttpHandler {
@@ -61,35 +63,59 @@ public final class HttpEndpoints implements HttpHandler {
 
     private static Answer routes(Catalog catalog) {
         var routes = new TreeMap<String, String>();
-        catalog.routes()
-                .forEach((path, targets) ->
-                        routes.put(path, targets.getFirst().deployment().name()));
+        for (Catalog.Target route : catalog.routes().all())
+            routes.putIfAbsent(
+                    RequestTarget.decoded(route.key().path()),
+                    route.deployment().name());
         return Answer.json(200, Json.write(routes));
     }
 
     private static void route(Catalog catalog, Request request, Exchange exchange) {
-        List<Catalog.Target> routes = catalog.routes().get(request.path());
-        if (routes == null) {
+        List<RouteTable.Match> found = catalog.routes().find(request);
+        if (found.isEmpty()) {
             String unknown = "No deployment has a route " + request.path() + "; GET /-/routes lists all routes";
             exchange.answer(catalog.version() == 0 ? NO_TABLE : Answer.error(404, unknown));
             return;
         }
-        Catalog.Target route = routes.getFirst();
-        for (Catalog.Target other : routes) if (other.kind().method().equals(request.method())) route = other;
+        RouteTable.Match match = forMethod(found, request.method());
+        Catalog.Target route = match.route();
         Optional<Answer> refusal = route.deployment().refusal(request);
         if (refusal.isPresent()) exchange.answer(refusal.get());
-        else if (!request.method().equals(route.kind().method()))
-            exchange.answer(wrongMethod(
-                    request, routes.size() > 1 ? "GET, POST" : route.kind().method()));
-        else if (takesType(route.kind(), request)) route.send().accept(request, exchange);
-        else
-            exchange.answer(Answer.error(
-                    415,
-                    request.path() + " takes "
-                            + (route.kind() == RouteKey.Kind.JSON
-                                    ? "application/json"
-                                    : "a media type such as image/png")
-                            + ", not " + request.header("Content-Type").orElse("")));
+        else if (!route.key().takes(request.method())) exchange.answer(wrongMethod(request, methods(found)));
+        else if (!takesType(route.key().kind(), request))
+            exchange.answer(wrongType(route.key().kind(), request));
+        else if (match.parameters().isEmpty()) route.send().accept(request, exchange);
+        else if (match.parameters().values().stream().anyMatch(HttpEndpoints::hasDotSegment))
+            exchange.answer(Answer.error(400, "The path " + request.rawPath() + " has a segment . or .."));
+        else route.send().accept(request.withPathParameters(match.parameters()), exchange);
+    }
+
+    /** The narrowest route that takes the method, or else the narrowest one. */
+    private static RouteTable.Match forMethod(List<RouteTable.Match> found, String method) {
+        for (RouteTable.Match match : found) if (match.route().key().takes(method)) return match;
+        return found.getFirst();
+    }
+
+    private static String methods(List<RouteTable.Match> found) {
+        return found.stream()
+                .map(match -> match.route().key().method())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Such a value would lead out of a folder, or out of the prefix of a server behind the route. */
+    private static boolean hasDotSegment(String value) {
+        String framed = "/" + value + "/";
+        return framed.contains("/../") || framed.contains("/./");
+    }
+
+    private static Answer wrongType(RouteKey.Kind kind, Request request) {
+        String wanted = kind == RouteKey.Kind.JSON ? "application/json" : "a media type such as image/png";
+        return Answer.error(
+                415,
+                request.path() + " takes " + wanted + ", not "
+                        + request.header("Content-Type").orElse(""));
     }
 
     static Answer wrongMethod(Request request, String allowed) {
@@ -104,7 +130,7 @@ public final class HttpEndpoints implements HttpHandler {
                 || switch (kind) {
                     case JSON -> HeaderValue.parse(given.get()).isJson();
                     case MEDIA -> HeaderValue.isMediaType(given.get());
-                    case QUERY -> true;
+                    case QUERY, TYPED, WHOLE -> true;
                 };
     }
 }

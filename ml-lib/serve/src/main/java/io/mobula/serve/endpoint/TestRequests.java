@@ -15,7 +15,6 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +61,7 @@ public final class TestRequests implements Exchange {
 
     /** Collects the stream, and ends it when it is longer than a test shows. */
     @Override
-    public Chunks stream(String contentType) {
+    public Chunks stream(Answer head) {
         var collected = new ByteArrayOutputStream();
         return new Chunks() {
             @Override
@@ -74,7 +73,7 @@ public final class TestRequests implements Exchange {
 
             @Override
             public void end() {
-                answer(new Answer(200, contentType, List.of(), collected.toByteArray()));
+                answer(new Answer(head.status(), head.contentType(), head.headers(), collected.toByteArray()));
             }
 
             @Override

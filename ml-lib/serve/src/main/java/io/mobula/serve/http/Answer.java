@@ -3,6 +3,7 @@ package io.mobula.serve.http;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** An HTTP response with its complete body. The body is not copied, so its bytes must not change afterwards. */
 @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
@@ -38,6 +39,19 @@ public record Answer(int status, String contentType, List<Header> headers, byte[
     /** Creates an error response with the body {@code {"error": "…"}}, the format of the Open Inference Protocol. */
     public static Answer error(int status, String message) {
         return json(status, "{\"error\":" + quoted(message) + "}");
+    }
+
+    /** Whether HTTP allows a body with this status. */
+    public static boolean allowsBody(int status) {
+        return status != 204 && status != 205 && status != 304;
+    }
+
+    /** The first value of one of its {@link #headers}. */
+    public Optional<String> header(String name) {
+        return headers.stream()
+                .filter(header -> header.name.equalsIgnoreCase(name))
+                .map(Header::value)
+                .findFirst();
     }
 
     /** Returns a copy with one more header. */

@@ -1,6 +1,5 @@
 package io.mobula.serve.http;
 
-import static io.netty.handler.codec.http.HttpHeaderNames.CACHE_CONTROL;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
 
 import io.netty.buffer.Unpooled;
@@ -8,7 +7,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -30,7 +28,7 @@ final class ChunkedAnswer implements Chunks {
         BROKEN
     }
 
-    private final String contentType;
+    private final Answer start;
     private final OpenExchange exchange;
 
     /** Chunks that the event loop has not taken yet. Guarded by this object, like the next two fields. */
@@ -44,8 +42,8 @@ final class ChunkedAnswer implements Chunks {
 
     private boolean headWritten;
 
-    ChunkedAnswer(String contentType, OpenExchange exchange) {
-        this.contentType = contentType;
+    ChunkedAnswer(Answer start, OpenExchange exchange) {
+        this.start = start;
         this.exchange = exchange;
     }
 
@@ -119,8 +117,9 @@ final class ChunkedAnswer implements Chunks {
     }
 
     private HttpResponse head() {
-        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        head.headers().set(CONTENT_TYPE, contentType).set(CACHE_CONTROL, HttpHeaderValues.NO_CACHE);
+        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(start.status()));
+        for (Answer.Header header : start.headers()) head.headers().add(header.name(), header.value());
+        head.headers().set(CONTENT_TYPE, start.contentType());
         HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
         HttpUtil.setKeepAlive(head, !last);
         return head;

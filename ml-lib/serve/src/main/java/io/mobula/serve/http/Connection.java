@@ -26,6 +26,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -224,10 +225,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void dispatch(HttpRequest request, OpenExchange exchange, byte[] whole) {
         RequestTarget target = RequestTarget.parse(request.uri()).orElseThrow();
-        String method = exchange.headOnly ? "GET" : request.method().name();
+        String method = request.method().name();
         try {
-            shared.handler()
-                    .handle(new Request(method, target.path(), target.query(), request.headers(), whole), exchange);
+            shared.handler().handle(new Request(method, target, Map.of(), request.headers(), whole), exchange);
         } catch (RuntimeException e) {
             LOG.error("The HTTP handler failed for {} {}", method, target.path(), e);
             exchange.answer(Answer.error(500, "Internal error"));
@@ -291,7 +291,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(answer.status()),
                 exchange.headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
-        response.headers().set(CONTENT_LENGTH, answer.body().length);
+        // For HEAD and with status 304, the length would describe a body that the route has not given.
+        if (answer.body().length > 0 || !(exchange.headOnly || answer.status() == 304))
+            response.headers().set(CONTENT_LENGTH, answer.body().length);
         if (answer.body().length > 0) response.headers().set(CONTENT_TYPE, answer.contentType());
         for (Answer.Header header : answer.headers()) response.headers().add(header.name(), header.value());
         boolean last = !exchange.keepAlive || shared.draining().get();

@@ -13,8 +13,8 @@ public interface Exchange {
         return ForkJoinPool.commonPool();
     }
 
-    /** Begins an answer with status 200 whose body follows in parts, from any thread. */
-    Chunks stream(String contentType);
+    /** Begins an answer whose body follows in parts, from any thread. It gets the status, the media type and the headers of the head. */
+    Chunks stream(Answer head);
 
     /**
      * Sets an action to run if the client disconnects before it has its whole answer. If it already has, the action runs at once.

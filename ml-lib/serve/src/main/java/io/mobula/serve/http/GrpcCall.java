@@ -217,7 +217,7 @@ final class GrpcCall extends ChannelInboundHandlerAdapter implements Exchange {
     }
 
     @Override
-    public Chunks stream(String contentType) {
+    public Chunks stream(Answer head) {
         throw new UnsupportedOperationException("A gRPC call has one answer");
     }
 

@@ -49,8 +49,8 @@ final class OpenExchange implements Exchange {
     }
 
     @Override
-    public synchronized Chunks stream(String contentType) {
-        var chunks = new ChunkedAnswer(contentType, this);
+    public synchronized Chunks stream(Answer head) {
+        var chunks = new ChunkedAnswer(head, this);
         if (isOver() || streamed != null) chunks.refuse();
         else streamed = chunks;
         return chunks;

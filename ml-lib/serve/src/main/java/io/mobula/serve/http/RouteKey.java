@@ -2,66 +2,170 @@ package io.mobula.serve.http;
 
 import io.mobula.serve.Form;
 import io.mobula.serve.Media;
+import io.mobula.serve.WebRequest;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Identifies a route of a deployment. Routing tables and calls to replicas have it as one text, because releases with only JSON routes read them, too.
  *
- * @param path the path of its URL
+ * @param method such as {@code PUT}, or {@value #ANY}
+ * @param path the path of its URL; a {@link PathTemplate} if the kind is {@linkplain Kind#isPacked packed}
  */
-public record RouteKey(Kind kind, String path) {
+public record RouteKey(Kind kind, String method, String path) {
+    /** The method of a route that takes all methods. */
+    public static final String ANY = "*";
+
+    private static final Pattern METHOD = Pattern.compile("[A-Z]+(-[A-Z]+)*");
+    private static final Pattern PARAMETER = Pattern.compile("/\\{\\w+(\\.\\.\\.)?}(/|$)");
+    private static final Set<String> WITHOUT_BODY = Set.of("GET", "DELETE", "OPTIONS");
+
     /** The part of a request that a replica gets as the input. */
     public enum Kind {
         /** The body of a POST request, which is JSON. */
-        JSON("", "POST"),
+        JSON(""),
         /** The media type and the body of a POST request, as a {@link TypedBody}. */
-        MEDIA("POST ", "POST"),
+        MEDIA("POST "),
         /** The query of a GET request. */
-        QUERY("GET ", "GET");
+        QUERY("GET "),
+        /** A {@link PackedRequest} with no other header than the media type. */
+        TYPED("typed "),
+        /** A {@link PackedRequest} with its headers. */
+        WHOLE("whole ");
 
         private final String prefix;
-        private final String method;
 
-        Kind(String prefix, String method) {
+        Kind(String prefix) {
             this.prefix = prefix;
-            this.method = method;
         }
 
-        public String method() {
-            return method;
+        /** Whether replicas get a {@link PackedRequest}. Listeners before revision 6 do not know these kinds. */
+        public boolean isPacked() {
+            return this == TYPED || this == WHOLE;
         }
     }
 
-    public static RouteKey post(String path, Class<?> input) {
-        return new RouteKey(input == Media.class || input == Form.class ? Kind.MEDIA : Kind.JSON, path);
+    /**
+     * The key of a route such as {@code PUT /items/{id}}. Without a method, the route takes all methods.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the text is malformed, or its requests cannot become this input.
+     */
+    public static RouteKey of(String methodAndPath, Class<?> input) {
+        int space = methodAndPath.startsWith("/") ? -1 : methodAndPath.indexOf(' ');
+        String method = space < 0 ? ANY : methodAndPath.substring(0, space);
+        String path = methodAndPath.substring(space + 1);
+        if (!path.startsWith("/") || (space >= 0 && !METHOD.matcher(method).matches()))
+            throw new IllegalArgumentException("Route \"" + methodAndPath
+                    + "\" must be a path, or a method in capitals and a path, such as PUT /items/{id}");
+        if (method.equals("HEAD") || method.equals("CONNECT"))
+            throw new IllegalArgumentException("Route \"" + methodAndPath
+                    + "\": a route for GET also answers HEAD, and a listener opens no tunnels for CONNECT");
+        List<String> names = PathTemplate.parse(path).names();
+        if (input == WebRequest.class) return new RouteKey(Kind.WHOLE, method, path);
+        if (space < 0)
+            throw new IllegalArgumentException("Route " + path + " takes all methods, so its input must be WebRequest."
+                    + " Or name a method, as in PUT " + path);
+        for (String name : names)
+            if (!hasField(input, name))
+                throw new IllegalArgumentException("The input of " + methodAndPath + " is " + input.getSimpleName()
+                        + ": it must be a record with a component " + name + ", a Map, or WebRequest");
+        if (names.isEmpty() && (method.equals("GET") || method.equals("POST"))) return literal(method, path, input);
+        return new RouteKey(Kind.TYPED, method, path).checked(input);
     }
 
-    /** Failure: {@code IllegalArgumentException} if a query cannot become this input. */
-    public static RouteKey get(String path, Class<?> input) {
+    /** The key of a route of {@code get} or {@code post}. Braces mark parameters only if the input can take them, because they had no meaning in earlier releases. */
+    public static RouteKey of(String method, String path, Class<?> input) {
+        boolean isTemplate = hasParameter(path)
+                && Stream.of(path.split("/"))
+                        .filter(part -> hasParameter("/" + part))
+                        .allMatch(part -> hasField(input, part.replaceAll("\\W", "")));
+        return isTemplate || input == WebRequest.class ? of(method + " " + path, input) : literal(method, path, input);
+    }
+
+    /** Whether a segment of the path has the form of a parameter. */
+    public static boolean hasParameter(String path) {
+        return PARAMETER.matcher(path).find();
+    }
+
+    private static RouteKey literal(String method, String path, Class<?> input) {
+        Kind kind = method.equals("GET") ? Kind.QUERY : isMedia(input) ? Kind.MEDIA : Kind.JSON;
+        return new RouteKey(kind, method, path).checked(input);
+    }
+
+    private static boolean isMedia(Class<?> input) {
+        return input == Media.class || input == Form.class;
+    }
+
+    private static boolean hasField(Class<?> input, String name) {
+        if (Map.class.isAssignableFrom(input)) return true;
+        return input.isRecord()
+                && !isMedia(input)
+                && Stream.of(input.getRecordComponents())
+                        .map(RecordComponent::getName)
+                        .anyMatch(name::equals);
+    }
+
+    private RouteKey checked(Class<?> input) {
         boolean isPlain = input.isPrimitive()
                 || input.isArray()
                 || input.isEnum()
                 || input.getName().startsWith("java.");
-        if ((isPlain && !Map.class.isAssignableFrom(input)) || post(path, input).kind == Kind.MEDIA)
-            throw new IllegalArgumentException("The input of GET " + path + " is " + input.getSimpleName()
+        if (readsQuery() && ((isPlain && !Map.class.isAssignableFrom(input)) || isMedia(input)))
+            throw new IllegalArgumentException("The input of " + methodAndPath() + " is " + input.getSimpleName()
                     + ": it must be a record with a component for each parameter of the query, or a Map");
-        return new RouteKey(Kind.QUERY, path);
+        return this;
     }
 
     /** Reads the result of {@link #text}. */
     public static RouteKey parse(String text) {
+        for (Kind kind : List.of(Kind.TYPED, Kind.WHOLE)) {
+            if (!text.startsWith(kind.prefix)) continue;
+            int space = text.indexOf(' ', kind.prefix.length());
+            return new RouteKey(kind, text.substring(kind.prefix.length(), space), text.substring(space + 1));
+        }
         Kind kind = text.startsWith(Kind.QUERY.prefix)
                 ? Kind.QUERY
                 : text.startsWith(Kind.MEDIA.prefix) ? Kind.MEDIA : Kind.JSON;
-        return new RouteKey(kind, text.substring(kind.prefix.length()));
+        return new RouteKey(kind, kind == Kind.QUERY ? "GET" : "POST", text.substring(kind.prefix.length()));
     }
 
     public String text() {
-        return kind.prefix + path;
+        return kind.prefix + (kind.isPacked() ? method + " " : "") + path;
     }
 
     /** Such as {@code GET /search}. No two routes have the same. */
     public String methodAndPath() {
-        return kind.method + " " + path;
+        return method + " " + path;
+    }
+
+    public PathTemplate template() {
+        return kind.isPacked() ? PathTemplate.parse(path) : PathTemplate.literal(path);
+    }
+
+    /** Whether the fields of a typed input come from the query, and not from the body. */
+    public boolean readsQuery() {
+        return WITHOUT_BODY.contains(method);
+    }
+
+    public boolean takes(String requestMethod) {
+        return method.equals(requestMethod) || method.equals(ANY);
+    }
+
+    /** Whether some request fits both routes of one deployment, and neither route is narrower than the other. */
+    public boolean collidesWith(RouteKey other) {
+        if (!kind.isPacked() && !other.kind.isPacked()) return methodAndPath().equals(other.methodAndPath());
+        if (!path.startsWith("/") || !other.path.startsWith("/")) return false;
+        if (template().isSameAs(other.template())) return method.equals(other.method);
+        return (takes(other.method) || other.takes(method)) && template().collidesWith(other.template());
+    }
+
+    /** Whether routes of two deployments claim the same paths. Their methods do not matter, because a path belongs to one deployment. */
+    public boolean sharesPathWith(RouteKey other) {
+        if (!kind.isPacked() && !other.kind.isPacked()) return path.equals(other.path);
+        return template().collidesWith(other.template());
     }
 }

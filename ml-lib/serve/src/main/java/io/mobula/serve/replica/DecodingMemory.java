@@ -1,6 +1,7 @@
 package io.mobula.serve.replica;
 
 import io.mobula.serve.http.HeaderValue;
+import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
 import java.util.concurrent.Semaphore;
@@ -53,10 +54,14 @@ public final class DecodingMemory {
      * @param key the text of a {@link RouteKey}
      */
     public static long decodedBytes(String key, byte[] input, int length) {
-        boolean isCopied = length > SMALL_BYTES
-                && RouteKey.parse(key).kind() == RouteKey.Kind.MEDIA
-                && !HeaderValue.parse(TypedBody.type(input)).isJson();
-        return isCopied ? 2L * length : decodedBytes(input, length);
+        if (length <= SMALL_BYTES) return 0;
+        String type = switch (RouteKey.parse(key).kind()) {
+            case JSON, QUERY -> "application/json";
+            case MEDIA -> TypedBody.type(input);
+            case TYPED, WHOLE ->
+                PackedRequest.head(input).header("Content-Type").orElse("application/json");
+        };
+        return HeaderValue.parse(type).isJson() ? decodedBytes(input, length) : 2L * length;
     }
 
     /**

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Converts the query of a GET request to the input of a route, by the rules for JSON: each parameter is a field with a text. */
-final class QueryInput implements RouteInput {
+public final class QueryInput implements RouteInput {
     private final JsonInput json;
     private final boolean isMap;
 
     /** The fields that collect all values of their parameter. */
     private final Set<String> lists;
 
-    QueryInput(Class<?> type) {
+    public QueryInput(Class<?> type) {
         this.json = new JsonInput(type);
         this.isMap = Map.class.isAssignableFrom(type);
         this.lists = MissingFields.lists(type);
@@ -25,7 +25,11 @@ final class QueryInput implements RouteInput {
 
     @Override
     public Object read(byte[] query) {
-        byte[] fields = asJson(query);
+        return read(query, Map.of());
+    }
+
+    Object read(byte[] query, Map<String, String> ofPath) {
+        byte[] fields = asJson(query, ofPath);
         try {
             return json.read(fields);
         } catch (BadRequest misfit) {
@@ -35,13 +39,21 @@ final class QueryInput implements RouteInput {
 
     @Override
     public Optional<BadRequest> missing(NullPointerException thrown, byte[] query) {
-        return json.missing(thrown, asJson(query)).map(QueryInput::reworded);
+        return missing(thrown, query, Map.of());
     }
 
-    private byte[] asJson(byte[] query) {
+    Optional<BadRequest> missing(NullPointerException thrown, byte[] query, Map<String, String> ofPath) {
+        return json.missing(thrown, asJson(query, ofPath)).map(QueryInput::reworded);
+    }
+
+    private byte[] asJson(byte[] query, Map<String, String> ofPath) {
         var values = new LinkedHashMap<String, List<String>>();
         for (Form.Part part : Forms.urlEncoded(query).parts())
             values.computeIfAbsent(part.name(), _ -> new ArrayList<>()).add(part.text());
+        ofPath.forEach((name, value) -> {
+            if (!values.computeIfAbsent(name, _ -> List.of(value)).equals(List.of(value)))
+                throw PathFields.differs(name);
+        });
         var fields = new LinkedHashMap<String, Object>();
         for (String name : lists) fields.put(name, List.of());
         values.forEach((name, all) -> {

@@ -1,6 +1,7 @@
 package io.mobula.serve.replica;
 
 import io.mobula.serve.Form;
+import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
 import io.mobula.serve.infer.BadRequest;
@@ -11,7 +12,10 @@ import java.util.Optional;
 public interface RouteInput {
     /** @param key the text of a {@link RouteKey} */
     static RouteInput of(String key, Class<?> type) {
-        return switch (RouteKey.parse(key).kind()) {
+        RouteKey route = RouteKey.parse(key);
+        return switch (route.kind()) {
+            case WHOLE -> PackedRequest::unpack;
+            case TYPED -> TypedInput.of(route, type);
             case JSON -> new JsonInput(type);
             case QUERY -> new QueryInput(type);
             case MEDIA -> type == Form.class ? body -> Forms.read(TypedBody.unpack(body)) : TypedBody::unpack;

@@ -9,10 +9,12 @@ import io.mobula.api.spi.SubmitLimit;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.StreamHead;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +76,7 @@ public final class StreamRelay {
     private final Format format;
     private final Duration timeout;
     private final Duration heartbeat;
-    private final Function<String, Chunks> client;
+    private final Function<Answer, Chunks> client;
 
     /** Null until the first element has come. */
     private volatile @Nullable Chunks chunks;
@@ -87,10 +89,10 @@ public final class StreamRelay {
     /**
      * @param timeout the longest pause between two elements
      * @param heartbeat the pause after which a stream of events gets a comment
-     * @param client begins the answer with this content type
+     * @param client begins the answer with this head
      */
     public StreamRelay(
-            byte[] body, Format format, Duration timeout, Duration heartbeat, Function<String, Chunks> client) {
+            byte[] body, Format format, Duration timeout, Duration heartbeat, Function<Answer, Chunks> client) {
         this.heartbeat = heartbeat;
         this.body = body;
         this.format = format;
@@ -135,11 +137,19 @@ public final class StreamRelay {
         try (elements) {
             Iterator<Object> untilCancelled = elements.iterator();
             Optional<Object> first = untilCancelled.hasNext() ? Optional.of(untilCancelled.next()) : Optional.empty();
-            if (first.orElse(null) instanceof Answer given) {
+            Answer head = new Answer(200, format.contentType, List.of(), new byte[0]);
+            if (first.orElse(null) instanceof StreamHead(Answer chosen, boolean isWhole)) {
+                if (isWhole) return chosen;
+                head = chosen;
+                mediaType = chosen.header("content-type");
+            } else if (first.orElse(null) instanceof Answer given) {
                 if (given.status() != 200) return given;
                 mediaType = Optional.of(given.contentType());
             }
-            Chunks out = client.apply(mediaType.orElse(format.contentType));
+            if (head.header("content-type").isEmpty()
+                    && head.header("cache-control").isEmpty()) head = head.with("cache-control", "no-cache");
+            Chunks out = client.apply(
+                    new Answer(head.status(), mediaType.orElse(format.contentType), head.headers(), head.body()));
             chunks = out;
             try {
                 if (copy(first, elements, out)) out.end();
@@ -156,11 +166,13 @@ public final class StreamRelay {
     private boolean copy(Optional<Object> first, ObjectStream<Object> rest, Chunks out) throws IOException {
         for (Optional<Object> next = first; next.isPresent(); next = next(rest, out)) {
             switch (next.get()) {
+                case StreamHead _ -> out.write(new byte[0]); // sends the head without waiting for an element
                 case Answer media when media.status() == 200 -> out.write(media.body());
                 case Answer failure -> {
                     if (mediaType.isEmpty()) out.write(format.frame(format.beforeError, failure.body()));
                     return false;
                 }
+                case byte[] raw when mediaType.isPresent() -> out.write(raw);
                 case Object json -> out.write(format.frame(format.beforeElement, (byte[]) json));
             }
         }

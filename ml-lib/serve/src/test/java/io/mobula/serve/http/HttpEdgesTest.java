@@ -95,7 +95,7 @@ class HttpEdgesTest extends ListenerTest {
         var ran = new AtomicInteger();
         exchange.onGone(ran::incrementAndGet);
         assertEquals(1, ran.get());
-        assertThrows(IOException.class, () -> exchange.stream("text/plain").write(new byte[1]));
+        assertThrows(IOException.class, () -> exchange.stream(Answer.empty(200)).write(new byte[1]));
     }
 
     @Test

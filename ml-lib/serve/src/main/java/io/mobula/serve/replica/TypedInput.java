@@ -1,0 +1,44 @@
+package io.mobula.serve.replica;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.mobula.serve.Form;
+import io.mobula.serve.Media;
+import io.mobula.serve.WebRequest;
+import io.mobula.serve.http.PackedRequest;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.infer.BadRequest;
+import java.util.Optional;
+
+/** Converts a packed request to the user's type: the parameters of the path are fields of the input, beside those of the query or of the JSON body. */
+final class TypedInput implements RouteInput {
+    private final boolean readsQuery;
+    private final QueryInput query;
+    private final JsonInput json;
+
+    private TypedInput(RouteKey key, Class<?> type) {
+        this.readsQuery = key.readsQuery();
+        this.query = new QueryInput(type);
+        this.json = new JsonInput(type);
+    }
+
+    static RouteInput of(RouteKey key, Class<?> type) {
+        if (type == Media.class) return packed -> PackedRequest.unpack(packed).media();
+        if (type == Form.class) return packed -> PackedRequest.unpack(packed).form();
+        return new TypedInput(key, type);
+    }
+
+    @Override
+    public Object read(byte[] packed) {
+        WebRequest request = PackedRequest.unpack(packed);
+        if (readsQuery) return query.read(request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
+        return json.read(PathFields.addedToBody(request));
+    }
+
+    @Override
+    public Optional<BadRequest> missing(NullPointerException thrown, byte[] packed) {
+        WebRequest request = PackedRequest.unpack(packed);
+        if (readsQuery) return query.missing(thrown, request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
+        return json.missing(thrown, PathFields.addedToBody(request));
+    }
+}
