@@ -7,6 +7,7 @@ head                                     a cluster for ray_programs.py, until SI
 sweep TRIALS REPORTS ROUNDS              sweeps whose trials only report
 serve PORT                               a deployment that only answers, until the end of its standard input
 embeddings FOLDER PORT                   the same with the embedding model in this folder
+fastapi_app PORT                         the same with the FastAPI application in the folder server
 python PATTERNS WARM_UP REPEATS SECONDS  the code in the folder python, as PythonWork.java runs it
 """
 
@@ -142,6 +143,25 @@ def embeddings(folder, port):
 
     ray.init()
     ray_embeddings.deploy(folder, int(port))
+    sys.stdin.read()
+
+
+def fastapi_app(port):
+    from ray import serve as library
+
+    from server import echo_app
+
+    ray.cloudpickle.register_pickle_by_value(echo_app)
+
+    @library.deployment(max_ongoing_requests=64, logging_config={"enable_access_log": False})
+    @library.ingress(echo_app.app)
+    class Echo:
+        pass
+
+    ray.init()
+    library.start(http_options={"host": "127.0.0.1", "port": int(port)})
+    library.run(Echo.bind(), route_prefix="/")
+    print("serving", flush=True)
     sys.stdin.read()
 
 

@@ -113,7 +113,13 @@ record Benchmark(String name, Unit unit, String description) {
     }
 
     static Optional<Benchmark> named(String name) {
-        return Stream.of(WholeProgram.BENCHMARKS, TableCase.BENCHMARKS, PythonRuns.ALL, ALL, EmbeddingService.ALL)
+        return Stream.of(
+                        WholeProgram.BENCHMARKS,
+                        TableCase.BENCHMARKS,
+                        PythonRuns.ALL,
+                        ALL,
+                        EmbeddingService.ALL,
+                        ServerReplicas.ALL)
                 .flatMap(List::stream)
                 .filter(each -> each.name.equals(name))
                 .findFirst();

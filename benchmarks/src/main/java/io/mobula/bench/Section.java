@@ -77,6 +77,7 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
             Stream<Benchmark> rates = Stream.concat(
                     (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),
                     selection.names(EmbeddingService.PREFIX) ? EmbeddingService.ALL.stream() : Stream.empty());
+            if (selection.names(ServerReplicas.PREFIX)) rates = Stream.concat(rates, ServerReplicas.ALL.stream());
             offered.add(new Section(Kind.RATES, rates.toList(), peers.isEmpty() ? List.of() : List.of(Peer.RAY)));
         }
         List<Peer> durable = peers.stream().filter(Peer::hasDurableSteps).toList();

@@ -75,6 +75,11 @@ final class WarmRates {
         Results theirs = measure(new RaySystem(ray), Role.PEER);
         if (hasAny(EmbeddingService.ALL))
             attempt(EmbeddingService.PREFIX, theirs, () -> embeddings(theirs).measureRay(ray, folders.cache()));
+        if (hasAny(ServerReplicas.ALL))
+            attempt(
+                    ServerReplicas.PREFIX,
+                    theirs,
+                    new ServerReplicas(ray, folders, options.timing(), theirs)::measureRay);
         theirs.endLine();
         return theirs;
     }
@@ -93,6 +98,11 @@ final class WarmRates {
             attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(folders.root()));
             attempt("embeddings in Python", ours, () -> embeddings(ours).measurePython(folders));
         }
+        if (hasAny(ServerReplicas.ALL))
+            attempt(
+                    ServerReplicas.PREFIX,
+                    ours,
+                    () -> new ServerReplicas(python(Peer.RAY), folders, options.timing(), ours).measureMobula());
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(benchmarks, options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))

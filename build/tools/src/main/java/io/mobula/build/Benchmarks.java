@@ -32,7 +32,8 @@ final class Benchmarks {
                                    whole programs. Only --only embeddings runs the service of that example, which downloads its
                                    model and libraries (150 MB). --only tables runs the jobs on tables, and installs DuckDB for
                                    Python, which checks their results. --only python runs Python code on Python workers, in the
-                                   environment of Ray.
+                                   environment of Ray. --only fastapi runs a FastAPI application as a replica, in that
+                                   environment too.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.

@@ -7,6 +7,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.replica.ReplicaVariables;
+import io.mobula.serve.server.ServerPlan;
 import io.mobula.serve.spi.ProcessOwner;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +91,11 @@ record Blueprints(
 
     /** See {@link ReplicaVariables#ofProcesses}. */
     Map<String, String> variablesOfProcesses(Mobula mobula) {
+        if (factory.captured().stream().anyMatch(ServerPlan.class::isInstance)) { // only the server needs them
+            var _ = ReplicaVariables.revealed(
+                    environment, secret -> mobula.secrets().read(secret));
+            return Map.of();
+        }
         boolean passesThem = factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
         if (passesThem && FunctionCheck.isEmbedded(mobula)) return Map.of();
         return ReplicaVariables.ofProcesses(mobula, deployment, environment);

@@ -10,12 +10,16 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.Providers;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.server.Forwarding;
+import io.mobula.serve.server.ServerRelay;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of calls to a replica. Each kind builds the call from the requests of a {@link io.mobula.serve.core.BatchGroup}, and splits its result into their answers. Requests of equal kinds may share a call. */
@@ -79,6 +83,27 @@ sealed interface CallKind {
 
         private static Sent relayed(StreamRelay relay, ObjectStream<Object> elements) {
             return new Sent(relay.start(elements), () -> relay.cancel(elements));
+        }
+    }
+
+    /** A call with a request for the replica's server. Its only item is a {@link ServerRelay}. */
+    record Forwarded() implements CallKind {
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            var relay = (ServerRelay) items.getFirst();
+            Forwarding how = relay.how();
+            byte[] request = relay.request();
+            long socket = ThreadLocalRandom.current().nextLong();
+            ObjectStream<Object> elements =
+                    replica.<Object>stream(StreamedHttp.BUFFER, (r, out) -> r.forward(how, request, socket, out));
+            Predicate<byte[]> toSocket = bytes -> toSocket(replica.withTimeout(relay.timeout()), socket, bytes);
+            return new Sent(relay.start(elements, toSocket), () -> relay.cancel(elements));
+        }
+
+        private static boolean toSocket(ActorHandle<Replica> replica, long socket, byte[] bytes) {
+            return replica.withGroup(Starter.SOCKETS)
+                    .call(r -> r.sendToSocket(socket, bytes))
+                    .get();
         }
     }
 

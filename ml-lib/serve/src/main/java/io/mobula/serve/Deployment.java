@@ -348,17 +348,26 @@ public final class Deployment<A> {
      * {@link Serve} has deployed a different class under this name. In strict mode, {@code CaptureException} if the factory or a route uses a static field that the program changes.
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
+        if (options().server.isPresent())
+            throw new IllegalArgumentException(
+                    "The replicas of " + draft.name() + " are servers: call deploy() without a factory");
         return draft.deploy(Objects.requireNonNull(cluster), factory);
     }
 
-    /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. */
+    /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. For {@link Serve#server}, each replica starts the program. */
+    @SuppressWarnings("unchecked") // only a deployment of this type has a server
     public Handle<A> deploy() {
+        if (options().server.isPresent()) return (Handle<A>) draft.deployServer(Objects.requireNonNull(cluster));
         return deployWith(NamedMethod.constructorOf(draft.type()));
     }
 
     @SuppressWarnings("unchecked") // the constructor is that of the deployed class
     private Handle<A> deployWith(NamedMethod constructor) {
         return (Handle<A>) ((Deployment<Object>) this).deploy(constructor::create);
+    }
+
+    Deployment<A> withServer(Server server) {
+        return new Deployment<>(cluster, draft.withServer(server));
     }
 
     Options options() {

@@ -22,6 +22,7 @@ import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.LoadReports;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.Relay;
 import io.mobula.serve.routing.RequestErrors;
 import io.mobula.serve.routing.Timers;
 import io.mobula.serve.util.Errors;
@@ -318,7 +319,8 @@ final class DeploymentClient {
     private void giveUp(String replica) {
         if (facts.limits().retries() == 0) return;
         for (ReplicaCall<PendingRequest> call : running.keySet()) {
-            if (call.group().key() instanceof CallKind.StreamedHttp) continue; // two calls must not write one answer
+            if (call.tickets().getFirst().request().item() instanceof Relay)
+                continue; // two calls must not write one answer
             if (!call.replica().equals(replica) || running.remove(call) == null) continue;
             lost(call, Dispatcher.Loss.MAY_HAVE_RUN, errors().silent(replica));
         }

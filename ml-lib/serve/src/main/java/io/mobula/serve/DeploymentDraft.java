@@ -47,6 +47,22 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         return with(o -> o.environment = Map.copyOf(all));
     }
 
+    DeploymentDraft withServer(Server server) {
+        for (RouteKey route : server.routes()) {
+            var _ = checked(route.path());
+        }
+        return with(o -> o.setServer(server));
+    }
+
+    Handle<Server.Running> deployServer(Serving serving) {
+        try {
+            return deploy(serving, options.server.orElseThrow().plan(options).factory());
+        } catch (ServeException failed) {
+            if (failed.code() != ServeException.Code.DEPLOYMENT_NOT_READY) throw failed;
+            throw Server.withHint(failed);
+        }
+    }
+
     String postKey(String path, Class<?> input) {
         return RouteKey.of("POST", checked(path), input).text();
     }
@@ -114,8 +130,10 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
-        List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path(name).stream()).toList();
+        List<Facts.Path> paths = Stream.concat(
+                        routes.stream().flatMap(route -> route.path(name).stream()),
+                        options.server.stream().flatMap(Server::paths))
+                .toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();

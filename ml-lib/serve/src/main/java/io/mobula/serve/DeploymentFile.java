@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.serve.server.ServerEntries;
 import io.mobula.serve.spi.EntryReader;
 import io.mobula.workflow.spi.DeploymentFiles;
 import io.mobula.yaml.ClassPath;
@@ -111,6 +112,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
     private Entry entry(YamlNode.Field field, YamlNode root, Path folder) {
         for (EntryReader<?> reader : readers)
             if (reader.claims(field.value())) return entry(reader, field, root, folder);
+        if (ServerEntries.claims(field.value())) return serverEntry(field, folder);
         boolean isReady = field.value().find("class").isEmpty()
                 && field.value().find("model").isPresent();
         YamlNode name = field.value().get(isReady ? "model" : "class");
@@ -129,6 +131,19 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         } catch (LinkageError broken) {
             throw name.mistake("the class cannot be loaded: " + broken);
         }
+    }
+
+    private static Entry serverEntry(YamlNode.Field field, Path folder) {
+        Deployment<?> options = new DeploymentReader(Server.Running.class, folder)
+                .leaving(ServerEntries.KEYS)
+                .read(field.key(), field.value());
+        Server server = ServerEntries.read(field.value());
+        return new Entry(
+                field.key().text(),
+                field.key().checked(() -> options.withServer(server)),
+                Deployment::deploy,
+                field.value().find("token-secret"),
+                Optional.empty());
     }
 
     @Override

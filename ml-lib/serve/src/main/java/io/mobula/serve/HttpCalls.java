@@ -4,6 +4,7 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
@@ -19,6 +20,7 @@ import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.server.ServerRequests;
 import io.mobula.serve.util.Errors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
 record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private static final BatchGroup FORWARD = BatchGroup.single(new CallKind.Forwarded());
     private static final BatchGroup INFER_GRPC = BatchGroup.single(new CallKind.GrpcInfer());
 
     @Override
@@ -78,9 +81,23 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     }
 
     Catalog.Target route(Facts.Path route) {
-        RouteKey.Kind kind = route.key().kind();
+        RouteKey key = route.key();
+        RouteKey.Kind kind = key.kind();
+        if (kind.isOfServer())
+            return new Catalog.Target(this, key, (request, exchange) -> forward(key, Demands.NONE, request, exchange));
         return new Catalog.Target(
                 this, route.key(), (request, exchange) -> call(route, input(kind, request), request, exchange));
+    }
+
+    @Override
+    public void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange) {
+        forward(RouteKey.OPENAI, Demands.NONE.withKey(beginning), request, exchange);
+    }
+
+    private void forward(RouteKey route, Demands demands, Request request, Exchange exchange) {
+        Duration timeout = deployment.facts().limits().timeout();
+        var requests = new ServerRequests(route, name -> !isOwnToken(name));
+        send(FORWARD, requests.relay(request, exchange, timeout), demands, request, exchange);
     }
 
     private byte[] input(RouteKey.Kind kind, Request request) {
@@ -89,7 +106,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             case MEDIA -> TypedBody.pack(request);
             case QUERY -> request.query().getBytes(StandardCharsets.ISO_8859_1);
             case TYPED -> PackedRequest.pack(request, "content-type"::equals);
-            case WHOLE -> PackedRequest.pack(request, name -> !isOwnToken(name));
+            case WHOLE, SERVER, OPENAI -> PackedRequest.pack(request, name -> !isOwnToken(name));
         };
     }
 

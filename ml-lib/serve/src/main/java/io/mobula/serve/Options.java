@@ -41,6 +41,14 @@ final class Options implements Cloneable {
 
     Optional<Mlflow> mlflow = Optional.empty();
 
+    /** The program that each replica starts, in place of a factory. */
+    Optional<Server> server = Optional.empty();
+
+    void setServer(Server program) {
+        server = Optional.of(program);
+        if (!isMaxOngoingSet) maxOngoing = Server.DEFAULT_MAX_ONGOING;
+    }
+
     Options with(Consumer<Options> change) {
         try {
             var copy = (Options) clone();

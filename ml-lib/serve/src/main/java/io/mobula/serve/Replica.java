@@ -18,6 +18,8 @@ import io.mobula.serve.replica.LocalFiles;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.server.Forwarding;
+import io.mobula.serve.server.RunningServer;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
@@ -162,6 +164,25 @@ final class Replica implements AutoCloseable {
                     }
                 });
         failure.ifPresent(out::emit);
+    }
+
+    /** Passes a request on to the server of this replica. See {@link RunningServer#forward}; the last element may be an {@link Answer}. */
+    void forward(Forwarding how, byte[] request, long socket, Emitter<Object> out) {
+        if (!(user instanceof RunningServer server)) {
+            out.emit(unknownRoute("for a server"));
+            return;
+        }
+        metered(
+                        RunningCalls.Kind.STREAM,
+                        1,
+                        end -> end.hasFailed() ? 1 : 0,
+                        () -> server.forward(how, request, socket, out))
+                .last()
+                .ifPresent(out::emit);
+    }
+
+    boolean sendToSocket(long socket, byte[] bytes) {
+        return user instanceof RunningServer server && server.sendToSocket(socket, bytes);
     }
 
     /** Answers a batch of HTTP requests, with one answer for each body in the same order. */

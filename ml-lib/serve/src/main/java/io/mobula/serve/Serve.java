@@ -103,6 +103,11 @@ public interface Serve extends AutoCloseable {
         return deployment(DeployedModel.nameIn(reference), ModelServer.class).model(reference);
     }
 
+    /** Begins a deployment whose replicas each start an HTTP server. Set its options, and then call {@link Deployment#deploy()}. Its default for {@link Deployment#maxOngoing} is 128. */
+    default Deployment<Server.Running> server(String name, Server server) {
+        return deployment(name, Server.Running.class).withServer(server);
+    }
+
     /**
      * Returns a handle on an existing deployment, of this or another program.
      *

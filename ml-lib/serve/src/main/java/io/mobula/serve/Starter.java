@@ -14,6 +14,9 @@ final class Starter {
     /** The concurrency group of a replica for calls that must not wait behind requests. */
     static final String CONTROL = "control";
 
+    /** The group for the bytes of WebSockets. Each has at most one such call, so none waits for another. */
+    static final String SOCKETS = "sockets";
+
     private static final int CONTROL_CALLS = 4;
 
     private final Mobula mobula;
@@ -56,6 +59,7 @@ final class Starter {
                 .resources(room.each())
                 .maxConcurrency(room.maxOngoing())
                 .concurrencyGroup(CONTROL, CONTROL_CALLS)
+                .concurrencyGroup(SOCKETS, room.maxOngoing())
                 .detached()
                 .start(() -> new Replica(id, made.get()));
     }

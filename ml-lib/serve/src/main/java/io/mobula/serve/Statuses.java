@@ -7,6 +7,7 @@ import io.mobula.serve.ServeStatus.Traffic;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.ReplicaState;
+import io.mobula.serve.http.RouteKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +69,15 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
         return ready + added < deployment.wanted().replicas() ? State.DEGRADED : State.RUNNING;
     }
 
+    private static String remark(Facts.Path route) {
+        RouteKey.Kind kind = route.key().kind();
+        if (kind.isOfServer()) return kind == RouteKey.Kind.OPENAI ? " (OpenAI)" : " (server)";
+        return route.batched() ? " (batched)" : route.streamed() ? " (stream)" : "";
+    }
+
     private static List<String> routes(Facts facts) {
         var routes = new ArrayList<String>();
-        for (Facts.Path route : facts.routes())
-            routes.add(route.key().methodAndPath()
-                    + (route.batched() ? " (batched)" : route.streamed() ? " (stream)" : ""));
+        for (Facts.Path route : facts.routes()) routes.add(route.key().methodAndPath() + remark(route));
         if (facts.model().isPresent()) routes.add("/v2/models/" + facts.name());
         return routes;
     }

@@ -79,6 +79,10 @@ public final class HttpEndpoints implements HttpHandler {
         }
         RouteTable.Match match = forMethod(found, request.method());
         Catalog.Target route = match.route();
+        if (route.key().kind() == RouteKey.Kind.OPENAI) {
+            OpenAiEndpoints.handle(catalog, request.withPathParameters(match.parameters()), exchange);
+            return;
+        }
         Optional<Answer> refusal = route.deployment().refusal(request);
         if (refusal.isPresent()) exchange.answer(refusal.get());
         else if (!route.key().takes(request.method())) exchange.answer(wrongMethod(request, methods(found)));
@@ -105,7 +109,7 @@ public final class HttpEndpoints implements HttpHandler {
     }
 
     /** Such a value would lead out of a folder, or out of the prefix of a server behind the route. */
-    private static boolean hasDotSegment(String value) {
+    static boolean hasDotSegment(String value) {
         String framed = "/" + value + "/";
         return framed.contains("/../") || framed.contains("/./");
     }
@@ -130,7 +134,7 @@ public final class HttpEndpoints implements HttpHandler {
                 || switch (kind) {
                     case JSON -> HeaderValue.parse(given.get()).isJson();
                     case MEDIA -> HeaderValue.isMediaType(given.get());
-                    case QUERY, TYPED, WHOLE -> true;
+                    case QUERY, TYPED, WHOLE, SERVER, OPENAI -> true;
                 };
     }
 }

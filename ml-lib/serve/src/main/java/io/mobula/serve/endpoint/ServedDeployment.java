@@ -1,5 +1,6 @@
 package io.mobula.serve.endpoint;
 
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
@@ -31,4 +32,7 @@ public interface ServedDeployment {
     void infer(int headerBytes, Demands demands, Request request, Exchange exchange);
 
     void inferGrpc(Demands demands, Request call, Exchange exchange);
+
+    /** Sends a request of OpenAI's API to the server of a replica. */
+    void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange);
 }

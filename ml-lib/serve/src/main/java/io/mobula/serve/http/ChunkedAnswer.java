@@ -1,14 +1,19 @@
 package io.mobula.serve.http;
 
+import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
+import static io.netty.handler.codec.http.HttpHeaderNames.UPGRADE;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -103,9 +108,11 @@ final class ChunkedAnswer implements Chunks {
             headWritten = true;
             last = !exchange.keepAlive || !exchange.takesChunks || draining;
             var _ = context.write(head());
+            if (isTunnel()) context.pipeline().remove(HttpServerCodec.class);
         }
         for (byte[] chunk : chunks) {
-            var _ = context.write(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))
+            ByteBuf bytes = Unpooled.wrappedBuffer(chunk);
+            var _ = context.write(isTunnel() ? bytes : new DefaultHttpContent(bytes))
                     .addListener(_ -> sent(chunk.length));
         }
         if (now == State.OPEN) return false;
@@ -116,11 +123,19 @@ final class ChunkedAnswer implements Chunks {
         return true;
     }
 
+    private boolean isTunnel() {
+        return start.status() == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+    }
+
     private HttpResponse head() {
         var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(start.status()));
         for (Answer.Header header : start.headers()) head.headers().add(header.name(), header.value());
+        if (isTunnel()) {
+            head.headers().set(CONNECTION, "Upgrade").set(UPGRADE, HttpHeaderValues.WEBSOCKET);
+            return head;
+        }
         head.headers().set(CONTENT_TYPE, start.contentType());
-        HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
+        if (!HttpUtil.isContentLengthSet(head)) HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
         HttpUtil.setKeepAlive(head, !last);
         return head;
     }

@@ -6,6 +6,8 @@ import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_LENGTH;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
 
 import io.mobula.serve.http.HttpListener.Shared;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -70,6 +72,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private boolean flushWanted;
 
+    /** Gets all bytes of the client once the connection has become a WebSocket. */
+    private @Nullable Tunnel tunnel;
+
     Connection(Shared shared) {
         this.shared = shared;
     }
@@ -99,6 +104,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             if (message instanceof HttpRequest request) begin(request);
             if (message instanceof HttpContent content) more(content);
+            if (message instanceof ByteBuf bytes && tunnel != null) {
+                tunnel.arrived(ByteBufUtil.getBytes(bytes));
+                throttle();
+            }
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -235,8 +244,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Stops reading from a client that has too many unanswered requests or does not read its answers, and resumes later. */
-    private void throttle() {
-        boolean read = open.size() < shared.limits().maxPipelined()
+    void throttle() {
+        boolean read = (tunnel == null ? open.size() < shared.limits().maxPipelined() : !tunnel.isFull())
                 && context().channel().isWritable();
         if (context().channel().config().isAutoRead() != read)
             context().channel().config().setAutoRead(read);
@@ -262,6 +271,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             ChunkedAnswer streamed = first.streamed;
             if (first.answer == null && streamed == null) break;
             wrote = true;
+            if (tunnel == null) tunnel = first.tunnel;
             if (streamed == null) write(first);
             else if (!streamed.writeTo(context(), shared.draining().get())) break;
             else if (head == null && !skipping) sinceNanos = System.nanoTime();
@@ -359,6 +369,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext ctx) {
 
         dropBody();
+        if (tunnel != null) tunnel.closed();
         for (OpenExchange exchange : open) exchange.gone();
         open.clear();
         ctx.fireChannelInactive();

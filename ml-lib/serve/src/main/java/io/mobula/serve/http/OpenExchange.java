@@ -1,5 +1,10 @@
 package io.mobula.serve.http;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +27,7 @@ final class OpenExchange implements Exchange {
 
     volatile @Nullable Answer answer;
     volatile @Nullable ChunkedAnswer streamed;
+    volatile @Nullable Tunnel tunnel;
     private boolean isAnswered;
     private boolean isGone;
     private @Nullable Runnable whenGone;
@@ -56,6 +62,22 @@ final class OpenExchange implements Exchange {
         return chunks;
     }
 
+    @Override
+    public synchronized Tunnel tunnel(Answer head) {
+        var opened = new Tunnel(stream(head), () -> writer().execute(connection::throttle));
+        if (isOver()) opened.closed();
+        else tunnel = opened;
+        return opened;
+    }
+
+    @Override
+    public Optional<Client> client() {
+        ChannelHandlerContext context = connection.context();
+        if (!(context.channel().remoteAddress() instanceof InetSocketAddress remote)) return Optional.empty();
+        boolean hasTls = context.pipeline().get(SslHandler.class) != null;
+        return Optional.of(new Client(NetUtil.toAddressString(remote.getAddress()), hasTls));
+    }
+
     /** Has the connection write the new part of the stream. */
     void hasMore() {
         connection.answered(this);
@@ -85,7 +107,9 @@ final class OpenExchange implements Exchange {
     void gone() {
         Runnable action;
         synchronized (this) {
-            if (isOver()) return;
+            Tunnel open = tunnel;
+            if (open != null) open.closed(); // its owner passes the last bytes on, and then ends it
+            if (open != null || isOver()) return;
             isGone = true;
             action = whenGone;
         }

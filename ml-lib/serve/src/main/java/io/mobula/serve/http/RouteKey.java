@@ -20,6 +20,8 @@ public record RouteKey(Kind kind, String method, String path) {
     /** The method of a route that takes all methods. */
     public static final String ANY = "*";
 
+    public static final RouteKey OPENAI = new RouteKey(Kind.OPENAI, ANY, "/v1/{path...}");
+
     private static final Pattern METHOD = Pattern.compile("[A-Z]+(-[A-Z]+)*");
     private static final Pattern PARAMETER = Pattern.compile("/\\{\\w+(\\.\\.\\.)?}(/|$)");
     private static final Set<String> WITHOUT_BODY = Set.of("GET", "DELETE", "OPTIONS");
@@ -35,7 +37,11 @@ public record RouteKey(Kind kind, String method, String path) {
         /** A {@link PackedRequest} with no other header than the media type. */
         TYPED("typed "),
         /** A {@link PackedRequest} with its headers. */
-        WHOLE("whole ");
+        WHOLE("whole "),
+        /** The same without the route's prefix, for a replica that is a server. */
+        SERVER("server "),
+        /** The same with its whole path. Deployments share this route, and the request's model chooses among them. */
+        OPENAI("openai ");
 
         private final String prefix;
 
@@ -45,7 +51,11 @@ public record RouteKey(Kind kind, String method, String path) {
 
         /** Whether replicas get a {@link PackedRequest}. Listeners before revision 6 do not know these kinds. */
         public boolean isPacked() {
-            return this == TYPED || this == WHOLE;
+            return this == TYPED || this == WHOLE || isOfServer();
+        }
+
+        public boolean isOfServer() {
+            return this == SERVER || this == OPENAI;
         }
     }
 
@@ -86,6 +96,11 @@ public record RouteKey(Kind kind, String method, String path) {
         return isTemplate || input == WebRequest.class ? of(method + " " + path, input) : literal(method, path, input);
     }
 
+    /** The key of all requests below a prefix such as {@code /} or {@code /shop}. */
+    public static RouteKey ofServer(String prefix) {
+        return new RouteKey(Kind.SERVER, ANY, (prefix.equals("/") ? "" : prefix) + "/{path...}");
+    }
+
     /** Whether a segment of the path has the form of a parameter. */
     public static boolean hasParameter(String path) {
         return PARAMETER.matcher(path).find();
@@ -122,7 +137,7 @@ public record RouteKey(Kind kind, String method, String path) {
 
     /** Reads the result of {@link #text}. */
     public static RouteKey parse(String text) {
-        for (Kind kind : List.of(Kind.TYPED, Kind.WHOLE)) {
+        for (Kind kind : List.of(Kind.TYPED, Kind.WHOLE, Kind.SERVER, Kind.OPENAI)) {
             if (!text.startsWith(kind.prefix)) continue;
             int space = text.indexOf(' ', kind.prefix.length());
             return new RouteKey(kind, text.substring(kind.prefix.length(), space), text.substring(space + 1));
@@ -166,6 +181,7 @@ public record RouteKey(Kind kind, String method, String path) {
     /** Whether routes of two deployments claim the same paths. Their methods do not matter, because a path belongs to one deployment. */
     public boolean sharesPathWith(RouteKey other) {
         if (!kind.isPacked() && !other.kind.isPacked()) return path.equals(other.path);
+        if (kind == Kind.OPENAI && other.kind == Kind.OPENAI) return false;
         return template().collidesWith(other.template());
     }
 }

@@ -58,7 +58,7 @@ public final class DecodingMemory {
         String type = switch (RouteKey.parse(key).kind()) {
             case JSON, QUERY -> "application/json";
             case MEDIA -> TypedBody.type(input);
-            case TYPED, WHOLE ->
+            case TYPED, WHOLE, SERVER, OPENAI ->
                 PackedRequest.head(input).header("Content-Type").orElse("application/json");
         };
         return HeaderValue.parse(type).isJson() ? decodedBytes(input, length) : 2L * length;

@@ -14,7 +14,7 @@ public interface RouteInput {
     static RouteInput of(String key, Class<?> type) {
         RouteKey route = RouteKey.parse(key);
         return switch (route.kind()) {
-            case WHOLE -> PackedRequest::unpack;
+            case WHOLE, SERVER, OPENAI -> PackedRequest::unpack;
             case TYPED -> TypedInput.of(route, type);
             case JSON -> new JsonInput(type);
             case QUERY -> new QueryInput(type);

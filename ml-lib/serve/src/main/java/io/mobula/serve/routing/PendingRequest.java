@@ -33,12 +33,12 @@ public final class PendingRequest {
 
     /** The item for a copy of this request that a shadow runs. */
     public Object itemForShadow() {
-        return item instanceof StreamRelay relay ? relay.withoutClient() : item;
+        return item instanceof Relay relay ? relay.withoutClient() : item;
     }
 
     /** Whether the client already has a part of the answer. */
     public boolean isStreaming() {
-        return item instanceof StreamRelay relay && relay.hasBegun();
+        return item instanceof Relay relay && relay.hasBegun();
     }
 
     public Ticket<PendingRequest> ticket() {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Until the first element, the request is like any other: it can be repeated, or get an error status. A later failure is the last element, and the connection is closed before the end of the answer.
  */
-public final class StreamRelay {
+public final class StreamRelay implements Relay {
     private static final ThreadFactory THREADS = SubmitLimit.exempt(
             Thread.ofVirtual().name("mobula-serve-stream-", 0).factory());
 
@@ -104,12 +104,13 @@ public final class StreamRelay {
         return body;
     }
 
-    boolean hasBegun() {
+    @Override
+    public boolean hasBegun() {
         return chunks != null;
     }
 
-    /** The same request for a shadow, whose elements are dropped. */
-    StreamRelay withoutClient() {
+    @Override
+    public StreamRelay withoutClient() {
         return new StreamRelay(body, format, timeout, heartbeat, _ -> Chunks.DROPPED);
     }
 

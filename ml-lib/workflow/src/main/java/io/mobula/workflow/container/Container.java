@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
-/** The container of one attempt of a command. Confined to the thread of the step. */
+/** The container of one attempt of a command, or of a server. Confined to the thread that starts it. */
 public final class Container {
     /** The exit code of podman and docker if they could not start the container. */
     private static final int ENGINE_FAILED = 125;
@@ -25,8 +26,9 @@ public final class Container {
     private final Path folder;
     private final Map<String, String> variables;
     private final List<String> gpus;
-    private final Map<String, Double> reserved =
+    private Map<String, Double> reserved =
             ArtifactTracker.find().map(ArtifactTracker::resources).orElse(Map.of());
+    private OptionalInt port = OptionalInt.empty();
 
     Container(Engine engine, Image image, Path folder, Map<String, String> variables, List<String> gpus) {
         this.gpus = gpus;
@@ -63,6 +65,18 @@ public final class Container {
                     + "' cannot be the name of a variable in a container. Use letters, digits, '_', '.' and '-'");
     }
 
+    /** Makes this the container of a server, whose port the node reaches on loopback, and whose resources are its limits. */
+    public Container serving(int serverPort, Resources limits) {
+        port = OptionalInt.of(serverPort);
+        reserved = limits.amounts();
+        return this;
+    }
+
+    /** Whether loopback within the container is not that of the node. */
+    public boolean hasOwnNetwork() {
+        return engine instanceof OciEngine;
+    }
+
     /** Starts the builder's words in this container, which ends with the group. */
     public Process start(ProcessBuilder builder, ProcessGroup group) throws IOException {
         engine.wrap(builder, this);
@@ -71,11 +85,15 @@ public final class Container {
 
     /** An addition to the message about an exit code; may be empty. */
     public String hint(int exitCode) {
+        String owner = port.isPresent() ? "deployment" : "step";
         if (exitCode == KILLED && memoryBytes() > 0)
-            return "\nThe container may have exceeded the step's memory of " + (memoryBytes() >> 20) + " MiB. Raise it";
+            return "\nThe container may have exceeded the " + owner + "'s memory of " + (memoryBytes() >> 20)
+                    + " MiB. Raise it";
         if (exitCode != ENGINE_FAILED) return "";
         return "\nThis code usually means that " + engine.program().name() + " could not start the container."
-                + (limitOptions().isEmpty() ? "" : " If it cannot set limits here, give the step 0 CPUs and no memory");
+                + (limitOptions().isEmpty()
+                        ? ""
+                        : " If it cannot set limits here, give the " + owner + " 0 CPUs and no memory");
     }
 
     /** Unique on the machine, like the folder of the process group. */
@@ -98,6 +116,10 @@ public final class Container {
     /** The node's ids of the step's devices. */
     List<String> gpus() {
         return gpus;
+    }
+
+    OptionalInt port() {
+        return port;
     }
 
     List<String> mountOptions() throws IOException {

@@ -84,6 +84,7 @@ record OciEngine(EngineProgram program, String user) implements Engine {
         words.addAll(List.of("--user=" + user, "--entrypoint=", "--workdir=" + container.folder()));
         words.addAll(container.mountOptions());
         words.addAll(container.limitOptions());
+        container.port().ifPresent(port -> words.add("--publish=127.0.0.1:" + port + ":" + port));
         words.addAll(deviceOptions(container.gpus()));
         words.addAll(passVariables(container, builder.environment()));
         words.add(container.image().source());

@@ -1,0 +1,132 @@
+package io.mobula.serve;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.server.ServerPlan;
+import io.mobula.workflow.container.Image;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Describes a program that serves HTTP, such as uvicorn, vLLM or llama.cpp. With {@link Serve#server}, each replica starts it, and passes its requests on to it.
+ *
+ * {@snippet :
+ * Server shop = Server.command("uvicorn", "shop:app", "--host", "$HOST", "--port", "$PORT").health("/health");
+ * serve.server("shop", shop).file(Path.of("shop.py")).replicas(2).deploy();
+ * }
+ *
+ * <p>Immutable: each method returns a new value.
+ */
+public final class Server {
+    /** The object of a replica, which the calls of a {@link Handle} get. */
+    public interface Running {
+        /** The port of this replica's server, on the loopback interface of its node. */
+        int port();
+    }
+
+    /** Such servers queue and batch requests themselves, and each open WebSocket counts as one. */
+    static final int DEFAULT_MAX_ONGOING = 128;
+
+    private static final Pattern PREFIX = Pattern.compile("/|(/[\\w~-][\\w.~-]*)+");
+    private static final Pattern HEALTH = Pattern.compile("/\\p{Graph}*");
+
+    private final List<String> words;
+    private final Optional<String> image;
+    private final Optional<String> health;
+    private final Optional<String> prefix;
+    private final boolean isOpenAi;
+
+    private Server(
+            List<String> words,
+            Optional<String> image,
+            Optional<String> health,
+            Optional<String> prefix,
+            boolean isOpenAi) {
+        this.words = words;
+        this.image = image;
+        this.health = health;
+        this.prefix = prefix;
+        this.isOpenAi = isOpenAi;
+    }
+
+    /**
+     * A program with its arguments, which no shell reads. It runs in a new folder with the deployment's {@linkplain Deployment#file files}, and must stay in the foreground.
+     *
+     * <p>It must listen at the address {@code $HOST} and the port {@code $PORT}. Mobula replaces both in the words, and also sets them as environment variables.
+     */
+    public static Server command(String... words) {
+        if (words.length == 0 || words[0].isBlank())
+            throw new IllegalArgumentException("The command of a server must begin with the name of a program");
+        return new Server(List.of(words), Optional.empty(), Optional.empty(), Optional.empty(), false);
+    }
+
+    /** Runs the command in a container of this image, like {@link io.mobula.workflow.Command#image}. The image's entry point is not used. */
+    public Server image(String name) {
+        Image.checkName(name);
+        return new Server(words, Optional.of(name), health, prefix, isOpenAi);
+    }
+
+    /**
+     * Sets the path at which the server answers GET with a status from 200 to 299 while it works. A replica is ready after the first such answer, and is replaced after three failed checks in a row.
+     *
+     * <p>Default: {@code /health} with {@link #openAi}. Otherwise the server must answer {@code OPTIONS /} with any status but 503.
+     */
+    public Server health(String path) {
+        if (!HEALTH.matcher(path).matches())
+            throw new IllegalArgumentException("The health check \"" + PrintableText.of(path)
+                    + "\" must be a path in ASCII without spaces, such as /health");
+        return new Server(words, image, Optional.of(path), prefix, isOpenAi);
+    }
+
+    /** Passes on the requests below this path, and removes it from them: with {@code /shop}, the server gets {@code /shop/items} as {@code /items}. Default {@code /}; with {@link #openAi}, none. */
+    public Server prefix(String path) {
+        if (!PREFIX.matcher(path).matches())
+            throw new IllegalArgumentException(
+                    "The prefix \"" + PrintableText.of(path)
+                            + "\" must be / or a path such as /shop, with letters, digits, '.', '_', '~' and '-', and without a slash at its end");
+        return new Server(words, image, health, Optional.of(path), isOpenAi);
+    }
+
+    /** Passes on the requests of OpenAI's API under {@code /v1} whose {@code model} is the name of the deployment. Requests with the same beginning prefer the same replica. */
+    public Server openAi() {
+        return new Server(words, image, health, prefix, true);
+    }
+
+    List<RouteKey> routes() {
+        var routes = new ArrayList<RouteKey>();
+        if (isOpenAi) routes.add(RouteKey.OPENAI);
+        if (prefix.isPresent() || !isOpenAi) routes.add(RouteKey.ofServer(prefix.orElse("/")));
+        return routes;
+    }
+
+    Stream<Facts.Path> paths() {
+        return routes().stream().map(route -> new Facts.Path(route.text(), false, true));
+    }
+
+    static ServeException withHint(ServeException notReady) {
+        return new ServeException(
+                ServeException.Code.DEPLOYMENT_NOT_READY,
+                notReady.detail()
+                        + " A server is ready when it listens on the port $PORT and passes its health check. The output"
+                        + " of its replica says what is missing.",
+                notReady.getCause());
+    }
+
+    ServerPlan plan(Options options) {
+        return new ServerPlan(
+                words,
+                image,
+                isOpenAi ? health.or(() -> Optional.of("/health")) : health,
+                options.each,
+                options.deployTimeout,
+                options.retries > 0);
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", words) + image.map(name -> " in " + name).orElse("");
+    }
+}

@@ -1,0 +1,49 @@
+package io.mobula.serve.server;
+
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Asks a server whether it works, each time over a new connection. A mere connection would prove nothing, because a container engine accepts it in the server's place.
+ *
+ * @param path empty if the server has no route for this
+ */
+record HealthProbe(int port, Optional<String> path) {
+    /** Below the controller's 10 s, so that the report can name the reason. */
+    private static final Duration LIMIT = Duration.ofSeconds(9);
+
+    private static final int MAX_BODY_BYTES = 64 << 10;
+
+    /** @param reason a part of a sentence about the server */
+    record Problem(boolean isListening, String reason) {}
+
+    /** Empty if the server is healthy. */
+    Optional<Problem> ask() throws InterruptedException {
+        HttpMethod method = path.isPresent() ? HttpMethod.GET : HttpMethod.OPTIONS;
+        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path.orElse("/"));
+        request.headers()
+                .set(HttpHeaderNames.HOST, ReservedPort.LOOPBACK + ":" + port)
+                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        String asked = method + " " + request.uri();
+        try (var connection = ServerConnection.open(port, LIMIT)) {
+            int status = connection.send(request).status().code();
+            // Some servers log an error if a client leaves before the end.
+            for (int read = 0; read < MAX_BODY_BYTES && !connection.isComplete(); ) read += connection.read().length;
+            if (path.isPresent() ? status / 100 == 2 : status != 503) return Optional.empty();
+            return Optional.of(new Problem(true, "answers " + asked + " with status " + status));
+        } catch (SocketTimeoutException slow) {
+            return Optional.of(new Problem(true, "does not answer " + asked + " within " + LIMIT.toSeconds() + " s"));
+        } catch (IOException failure) {
+            if (Thread.interrupted()) throw new InterruptedException();
+            return Optional.of(
+                    new Problem(false, "does not answer on port " + port + " (" + failure.getMessage() + ")"));
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.mobula.serve.server;
+
+import io.mobula.serve.Server;
+import io.mobula.yaml.YamlNode;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Reads the {@link Server} of an entry with the key {@code command} in a file of deployments. */
+public final class ServerEntries {
+    public static final List<String> KEYS = List.of("command", "image", "health", "prefix", "openai");
+
+    private ServerEntries() {}
+
+    public static boolean claims(YamlNode entry) {
+        return entry.has("command") || entry.has("image");
+    }
+
+    /** Throws {@link io.mobula.yaml.Mistake} if the entry is wrong. */
+    public static Server read(YamlNode entry) {
+        YamlNode command = entry.get("command");
+        String[] words = command.items().stream().map(YamlNode::text).toArray(String[]::new);
+        Server server = command.checked(() -> Server.command(words));
+        server = with(server, entry, "image", Server::image);
+        server = with(server, entry, "health", Server::health);
+        server = with(server, entry, "prefix", Server::prefix);
+        return entry.find("openai").filter(YamlNode::flag).isPresent() ? server.openAi() : server;
+    }
+
+    private static Server with(Server server, YamlNode entry, String key, BiFunction<Server, String, Server> option) {
+        return entry.find(key)
+                .map(value -> value.checked(() -> option.apply(server, value.text())))
+                .orElse(server);
+    }
+}

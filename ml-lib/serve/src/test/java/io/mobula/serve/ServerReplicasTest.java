@@ -1,0 +1,185 @@
+package io.mobula.serve;
+
+import static io.mobula.serve.SharedServeFixture.assertHas;
+import static io.mobula.serve.TinyServer.isGone;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
+import io.mobula.yaml.Mistake;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The start, the health and the end of a replica's server. */
+@Timeout(120)
+class ServerReplicasTest extends ServeFixture {
+    /** Runs the words of a container as they are, on loopback. */
+    private static final String PODMAN = """
+            #!/bin/sh
+            echo "$@" >>"$0.calls"
+            [ "$1" = image ] && printf '%064d 1\\n' 0
+            [ "$1" = run ] || exit 0
+            until [ "${1#sha256:}" != "$1" ]; do shift; done
+            exec "$2" "$3" 127.0.0.1 "$5"
+            """;
+
+    @Override
+    Mobula connect() {
+        return Mobula.connect(ConnectOptions.embedded().withDirectory(directory));
+    }
+
+    private Deployment<Server.Running> tiny(String... arguments) {
+        return TinyServer.on(serve, "tiny", TinyServer.command(arguments).health("/health"));
+    }
+
+    private long pid() throws Exception {
+        return TinyServer.pid(send(post("/", "")));
+    }
+
+    @Test
+    void aServerEndsWithItsReplicaAndWithItsDeployment() throws Exception {
+        tiny().deploy();
+        long first = pid();
+        killFirstReplica();
+        until(() -> isGone(first));
+        until(() -> answer("/", "").startsWith("201"));
+        long second = pid();
+        serve.remove("tiny");
+        assertTrue(isGone(second));
+    }
+
+    @Test
+    void theRequestOfAServerThatDiesGoesToAnotherOne() throws Exception {
+        tiny().replicas(2).deploy();
+        assertEquals(
+                "200 second", answer("/crash/once", directory.resolve("mark").toString()));
+        until(() -> replicas().stream().anyMatch(replica -> replica.id().equals("tiny#3")));
+    }
+
+    @Test
+    void aServerThatDiesInAStreamLeavesTheAnswerIncomplete() throws Exception {
+        tiny().deploy();
+        HttpResponse<InputStream> answer = http.send(at("/gated").build(), HttpResponse.BodyHandlers.ofInputStream());
+        try (InputStream events = answer.body()) {
+            assertEquals(11, events.readNBytes(11).length);
+            ProcessHandle.of(TinyServer.pid(answer)).orElseThrow().destroyForcibly();
+            assertThrows(IOException.class, events::readAllBytes);
+        }
+        until(() -> answer("/", "").startsWith("201"));
+    }
+
+    @Test
+    void anUnhealthyServerIsReplaced() throws Exception {
+        tiny().deploy();
+        long sick = TinyServer.pid(send(post("/sicken", "")));
+        until(() -> isGone(sick) && answer("/", "").startsWith("201"));
+        assertNotEquals(sick, pid());
+    }
+
+    @Test
+    void aServerThatDoesNotStartFailsTheDeployWithItsReason() {
+        mobula.secrets().set("key", "a-secret-value");
+        String ended = assertThrows(
+                        ServeException.class,
+                        serve.server("ends", Server.command("sh", "-c", "echo no model for $KEY >&2; exit 7"))
+                                .environmentSecret("KEY", "key")::deploy)
+                .getMessage();
+        assertHas("sh ended with exit code 7", ended);
+        assertHas("no model for ***", ended);
+        assertHas(
+                "Cannot run program \"no-such-server\"",
+                assertThrows(ServeException.class, serve.server("missing", Server.command("no-such-server"))::deploy)
+                        .getMessage());
+    }
+
+    @Test
+    void aServerThatNeverOpensItsPortIsEnded() throws Exception {
+        Path file = directory.resolve("pid");
+        Server deaf = Server.command("sh", "-c", "sleep 600 & echo $! >\"$0\"; wait", file.toString());
+        var failure = assertThrows(
+                ServeException.class, serve.server("deaf", deaf).deployTimeout(Duration.ofSeconds(2))::deploy);
+        assertHas("the port $PORT", failure.getMessage());
+        long child = Long.parseLong(Files.readString(file).strip());
+        until(() -> isGone(child));
+    }
+
+    @Test
+    void aCanaryAnswersItsShareAndIsRolledBackForItsErrors() throws Exception {
+        tiny("good").deploy();
+        tiny("broken").canary(50).rollbackOnErrors(0.05, Duration.ofMinutes(1)).deploy();
+        var answers = new HashSet<String>();
+        until(() -> {
+            answers.add(answer("/version", ""));
+            return replicas().size() == 1;
+        });
+        assertEquals(Set.of("200 good", "500 broken"), answers);
+        assertEquals("200 good", answer("/version", ""));
+    }
+
+    @Test
+    void anUnusedServerEndsAndTheNextRequestStartsOne() throws Exception {
+        Duration brief = Duration.ofMillis(300);
+        tiny().autoscale(Autoscaling.between(0, 1).window(brief).downAfter(brief))
+                .deploy();
+        long first = pid();
+        until(() -> isGone(first));
+        assertNotEquals(first, pid());
+    }
+
+    @Test
+    void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
+        Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
+        Files.setPosixFilePermissions(podman, PosixFilePermissions.fromString("rwx------"));
+        System.setProperty("mobula.executor.container-engine", podman.toString());
+        try {
+            int port = TinyServer.on(serve, "boxed", TinyServer.command().image("localhost/tiny:1"))
+                    .resources(Resources.none().memory(Bytes.mebi(64)))
+                    .deploy()
+                    .call(Server.Running::port)
+                    .get();
+            assertHas("201 POST /", answer("/", ""));
+            serve.remove("boxed");
+            String calls = Files.readString(directory.resolve("podman.calls"));
+            assertHas("--publish=127.0.0.1:%d:%d ".formatted(port, port), calls);
+            assertHas("--memory=67108864 ", calls);
+            assertHas("python3 tiny_server.py 0.0.0.0 " + port + "\nrm --force", calls);
+        } finally {
+            System.clearProperty("mobula.executor.container-engine");
+        }
+    }
+
+    @Test
+    void aWrongEntryIsRefused() throws IOException {
+        assertRefused("command: []", "must begin with the name of a program");
+        assertRefused("image: localhost/a", "command");
+        assertRefused("command: [a], image: '--privileged'", "is not the name of an image");
+        assertRefused("command: [a], health: health", "must be a path");
+        assertRefused("command: [a], prefix: /shop/", "without a slash at its end");
+        assertRefused("command: [a], prefix: /a/..", "must be / or a path");
+        assertRefused("command: [a], prefix: /v2", "reserved");
+        assertRefused("command: [a], openai: perhaps", "expected true or false");
+        assertRefused("command: [a], post: {/a: b}", "post");
+        assertRefused("command: [a], class: A", "class");
+    }
+
+    private void assertRefused(String keys, String reason) throws IOException {
+        Path file = Files.writeString(directory.resolve("serve.yaml"), "deployments: {a: {" + keys + "}}");
+        assertHas(
+                reason,
+                assertThrows(Mistake.class, () -> new DeploymentFile(file)).getMessage());
+    }
+}

@@ -1,0 +1,202 @@
+package io.mobula.serve;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.serve.http.HttpLimits;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What passes between a client and the server of a replica. */
+class ServerRequestsTest extends SharedServeFixture {
+    private static final String TOKEN = "0123456789abcdef0123";
+
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @BeforeAll
+    void deploy() {
+        TinyServer.on(serve, "root", TinyServer.command())
+                .environment("COLOUR", "red")
+                .deploy();
+        TinyServer.on(serve, "shop", TinyServer.command().prefix("/my/shop").health("/health"))
+                .token(TOKEN)
+                .deploy();
+    }
+
+    @AfterAll
+    void closeClient() {
+        http.shutdownNow();
+    }
+
+    private HttpRequest.Builder at(String path) {
+        return HttpRequest.newBuilder(serve.uri().resolve(path));
+    }
+
+    @Test
+    void theRequestAndItsAnswerPassUnchanged() throws Exception {
+        HttpResponse<String> answer = http.send(
+                at("/a%2Fb/c%20d?x=%26&y")
+                        .PUT(BodyPublishers.ofString("body"))
+                        .headers("Authorization", "Basic own", "X-Forwarded-For", "192.0.2.1")
+                        .header("X-Forwarded-Prefix", "/other")
+                        .build(),
+                BodyHandlers.ofString());
+        assertEquals(201, answer.statusCode());
+        assertEquals(List.of("a=1", "b=2"), answer.headers().allValues("Set-Cookie"));
+        assertEquals(List.of("text/x-test"), answer.headers().allValues("Content-Type"));
+        for (String line : List.of(
+                "PUT /a%2Fb/c%20d?x=%26&y body\n",
+                "authorization=Basic own\n",
+                "host=" + serve.uri().getAuthority() + "\n",
+                "x-forwarded-for=192.0.2.1, 127.0.0.1\n",
+                "x-forwarded-proto=http\n")) assertHas(line, answer.body());
+        assertFalse(answer.body().contains("/other"), answer.body());
+        assertEquals("200 red", ask("POST /variable", "COLOUR"));
+    }
+
+    @Test
+    void thePrefixAndTheTokenEndAtTheListener() throws Exception {
+        assertHas("401 ", ask("GET /my/shop/items", ""));
+        String answer = ask("GET /my/%73hop/items?a", "", "Authorization", "Bearer " + TOKEN);
+        assertHas("201 GET /items?a \n", answer);
+        assertHas("x-forwarded-prefix=/my/shop\n", answer);
+        assertFalse(answer.contains(TOKEN), answer);
+        assertHas("201 GET / \n", ask("GET /my/shop", "", "Authorization", "Bearer " + TOKEN));
+        assertHas("201 GET /my/shopping \n", ask("GET /my/shopping", ""));
+    }
+
+    @Test
+    void largeBodiesAndHeadKeepTheirLengths() throws Exception {
+        byte[] body = new byte[3 << 20];
+        new Random(1).nextBytes(body);
+        HttpResponse<byte[]> echo =
+                http.send(at("/echo").POST(BodyPublishers.ofByteArray(body)).build(), BodyHandlers.ofByteArray());
+        assertArrayEquals(body, echo.body());
+        assertEquals(List.of(Integer.toString(body.length)), echo.headers().allValues("Content-Length"));
+        HttpResponse<String> head = http.send(
+                at("/echo").method("HEAD", BodyPublishers.ofString("12345")).build(), BodyHandlers.ofString());
+        assertEquals(List.of("5"), head.headers().allValues("Content-Length"));
+        assertEquals("413 too much", ask("POST /early", "x".repeat(8 << 20)));
+    }
+
+    @Test
+    void eachPartOfAStreamArrivesBeforeTheNextIsWritten() throws Exception {
+        try (InputStream events =
+                http.send(at("/gated").build(), BodyHandlers.ofInputStream()).body()) {
+            assertEquals("data: one\n\n", new String(events.readNBytes(11), UTF_8));
+            assertEquals("200 ", ask("GET /open", ""));
+            assertEquals("data: two\n\n", new String(events.readAllBytes(), UTF_8));
+        }
+        assertEquals("200 until the end", ask("GET /unframed", ""));
+    }
+
+    @Test
+    void aBrokenAnswerOfALivingServerFailsOnlyItsRequest() throws Exception {
+        long pid = TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString()));
+        assertHas("502 {\"error\":\"The server python3 gave no complete answer: it has closed", ask("GET /drop", ""));
+        assertHas("its answer is not valid HTTP", ask("GET /garbage", ""));
+        assertThrows(IOException.class, () -> ask("POST /cut", ""));
+        assertEquals(pid, TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString())));
+    }
+
+    @Test
+    void aClientThatNeverReadsIsDisconnectedFromTheServerToo() throws Exception {
+        try (Serve impatient = Serve.on(mobula)
+                        .limits(HttpLimits.defaults().writeTimeout(Duration.ofMillis(300)))
+                        .http("localhost", 0)
+                        .keep();
+                var client = new Socket("localhost", impatient.uri().getPort())) {
+            ServeFixture.until(() -> http.send(
+                                    HttpRequest.newBuilder(impatient.uri().resolve("/-/healthz"))
+                                            .build(),
+                                    BodyHandlers.discarding())
+                            .statusCode()
+                    == 200);
+            client.getOutputStream().write("GET /endless HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(ISO_8859_1));
+            assertEquals("200 ", ask("GET /left", ""));
+        }
+    }
+
+    private static final class Messages implements WebSocket.Listener {
+        final BlockingQueue<String> texts = new LinkedBlockingQueue<>();
+        final CompletableFuture<byte[]> binary = new CompletableFuture<>();
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        @Override
+        public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+            texts.add(text.toString());
+            socket.request(1);
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onBinary(WebSocket socket, ByteBuffer part, boolean last) {
+            while (part.hasRemaining()) bytes.write(part.get());
+            if (last) binary.complete(bytes.toByteArray());
+            socket.request(1);
+            return null;
+        }
+
+        @Override
+        public @Nullable CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+            texts.add(code + " " + reason);
+            return null;
+        }
+    }
+
+    private WebSocket connect(Messages messages) throws InterruptedException {
+        URI address = URI.create("ws://" + serve.uri().getAuthority() + "/socket");
+        WebSocket socket =
+                http.newWebSocketBuilder().buildAsync(address, messages).join();
+        assertEquals("hello", messages.texts.take());
+        return socket;
+    }
+
+    @Test
+    void aWebSocketCarriesMessagesBothWaysUntilItIsClosed() throws Exception {
+        var messages = new Messages();
+        WebSocket socket = connect(messages);
+        socket.sendText("ping", true).join();
+        assertEquals("ping", messages.texts.take());
+        byte[] large = new byte[2 << 20];
+        new Random(2).nextBytes(large);
+        socket.sendBinary(ByteBuffer.wrap(large), true).join();
+        assertArrayEquals(large, messages.binary.get());
+        socket.sendClose(1000, "bye").join();
+        assertEquals("1000 bye", messages.texts.take());
+    }
+
+    @Test
+    void theServerNoticesThatTheClientOfAWebSocketHasVanished() throws Exception {
+        connect(new Messages()).abort();
+        assertEquals("200 ", ask("GET /left", ""));
+        ServeFixture.until(() -> serve.handle("root", Server.Running.class).status().replicas().stream()
+                .allMatch(replica -> replica.ongoing() == 0));
+    }
+}

@@ -1,0 +1,33 @@
+package io.mobula.serve;
+
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Deploys {@code tiny_server.py}. */
+final class TinyServer {
+    static final Path SCRIPT = Path.of("src/test/resources/io/mobula/serve/tiny_server.py");
+
+    private TinyServer() {}
+
+    static Server command(String... arguments) {
+        return Server.command(
+                Stream.concat(Stream.of("python3", "tiny_server.py", "$HOST", "${PORT}"), Stream.of(arguments))
+                        .toArray(String[]::new));
+    }
+
+    static Deployment<Server.Running> on(Serve serve, String name, Server server) {
+        return serve.server(name, server).file(SCRIPT);
+    }
+
+    /** The process that has given this answer. */
+    static long pid(HttpResponse<?> answer) {
+        return answer.headers().firstValueAsLong("X-Pid").orElseThrow(() -> new AssertionError(answer.body()));
+    }
+
+    static boolean isGone(long pid) {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().command())
+                .isEmpty();
+    }
+}
