@@ -125,6 +125,7 @@ def events(count):
 def replica_of(kind, routes, max_ongoing=16):
     arguments = '{"rate": 3}' if kind is Shop else "{}"
     folders = ["/model"] if kind is Shop else []
+    routes = [[*route, f"{route[1]} /{route[0]}", []] for route in routes]
     settings = {"files": {"notes": "/copy"}, "folders": folders, "arguments": arguments, "routes": routes}
     return Replica(
         f"{__name__}:{kind.__name__}", settings | {"max_ongoing": max_ongoing, "takes_turns": False}, "socket"
@@ -165,7 +166,7 @@ def test_java_learns_the_body_of_each_route():
     [
         (["prize", "POST", "SINGLE"], "Shop has no method prize. Its methods: block, count, "),
         (["rate", "GET", "SINGLE"], "Shop has no method rate"),
-        (["count", "GET", "SINGLE"], "is a generator: list it under post-stream or get-stream"),
+        (["count", "GET", "SINGLE"], "is a generator: list it under post-stream, get-stream or route-stream"),
         (["count_later", "POST", "BATCH"], "is a generator"),
     ],
 )

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, StepFailed
-from mobula.serving import BadInput, Form, Media, deployment_file
+from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker
 
 if TYPE_CHECKING:
@@ -45,6 +45,8 @@ __all__ = [
     "Steps",
     "Trial",
     "TrialStopped",
+    "WebRequest",
+    "WebResponse",
     "Worker",
     "Workflow",
     "connect",

@@ -19,8 +19,18 @@ from typing import Any
 
 from mobula import serving
 from mobula._worker import resolve
+from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.errors import describe
-from mobula._worker.routes import Query, body_of, check_streaming, method_of, read_body, write_result
+from mobula._worker.routes import (
+    Query,
+    body_of,
+    body_type,
+    check_plain,
+    check_streaming,
+    method_of,
+    read_body,
+    write_result,
+)
 
 _LOOK_SECONDS = 0.1
 _END = object()
@@ -76,21 +86,21 @@ class _Connection:
 
 
 class Replica:
-    """Creates the user's object and checks its routes. Each route is a method's name, an HTTP method and a style."""
+    """Creates the user's object and checks its routes.
+
+    A route has a method's name, a kind, a style, its HTTP method with its path, and the parameters of that path. The
+    kind is `GET` or `POST`, or the `source` of a `Binding`.
+    """
 
     def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
         serving._files.update(settings["files"])
         self._model = resolve(target)(*settings["folders"], **json.loads(settings["arguments"]))
         self._bodies: dict[str, str] = {}
         self._queries: dict[str, Query] = {}
-        for name, http_method, style in settings["routes"]:
-            method = method_of(self._model, name)
-            if style != "STREAM":
-                check_streaming(name, method)
-            if http_method == "GET":
-                self._queries[name] = Query(name, method)
-            else:
-                self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+        self._bindings: dict[str, Binding] = {}
+        self._schemas: dict[str, Any] = {}
+        for route in settings["routes"]:
+            self._add_route(*route)
         self._slots = threading.Semaphore(settings["max_ongoing"])
         self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
         self._loop = asyncio.new_event_loop()
@@ -100,9 +110,29 @@ class Replica:
         self._listener.bind(address)
         self._listener.listen(socket.SOMAXCONN)
 
+    def _add_route(self, name: str, kind: str, style: str, route: str, path: list[str]) -> None:
+        method = method_of(self._model, name)
+        if style != "STREAM":
+            check_streaming(name, method)
+        if kind in ("GET", "POST"):
+            check_plain(name, method)
+        if kind == "GET":
+            self._queries[name] = Query(name, method)
+            self._schemas[route] = route_schema(method, style, self._queries[name], None)
+        elif kind == "POST":
+            self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+            self._schemas[route] = route_schema(method, style, None, body_type(name, method, batched=style == "BATCH"))
+        else:
+            binding = self._bindings[route] = Binding(name, method, kind, path)
+            self._bodies[route] = binding.parts()
+            self._schemas[route] = route_schema(method, style, binding.fields, binding.body_type())
+
     def bodies(self) -> dict[str, str]:
-        """Returns the kind of body of each POST route, by its style and method."""
+        """Returns the kind of body of each POST route by its style and method, and the parts of each other route."""
         return self._bodies
+
+    def schemas(self) -> dict[str, Any]:
+        return self._schemas
 
     def has_health_check(self) -> bool:
         return callable(getattr(self._model, "check_health", None))
@@ -154,6 +184,8 @@ class Replica:
             arguments = heads
         elif isinstance(heads, dict):
             arguments, keywords = [], self._queries[name].arguments(heads)
+        elif isinstance(heads[0], str):
+            arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
         else:
             remaining = iter(contents)
             inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
@@ -166,6 +198,8 @@ class Replica:
         result = self._awaited(result, connection)
         if style not in ("BATCH", "STREAM"):
             return [b"DONE", *write_result(result)]
+        if style == "STREAM" and isinstance(result, serving.WebResponse):
+            result = [result]
         is_many = isinstance(result, Iterable) or (style == "STREAM" and isinstance(result, AsyncIterable))
         if not is_many or isinstance(result, str | bytes | Mapping | serving.Media) or hasattr(result, "columns"):
             wanted = "a generator" if style == "STREAM" else "a list with one result for each input"

@@ -10,18 +10,18 @@ import math
 import re
 import types
 import typing
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
 from mobula._worker.values import has_times, is_numpy
-from mobula.serving import BadInput, Form, Media, Part
+from mobula.serving import BadInput, Form, Media, Part, WebRequest, WebResponse
 
 Method = Callable[..., Any]
 
-_BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
+BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
 _TRUTHS = {"true": True, "false": False}
 _WANTED = {int: "a whole number", float: "a number", bool: "true or false", str: "text"}
-_GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
 
 
 def method_of(model: object, name: str) -> Method:
@@ -35,23 +35,35 @@ def method_of(model: object, name: str) -> Method:
 def check_streaming(name: str, method: Method) -> None:
     """Refuses a generator on a route that does not stream."""
     if inspect.isgeneratorfunction(method) or inspect.isasyncgenfunction(method):
-        raise TypeError(f"The method {name} is a generator: list it under post-stream or get-stream")
+        raise TypeError(f"The method {name} is a generator: list it under post-stream, get-stream or route-stream")
 
 
 def body_of(name: str, method: Method, *, batched: bool) -> str:
     """Returns the kind of body that a method takes, by the annotation of its parameter."""
+    wanted = body_type(name, method, batched=batched)
+    return BODIES.get(wanted, "JSON") if isinstance(wanted, type) else "JSON"
+
+
+def check_plain(name: str, method: Method) -> None:
+    """Refuses a method that wants the whole request on a route that does not carry it."""
+    for each in inspect.signature(method).parameters.values():
+        wanted = annotation(method, each)
+        if WebRequest in (wanted, *typing.get_args(wanted)):
+            raise TypeError(f"The method {name} takes a WebRequest: list it under route or route-stream")
+
+
+def body_type(name: str, method: Method, *, batched: bool) -> Any:
+    """Returns the annotation of one body."""
     signature = inspect.signature(method)
     try:
         signature.bind(None)
     except TypeError:
         raise TypeError(f"The method {name}{signature} must take one argument: the body of a request") from None
-    wanted = _annotation(method, next(iter(signature.parameters.values())))
-    if batched:
-        wanted = next(iter(typing.get_args(wanted)), None)
-    return _BODIES.get(wanted, "JSON") if isinstance(wanted, type) else "JSON"
+    wanted = annotation(method, next(iter(signature.parameters.values())))
+    return next(iter(typing.get_args(wanted)), Any) if batched else wanted
 
 
-def _annotation(method: Method, parameter: inspect.Parameter) -> Any:
+def annotation(method: Method, parameter: inspect.Parameter) -> Any:
     """Reads one annotation alone, because others may name what is imported only for type checkers."""
     holder = types.SimpleNamespace(__annotations__={"it": parameter.annotation})
     try:
@@ -75,14 +87,15 @@ def read_body(kind: str, heads: list[list[Any]], contents: Iterator[bytes]) -> A
 class Query:
     """Converts the parameters of a query to keyword arguments, by the annotations of a method."""
 
-    def __init__(self, name: str, method: Method) -> None:
+    def __init__(self, name: str, method: Method, skipped: Collection[str] = ()) -> None:
         parameters = inspect.signature(method).parameters.values()
-        named = [each for each in parameters if each.kind not in _GATHERING]
-        self._takes_others = any(each.kind is each.VAR_KEYWORD for each in parameters)
-        self._required = [each.name for each in named if each.default is each.empty]
-        self._types: dict[str, tuple[type, bool]] = {}
+        named = [each for each in parameters if each.kind not in GATHERING and each.name not in skipped]
+        self._reserved = {"self", *skipped}
+        self.takes_others = any(each.kind is each.VAR_KEYWORD for each in parameters)
+        self.required = [each.name for each in named if each.default is each.empty]
+        self.types: dict[str, tuple[type, bool]] = {}
         for each in named:
-            wanted = _annotation(method, each)
+            wanted = annotation(method, each)
             if wanted is each.empty:
                 wanted = _type_of(each.default)
             is_list = (typing.get_origin(wanted) or wanted) is list
@@ -92,21 +105,24 @@ class Query:
                     f"A query cannot fill the parameter {each.name} of {name}: "
                     "it must be a keyword of type str, int, float or bool, or a list of one of these"
                 )
-            self._types[each.name] = element, is_list
+            self.types[each.name] = element, is_list
+
+    def takes(self, name: str) -> bool:
+        return name in self.types or (self.takes_others and name not in self._reserved)
 
     def arguments(self, query: dict[str, str | list[str]]) -> dict[str, Any]:
         arguments = {}
         for name, given in query.items():
-            if name not in self._types and (not self._takes_others or name == "self"):
-                raise BadInput(f'Parameter "{name}" is unknown: the route has [{", ".join(self._types)}]')
-            element, is_list = self._types.get(name, (str, isinstance(given, list)))
+            if not self.takes(name):
+                raise BadInput(f'Parameter "{name}" is unknown: the route has [{", ".join(self.types)}]')
+            element, is_list = self.types.get(name, (str, isinstance(given, list)))
             values = [_converted(name, text, element) for text in (given if isinstance(given, list) else [given])]
             if len(values) > 1 and not is_list:
                 raise BadInput(f'Parameter "{name}" is repeated')
             arguments[name] = values if is_list else values[0]
-        for name in self._required:
+        for name in self.required:
             if name not in arguments:
-                if not self._types[name][1]:
+                if not self.types[name][1]:
                     raise BadInput(f'Parameter "{name}" is missing')
                 arguments[name] = []
         return arguments
@@ -158,8 +174,32 @@ def _times(value: Any) -> Any:
 _ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"), default=_plain)
 
 
+def _write_response(response: WebResponse) -> list[bytes]:
+    headers = []
+    for name, given in response.headers.items():
+        for value in given if isinstance(given, list) else [given]:
+            if not isinstance(name, str) or not isinstance(value, str):
+                raise TypeError(f"The name and the value of the header {name!r} must be of type str")
+            headers.append([name, value])
+    if isinstance(response.body, WebResponse):
+        raise TypeError("The body of a WebResponse is a WebResponse")
+    has_type = any(name.lower() == "content-type" for name, _ in headers)
+    if response.body is None:
+        body = b""
+    elif has_type and isinstance(response.body, str):
+        body = response.body.encode()
+    else:
+        media_type, body = write_result(response.body)
+        if not has_type:
+            headers.append(["Content-Type", "application/json" if media_type == b"JSON" else media_type.decode()])
+    head = {"status": response.status, "headers": headers, "hasBody": response.body is not None}
+    return [json.dumps(head).encode(), body]
+
+
 def write_result(result: Any) -> list[bytes]:
-    """Returns the media type, or `JSON`, and the bytes of a result."""
+    """Returns the media type, or `JSON`, and the bytes of a result. A response has its head in place of the type."""
+    if isinstance(result, WebResponse):
+        return _write_response(result)
     if isinstance(result, bytes | bytearray):
         result = Media("application/octet-stream", bytes(result))
     if isinstance(result, Media):

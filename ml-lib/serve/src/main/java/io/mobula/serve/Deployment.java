@@ -263,7 +263,7 @@ public final class Deployment<A> {
     /**
      * Adds an HTTP route for POST requests. The body of a request is an input in JSON; the answer is the result of the route in JSON. With {@link Media} or {@link Form} as the input, the route takes other bodies. A result that is a {@code Media} is sent unchanged.
      *
-     * @param path begins with a slash. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
+     * @param path begins with a slash, and may have parameters as for {@link #route}. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
      * @param input the class that the JSON is converted to
      */
     public <I, O> Deployment<A> post(String path, Class<I> input, Route<? super A, I, O> route) {
@@ -304,7 +304,7 @@ public final class Deployment<A> {
      * <p>Failure: {@code IllegalArgumentException} if some request would also fit another route, and neither path is narrower than the other.
      *
      * @param methodAndPath such as {@code PUT /items/{id}}. A path alone takes all methods. {@code {rest...}} at the end takes the rest of the path
-     * @param input {@link WebRequest}, or a record with a component for each parameter of the path. Its other components come from the query for GET, DELETE and OPTIONS, and otherwise from the JSON body
+     * @param input {@link WebRequest}, or an input of {@link #get} or {@link #post}. A parameter of the path fills the component of its name. The other components come from the query for GET, DELETE and OPTIONS, and otherwise from the JSON body
      */
     public <I, O> Deployment<A> route(String methodAndPath, Class<I> input, Route<? super A, I, O> route) {
         return with(new RouteDraft.Single(draft.key(methodAndPath, input), input, route));

@@ -36,6 +36,8 @@ final class DeploymentReader {
         eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
+        eachField("route", this::route);
+        eachField("route-stream", this::routeStream);
         options.put("inference", (d, name) -> d.inference(inference(name)::answer));
         options.put(
                 "inference-batched", (d, name) -> d.inferenceBatched(ModelSignature.none(), inference(name)::answer));
@@ -76,7 +78,7 @@ final class DeploymentReader {
 
     /** Replaces the keys for Java's classes and routes by keys that the caller reads. */
     DeploymentReader leaving(List<String> keys) {
-        options.keySet().removeIf(key -> key.matches("class|(get|post|inference).*"));
+        options.keySet().removeIf(key -> key.matches("class|route|route-stream|(get|post|inference).*"));
         for (String key : keys) options.put(key, (d, _) -> d);
         return this;
     }
@@ -100,11 +102,22 @@ final class DeploymentReader {
     }
 
     private Deployment<?> get(Deployment<?> deployment, YamlNode.Field route) {
-        NamedMethod named =
-                method(route.value(), "Output NAME(Input) or Output NAME()", method -> method.getParameterCount() <= 1);
-        Class<?>[] parameters = named.method().getParameterTypes();
-        Class<?> input = parameters.length == 0 ? NamedMethod.NoInput.class : parameters[0];
-        return deployment.get(route.key().text(), input, named::answer);
+        NamedMethod named = withOptionalInput(route.value());
+        return deployment.get(route.key().text(), named.input(), named::answer);
+    }
+
+    private Deployment<?> route(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = withOptionalInput(route.value());
+        return deployment.route(route.key().text(), named.input(), named::answer);
+    }
+
+    private Deployment<?> routeStream(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = streaming(route.value());
+        return deployment.routeStream(route.key().text(), named.input(), named::stream);
+    }
+
+    private NamedMethod withOptionalInput(YamlNode name) {
+        return method(name, "Output NAME(Input) or Output NAME()", method -> method.getParameterCount() <= 1);
     }
 
     private Deployment<?> getStream(Deployment<?> deployment, YamlNode.Field route) {

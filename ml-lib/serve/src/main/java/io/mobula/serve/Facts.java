@@ -167,10 +167,10 @@ record Facts(
         return keys().stream().anyMatch(other::sharesPathWith);
     }
 
-    /** All paths that take requests with {@code POST}. */
+    /** All paths without parameters that take requests with {@code POST}. */
     List<String> postPaths() {
         return keys().stream()
-                .filter(key -> key.takes("POST"))
+                .filter(key -> key.takes("POST") && key.template().names().isEmpty())
                 .map(RouteKey::path)
                 .toList();
     }

@@ -12,7 +12,9 @@ import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.Failures;
+import io.mobula.serve.replica.Json;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
 record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private static final BatchGroup DOCUMENT = BatchGroup.single(new CallKind.SingleHttp(OpenApiDocument.KEY));
     private static final BatchGroup INFER_GRPC = BatchGroup.single(new CallKind.GrpcInfer());
 
     @Override
@@ -70,6 +73,18 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     @Override
     public void inferGrpc(Demands demands, Request call, Exchange exchange) {
         send(batchedOr(INFER_GRPC), call.body(), demands, call, exchange);
+    }
+
+    @Override
+    public void describe(Request request, Exchange exchange) {
+        byte[] access = Json.write(
+                new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), Optional.empty()));
+        send(
+                DOCUMENT,
+                new CallKind.HttpBody(access.length, access, exchange.writer()),
+                Demands.NONE,
+                request,
+                exchange);
     }
 
     private BatchGroup batchedOr(BatchGroup single) {

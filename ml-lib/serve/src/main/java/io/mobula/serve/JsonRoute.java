@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A route as a replica runs it, with the user's object. It reads the body of a request, calls the user's code and returns the HTTP answer; exceptions become answers, too. */
-sealed interface JsonRoute {
+interface JsonRoute {
     /**
      * Answers a single request.
      *

@@ -49,6 +49,12 @@ record NamedMethod(Class<?> type, String name) {
                 + (found.isEmpty() ? "no public method" : "several public methods") + " named " + name);
     }
 
+    /** The class of the method's first parameter. */
+    Class<?> input() {
+        Class<?>[] parameters = method().getParameterTypes();
+        return parameters.length == 0 ? NoInput.class : parameters[0];
+    }
+
     Object create() throws ReflectiveOperationException {
         Constructor<?> constructor = type.getDeclaredConstructor();
         constructor.setAccessible(true);

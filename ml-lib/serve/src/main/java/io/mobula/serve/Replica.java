@@ -10,6 +10,7 @@ import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.DecodingMemory;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
@@ -97,6 +98,8 @@ final class Replica implements AutoCloseable {
                     streams.put(spec.path(), JsonStream.of(stream.path(), stream.input(), body, user));
                 else routes.put(spec.path(), JsonRoute.of(spec, body.as(Route.class), user));
             }
+            routes.put(
+                    OpenApiDocument.KEY, new RouteDocument(blueprints.deployment(), blueprints.routes(), user, loader));
         } catch (Exception | Error e) {
             files.release();
             throw e;

@@ -51,6 +51,10 @@ class ListenerSecurityTest {
                 .token(TOKEN)
                 .post("/add", Point.class, Adder::add)
                 .postStream("/both", Point.class, ListenerSecurityTest::both)
+                .route(
+                        "DELETE /open",
+                        WebRequest.class,
+                        (_, _) -> WebResponse.of(204).header("Access-Control-Allow-Origin", "*"))
                 .inferenceBatched(Adder.DOUBLES, Adder::infer)
                 .deploy(() -> new Adder(1));
     }
@@ -129,6 +133,18 @@ class ListenerSecurityTest {
         String stranger = "-H 'Origin: " + PAGE + ".example.net' ";
         assertContains(curl(stranger + preflight, "/add"), "HTTP/1.1 403", "is not among the CORS origins");
         assertFalse(curl(stranger, "/-/healthz").contains("allow-origin"));
+    }
+
+    @Test
+    void aPageMayUseEveryMethodAndARouteCannotAllowOtherOrigins() throws Exception {
+        String origin = "-H 'Origin: " + PAGE + "' ";
+        assertContains(
+                curl(origin + "-X OPTIONS -H 'Access-Control-Request-Method: DELETE'", "/open"),
+                "Access-Control-Allow-Methods: GET, HEAD, POST, DELETE");
+        String delete = "-X DELETE -H 'Authorization: Bearer " + TOKEN + "' ";
+        assertContains(curl(origin + delete, "/open"), "HTTP/1.1 204", ALLOWED);
+        assertFalse(
+                curl("-H 'Origin: https://other.example' " + delete, "/open").contains("allow-origin"));
     }
 
     @Test

@@ -5,13 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Emitter;
+import io.mobula.serve.http.HttpLimits;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Routes that see the whole request, or choose the status and the headers of their answer. */
 class WholeRequestsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef";
+
+    private static final Semaphore ENDED = new Semaphore(0);
+    private static final AtomicInteger EMITTED = new AtomicInteger();
 
     record Item(int id, String name) {}
 
@@ -44,6 +53,15 @@ class WholeRequestsTest extends SharedServeFixture {
             if (query.get("name") instanceof String name)
                 response = response.header(name, String.valueOf(query.get("value")));
             return query.get("text") instanceof String text ? response.text(text) : response;
+        }
+
+        void endless(WebRequest request, Emitter<Object> out) {
+            try {
+                out.emit(WebResponse.of(200).header("Content-Type", Media.UNKNOWN));
+                for (EMITTED.set(0); ; EMITTED.incrementAndGet()) out.emit(new byte[64 << 10]);
+            } finally {
+                ENDED.release();
+            }
         }
 
         void stream(WebRequest request, Emitter<Object> out) {
@@ -71,6 +89,7 @@ class WholeRequestsTest extends SharedServeFixture {
                 .get("/app/fixed", Map.class, (_, _) -> "fixed")
                 .get("/status/{status}", WebRequest.class, Site::chosen)
                 .routeStream("/stream/{status}/{steps...}", WebRequest.class, Site::stream)
+                .routeStream("/endless", WebRequest.class, Site::endless)
                 .route("PATCH /items/{id}", Item.class, (_, item) -> item)
                 .get(
                         "/items/{id}",
@@ -128,6 +147,7 @@ class WholeRequestsTest extends SharedServeFixture {
             GET /items/7            | '' | 400 {"error":"Parameter \\"name\\" is missing"}
             POST /batch/3           | {"name":"b"}           | 202 {"id":3,"name":"b"}
             PUT /photo              | abc | 200 "application/octet-stream, 3 bytes"
+            POST /braces/x          | {"id":1}               | 200 {"id":1,"name":null}
             POST /braces/%7Bother%7D | {"id":1}              | 200 {"id":1,"name":null}
             """)
     void theNarrowestRouteGetsTheRequest(String request, String body, String answer) throws Exception {
@@ -183,6 +203,29 @@ class WholeRequestsTest extends SharedServeFixture {
         assertHas("200 OK|content-length: 3|", raw("GET /stream/200/whole"));
         assertEquals("404 all", ask("GET /stream/404/whole", ""));
         assertEquals("HTTP/1.1 204 No Content|x-model: m||", raw("GET /stream/204/head"));
+    }
+
+    @Test
+    void aStreamEndsWhenItsClientWantsOnlyTheHeaders() throws Exception {
+        try (var socket = new Socket(serve.uri().getHost(), serve.uri().getPort())) {
+            socket.getOutputStream().write("HEAD /endless HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+            assertHas("200 OK", new String(socket.getInputStream().readAllBytes(), UTF_8));
+        }
+        ENDED.acquire();
+    }
+
+    @Test
+    void aClientThatDoesNotReadHoldsItsRouteBackAndThenLosesItsConnection() throws Exception {
+        URI impatient = Serve.on(mobula)
+                .keep()
+                .limits(HttpLimits.defaults().writeTimeout(Duration.ofMillis(200)))
+                .http("localhost", 0)
+                .uri();
+        try (var socket = new Socket(impatient.getHost(), impatient.getPort())) {
+            socket.getOutputStream().write("GET /endless HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+            ENDED.acquire();
+            assertTrue(EMITTED.get() < 1_000, EMITTED + " chunks of 64 KiB");
+        }
     }
 
     @Test

@@ -30,7 +30,9 @@ public final class PythonEntries implements EntryReader<PythonModel> {
             new RouteKind("get-stream", "GET", Style.STREAM),
             new RouteKind("post", "POST", Style.SINGLE),
             new RouteKind("post-batched", "POST", Style.BATCH),
-            new RouteKind("post-stream", "POST", Style.STREAM));
+            new RouteKind("post-stream", "POST", Style.STREAM),
+            new RouteKind("route", PythonRoute.WHOLE, Style.SINGLE),
+            new RouteKind("route-stream", PythonRoute.WHOLE, Style.STREAM));
 
     /** The project of the file; null until an entry needs it. */
     private @Nullable ProjectSource source;
@@ -63,7 +65,7 @@ public final class PythonEntries implements EntryReader<PythonModel> {
         var routes = new ArrayList<PythonRoute>();
         for (RouteKind kind : ROUTES) {
             for (YamlNode.Field field : fields(entry, kind.key)) {
-                var route = new PythonRoute(
+                var route = PythonRoute.of(
                         kind.httpMethod,
                         field.key().text(),
                         kind.style,

@@ -64,10 +64,7 @@ public record ReplicaPlan(
         replica.files().forEach((name, path) -> files.put(name, path.toString()));
         List<String> folders = Optional.ofNullable(files.get(model.orElse(REGISTERED))).stream()
                 .toList();
-        List<List<String>> methods = routes.stream()
-                .map(route -> List.of(
-                        route.method(), route.httpMethod(), route.style().name()))
-                .toList();
+        List<List<Object>> methods = routes.stream().map(PythonRoute::setting).toList();
         return Map.of(
                 "files", files,
                 "folders", folders,

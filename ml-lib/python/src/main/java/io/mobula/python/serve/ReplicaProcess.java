@@ -9,7 +9,10 @@ import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.serve.HealthCheck;
 import io.mobula.serve.Media;
+import io.mobula.serve.WebResponse;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.openapi.RouteSchema;
 import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.ProcessOwner;
@@ -22,13 +25,14 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.RawValue;
 
 /** The worker of one replica. If it dies, each request and the health check throw {@code WorkerLostException}, which ends the replica as lost. */
-final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, AutoCloseable {
+final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, RouteSchema.Source, AutoCloseable {
     private static final JsonRules RULES = JsonRules.ofRoutes();
 
     /** How long a worker gets to end by itself after it has closed a connection, or its object. */
@@ -37,6 +41,7 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
     private final PythonWorker worker;
     private final Path socket;
     private final Map<?, ?> bodies;
+    private final Map<?, ?> schemas;
     private final boolean hasHealthCheck;
     private final Deque<RequestConnection> idle = new ConcurrentLinkedDeque<>();
 
@@ -52,6 +57,7 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         try {
             worker.keep("mobula._worker.replica:Replica", plan.target(), settings, socket.toString());
             bodies = worker.call(Map.class, ".bodies");
+            schemas = worker.call(Map.class, ".schemas");
             hasHealthCheck = worker.call(Boolean.class, ".has_health_check");
         } catch (InterruptedException | RuntimeException | Error e) {
             kill();
@@ -79,13 +85,24 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         return String.valueOf(bodies.get(route.style() + " " + route.method()));
     }
 
+    /** The parts of a whole request that a method takes: {@code REQUEST}, {@code QUERY}, and {@code BODY} followed by the {@linkplain #bodyOf kind of the body}. */
+    List<String> partsOf(PythonRoute route) {
+        return List.of(String.valueOf(bodies.get(route.methodAndPath())).split(" ", -1));
+    }
+
+    @Override
+    public Optional<RouteSchema> schemaOf(RouteKey route) {
+        return Optional.ofNullable(schemas.get(route.methodAndPath()))
+                .map(schema -> RULES.mapper().convertValue(schema, RouteSchema.class));
+    }
+
     /** The first piece of a request. */
     static byte[] head(String style, String method, Object inputs) {
         return Json.write(List.of(style, method, inputs));
     }
 
     /**
-     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
+     * Runs a request. Each result is a {@link Media}, a {@link WebResponse}, or JSON as a {@link RawValue}.
      *
      * @param elements gets the results of a stream, each before the worker computes the next
      */
@@ -125,9 +142,26 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         var values = new ArrayList<Object>();
         for (int i = 1; i < answer.size(); i += 2) {
             String type = text(answer, i);
-            values.add(type.equals("JSON") ? new RawValue(text(answer, i + 1)) : new Media(type, answer.get(i + 1)));
+            if (type.startsWith("{"))
+                values.add(RULES.mapper().readValue(type, ResponseHead.class).with(answer.get(i + 1)));
+            else
+                values.add(
+                        type.equals("JSON") ? new RawValue(text(answer, i + 1)) : new Media(type, answer.get(i + 1)));
         }
         return values;
+    }
+
+    /**
+     * A {@code mobula.WebResponse} without its body.
+     *
+     * @param headers each has a name and a value
+     */
+    record ResponseHead(int status, List<List<String>> headers, boolean hasBody) {
+        WebResponse with(byte[] body) {
+            WebResponse response = WebResponse.of(status);
+            for (List<String> header : headers) response = response.header(header.getFirst(), header.getLast());
+            return hasBody ? response.bytes(body) : response;
+        }
     }
 
     /** Waits for the cause of the worker's end. A worker that lives on cannot be reached, so it is killed. */

@@ -15,11 +15,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Answers the HTTP requests of a listener: the routes of deployments, the Open Inference Protocol under {@code /v2}, and the health check and list of routes under {@code /-}. */
+/** Answers the HTTP requests of a listener: the routes of deployments, the Open Inference Protocol under {@code /v2}, and the health check, the list of routes and the OpenAPI documents under {@code /-}. */
 public final class HttpEndpoints implements HttpHandler {
 
     private static final Answer NO_TABLE =
             Answer.unavailable("This listener does not know yet what is deployed: the controller has not answered");
+
+    private static final String OPENAPI = "/-/openapi/";
+    private static final String JSON_FILE = ".json";
 
     private final Supplier<Catalog> catalogs;
     private final Inferences inferences;
@@ -37,6 +40,7 @@ public final class HttpEndpoints implements HttpHandler {
             inferences.handle(request, exchange);
         else if (path.equals("/-/healthz")) exchange.answer(health(catalog));
         else if (path.equals("/-/routes")) exchange.answer(routes(catalog));
+        else if (path.startsWith(OPENAPI) && path.endsWith(JSON_FILE)) document(catalog, request, exchange);
         else route(catalog, request, exchange);
     }
 
@@ -70,6 +74,26 @@ public final class HttpEndpoints implements HttpHandler {
         return Answer.json(200, Json.write(routes));
     }
 
+    private static void document(Catalog catalog, Request request, Exchange exchange) {
+        String name = request.path().substring(OPENAPI.length(), request.path().length() - JSON_FILE.length());
+        admitted(catalog, name, request, exchange).ifPresent(deployment -> {
+            if (request.method().equals("GET")) deployment.describe(request, exchange);
+            else exchange.answer(wrongMethod(request, "GET"));
+        });
+    }
+
+    /** Finds a deployment by its name and checks its token. Returns empty if it has refused the request. */
+    private static Optional<ServedDeployment> admitted(
+            Catalog catalog, String name, Request request, Exchange exchange) {
+        Optional<ServedDeployment> deployment = catalog.deployment(name);
+        Optional<Answer> refusal = deployment.isPresent()
+                ? deployment.get().refusal(request)
+                : Optional.of(
+                        catalog.version() == 0 ? NO_TABLE : Answer.error(404, "No deployment has the name " + name));
+        refusal.ifPresent(exchange::answer);
+        return refusal.isPresent() ? Optional.empty() : deployment;
+    }
+
     private static void route(Catalog catalog, Request request, Exchange exchange) {
         List<RouteTable.Match> found = catalog.routes().find(request);
         if (found.isEmpty()) {
@@ -87,7 +111,7 @@ public final class HttpEndpoints implements HttpHandler {
         else if (match.parameters().isEmpty()) route.send().accept(request, exchange);
         else if (match.parameters().values().stream().anyMatch(HttpEndpoints::hasDotSegment))
             exchange.answer(Answer.error(400, "The path " + request.rawPath() + " has a segment . or .."));
-        else route.send().accept(request.withPathParameters(match.parameters()), exchange);
+        else route.send().accept(request.withRoute(route.key().path(), match.parameters()), exchange);
     }
 
     /** The narrowest route that takes the method, or else the narrowest one. */

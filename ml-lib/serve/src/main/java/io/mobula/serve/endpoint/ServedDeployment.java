@@ -21,7 +21,7 @@ public interface ServedDeployment {
 
     ModelVersions versions();
 
-    /** All paths that take requests with {@code POST}. */
+    /** All paths without parameters that take requests with {@code POST}. */
     List<String> postPaths();
 
     /** The answer for a request that lacks the token; empty if the request may pass. */
@@ -29,6 +29,9 @@ public interface ServedDeployment {
 
     /** @param headerBytes the length of the JSON at the start of the body */
     void infer(int headerBytes, Demands demands, Request request, Exchange exchange);
+
+    /** Answers with the OpenAPI document, which a replica writes. */
+    void describe(Request request, Exchange exchange);
 
     void inferGrpc(Demands demands, Request call, Exchange exchange);
 }

@@ -101,8 +101,12 @@ final class ChunkedAnswer implements Chunks {
         }
         if (!headWritten) {
             headWritten = true;
-            last = !exchange.keepAlive || !exchange.takesChunks || draining;
-            var _ = context.write(head());
+            last = !exchange.keepAlive || !exchange.takesChunks || draining || exchange.headOnly;
+            var written = context.write(head());
+            // The end of the connection cancels the route, whose elements nobody would read.
+            if (exchange.headOnly) {
+                var _ = written.addListener(ChannelFutureListener.CLOSE);
+            }
         }
         for (byte[] chunk : chunks) {
             var _ = context.write(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))

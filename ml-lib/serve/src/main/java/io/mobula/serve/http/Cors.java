@@ -1,5 +1,6 @@
 package io.mobula.serve.http;
 
+import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_ALLOW_CREDENTIALS;
 import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN;
 import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS;
 import static io.netty.handler.codec.http.HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param origins as browsers send them, or {@code *}
  */
 record Cors(List<String> origins) {
+    private static final List<String> USUAL_METHODS = List.of("GET", "HEAD", "POST");
     private static final String MAX_AGE_SECONDS = "600";
 
     private boolean allows(String origin) {
@@ -42,8 +44,11 @@ record Cors(List<String> origins) {
     }
 
     private static Answer permission(Request request) {
+        String method = request.headers().get(ACCESS_CONTROL_REQUEST_METHOD);
         Answer answer = Answer.empty(204)
-                .with("Access-Control-Allow-Methods", "GET, HEAD, POST")
+                .with(
+                        "Access-Control-Allow-Methods",
+                        String.join(", ", USUAL_METHODS) + (USUAL_METHODS.contains(method) ? "" : ", " + method))
                 .with("Access-Control-Max-Age", MAX_AGE_SECONDS);
         return request.header(ACCESS_CONTROL_REQUEST_HEADERS)
                 .map(names -> answer.with("Access-Control-Allow-Headers", names))
@@ -68,6 +73,8 @@ record Cors(List<String> origins) {
             public void write(ChannelHandlerContext context, Object message, ChannelPromise written) {
                 if (message instanceof HttpResponse response
                         && response.status().codeClass() != HttpStatusClass.INFORMATIONAL) {
+                    // Only the listener's origins count, also if a route names others.
+                    response.headers().remove(ACCESS_CONTROL_ALLOW_ORIGIN).remove(ACCESS_CONTROL_ALLOW_CREDENTIALS);
                     response.headers().add(VARY, "Origin");
                     waiting.remove()
                             .ifPresent(origin -> response.headers()

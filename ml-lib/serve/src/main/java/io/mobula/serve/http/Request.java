@@ -8,11 +8,26 @@ import java.util.Optional;
  * An HTTP request with its complete body, as the listener has parsed it.
  *
  * @param sentMethod the HTTP method, such as {@code POST} or {@code HEAD}
+ * @param route the path of the route, such as {@code /chat/{id}}; the request's own path until the route is known
  * @param pathParameters the decoded parameters of the route's path; empty until the route is known
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
 public record Request(
-        String sentMethod, RequestTarget target, Map<String, String> pathParameters, HttpHeaders headers, byte[] body) {
+        String sentMethod,
+        RequestTarget target,
+        String route,
+        Map<String, String> pathParameters,
+        HttpHeaders headers,
+        byte[] body) {
+    public Request(
+            String sentMethod,
+            RequestTarget target,
+            Map<String, String> pathParameters,
+            HttpHeaders headers,
+            byte[] body) {
+        this(sentMethod, target, target.path(), pathParameters, headers, body);
+    }
+
     /** A request whose path needs no decoding. */
     public Request(String method, String path, String query, HttpHeaders headers, byte[] body) {
         this(method, new RequestTarget(path, path, query), Map.of(), headers, body);
@@ -42,8 +57,8 @@ public record Request(
         return Optional.ofNullable(headers.get(name));
     }
 
-    public Request withPathParameters(Map<String, String> values) {
-        return new Request(sentMethod, target, values, headers, body);
+    public Request withRoute(String template, Map<String, String> values) {
+        return new Request(sentMethod, target, template, values, headers, body);
     }
 
     /** Leaves out the query and the headers, which may contain a token. */

@@ -3,12 +3,10 @@ package io.mobula.serve.http;
 import io.mobula.serve.Form;
 import io.mobula.serve.Media;
 import io.mobula.serve.WebRequest;
-import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Identifies a route of a deployment. Routing tables and calls to replicas have it as one text, because releases with only JSON routes read them, too.
@@ -69,21 +67,15 @@ public record RouteKey(Kind kind, String method, String path) {
         if (space < 0)
             throw new IllegalArgumentException("Route " + path + " takes all methods, so its input must be WebRequest."
                     + " Or name a method, as in PUT " + path);
-        for (String name : names)
-            if (!hasField(input, name))
-                throw new IllegalArgumentException("The input of " + methodAndPath + " is " + input.getSimpleName()
-                        + ": it must be a record with a component " + name + ", a Map, or WebRequest");
         if (names.isEmpty() && (method.equals("GET") || method.equals("POST"))) return literal(method, path, input);
         return new RouteKey(Kind.TYPED, method, path).checked(input);
     }
 
-    /** The key of a route of {@code get} or {@code post}. Braces mark parameters only if the input can take them, because they had no meaning in earlier releases. */
+    /** The key of a route of {@code get} or {@code post}. Its path may be any text, as long as it has no parameter. */
     public static RouteKey of(String method, String path, Class<?> input) {
-        boolean isTemplate = hasParameter(path)
-                && Stream.of(path.split("/"))
-                        .filter(part -> hasParameter("/" + part))
-                        .allMatch(part -> hasField(input, part.replaceAll("\\W", "")));
-        return isTemplate || input == WebRequest.class ? of(method + " " + path, input) : literal(method, path, input);
+        return hasParameter(path) || input == WebRequest.class
+                ? of(method + " " + path, input)
+                : literal(method, path, input);
     }
 
     /** Whether a segment of the path has the form of a parameter. */
@@ -98,15 +90,6 @@ public record RouteKey(Kind kind, String method, String path) {
 
     private static boolean isMedia(Class<?> input) {
         return input == Media.class || input == Form.class;
-    }
-
-    private static boolean hasField(Class<?> input, String name) {
-        if (Map.class.isAssignableFrom(input)) return true;
-        return input.isRecord()
-                && !isMedia(input)
-                && Stream.of(input.getRecordComponents())
-                        .map(RecordComponent::getName)
-                        .anyMatch(name::equals);
     }
 
     private RouteKey checked(Class<?> input) {
@@ -148,6 +131,10 @@ public record RouteKey(Kind kind, String method, String path) {
 
     /** Whether the fields of a typed input come from the query, and not from the body. */
     public boolean readsQuery() {
+        return readsQuery(method);
+    }
+
+    public static boolean readsQuery(String method) {
         return WITHOUT_BODY.contains(method);
     }
 

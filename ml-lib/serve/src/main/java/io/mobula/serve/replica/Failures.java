@@ -6,6 +6,7 @@ import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.Stacks;
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.util.Sneaky;
 import java.io.PrintWriter;
@@ -37,7 +38,10 @@ public final class Failures {
         if (LostProcess.in(e).isPresent()) throw Sneaky.rethrown(e);
     }
 
-    public static Answer of(String route, Throwable e) {
+    /** @param key the text of a {@link RouteKey}, or another name for the route */
+    public static Answer of(String key, Throwable e) {
+        RouteKey parsed = RouteKey.parse(key);
+        String route = parsed.kind().isPacked() ? parsed.methodAndPath() : key;
         if (e instanceof BadRequest refused) return Answer.error(400, masked(String.valueOf(refused.getMessage())));
         if (e instanceof WrongMediaType refused) return Answer.error(415, String.valueOf(refused.getMessage()));
         if (e instanceof InterruptedException) {

@@ -123,7 +123,7 @@ final class MissingFields {
         return isList ? ((ParameterizedType) type).getActualTypeArguments()[0] : null;
     }
 
-    private static Map<String, Type> fields(Class<?> type) {
+    static Map<String, Type> fields(Class<?> type) {
         var fields = new LinkedHashMap<String, Type>();
         if (type.isRecord()) {
             for (RecordComponent component : type.getRecordComponents())

@@ -2,13 +2,17 @@ package io.mobula.serve.replica;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.mobula.run.exec.JsonShape;
 import io.mobula.serve.Form;
 import io.mobula.serve.Media;
 import io.mobula.serve.WebRequest;
 import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Converts a packed request to the user's type: the parameters of the path are fields of the input, beside those of the query or of the JSON body. */
 final class TypedInput implements RouteInput {
@@ -16,10 +20,34 @@ final class TypedInput implements RouteInput {
     private final QueryInput query;
     private final JsonInput json;
 
+    /** The parameters of the path for which the input has a field. The others only choose the route. */
+    private final List<String> names;
+
     private TypedInput(RouteKey key, Class<?> type) {
         this.readsQuery = key.readsQuery();
         this.query = new QueryInput(type);
         this.json = new JsonInput(type);
+        this.names = key.template().names().stream()
+                .filter(name -> hasField(type, name))
+                .toList();
+    }
+
+    private static boolean hasField(Class<?> type, String name) {
+        JsonShape shape = JsonShape.ofInput(type);
+        JsonShape.Node root = Objects.requireNonNull(shape.types().get(shape.root()));
+        return switch (root.kind()) {
+            case OBJECT -> root.parts().containsKey(name);
+            case MAP -> true;
+            case ANY -> type == Object.class || MissingFields.fields(type).containsKey(name);
+            case SCALAR, ENUM, LIST -> false;
+        };
+    }
+
+    private WebRequest unpack(byte[] packed) {
+        WebRequest request = PackedRequest.unpack(packed);
+        if (request.pathParameters().size() == names.size()) return request;
+        return request.withPathParameters(
+                names.stream().collect(Collectors.toMap(name -> name, request::pathParameter)));
     }
 
     static RouteInput of(RouteKey key, Class<?> type) {
@@ -30,14 +58,14 @@ final class TypedInput implements RouteInput {
 
     @Override
     public Object read(byte[] packed) {
-        WebRequest request = PackedRequest.unpack(packed);
+        WebRequest request = unpack(packed);
         if (readsQuery) return query.read(request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
         return json.read(PathFields.addedToBody(request));
     }
 
     @Override
     public Optional<BadRequest> missing(NullPointerException thrown, byte[] packed) {
-        WebRequest request = PackedRequest.unpack(packed);
+        WebRequest request = unpack(packed);
         if (readsQuery) return query.missing(thrown, request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
         return json.missing(thrown, PathFields.addedToBody(request));
     }

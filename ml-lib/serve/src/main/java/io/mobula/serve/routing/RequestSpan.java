@@ -12,7 +12,8 @@ import java.util.Optional;
  *
  * @param parent the client's span; 0 if it has sent none
  */
-public record RequestSpan(Tracer tracer, TraceContext context, long parent, String route, long startEpochNanos) {
+public record RequestSpan(
+        Tracer tracer, TraceContext context, long parent, String method, String route, long startEpochNanos) {
     private static final int FIRST_SERVER_ERROR = 500;
 
     /** Empty if this process sends no traces. */
@@ -20,12 +21,13 @@ public record RequestSpan(Tracer tracer, TraceContext context, long parent, Stri
         if (!tracer.isOn()) return Optional.empty();
         Optional<TraceContext> client = TraceContext.ofHeaders(request::header);
         long parent = client.map(TraceContext::span).orElse(0L);
-        return Optional.of(new RequestSpan(tracer, tracer.childOf(client), parent, request.path(), TraceSpan.now()));
+        return Optional.of(new RequestSpan(
+                tracer, tracer.childOf(client), parent, request.sentMethod(), request.route(), TraceSpan.now()));
     }
 
     public void end(String deployment, int status) {
         Map<String, Object> attributes = Map.of(
-                "http.request.method", "POST",
+                "http.request.method", method,
                 "http.route", route,
                 "http.response.status_code", status,
                 "mobula.deployment", deployment);
@@ -33,7 +35,7 @@ public record RequestSpan(Tracer tracer, TraceContext context, long parent, Stri
                 ? Optional.empty()
                 : Optional.of(new TraceSpan.Problem(Integer.toString(status), "", ""));
         tracer.record(new TraceSpan(
-                "POST " + route,
+                method + " " + route,
                 TraceSpan.Kind.SERVER,
                 context,
                 parent,

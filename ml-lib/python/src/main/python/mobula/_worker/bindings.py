@@ -1,0 +1,122 @@
+"""Fills the parameters of a method from a whole request, and describes routes in JSON Schema."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+import types
+import typing
+from collections.abc import AsyncIterable, Iterable, Iterator
+from typing import Any
+
+from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, read_body
+from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse
+
+_TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", type(None): "null"}
+_FORMS = ("multipart/form-data", "application/x-www-form-urlencoded")
+
+
+class Binding:
+    """Gives each parameter of a method its source: the request, the path, the query or the body.
+
+    `source` is that of the parameters which the path does not name: `QUERY`, `BODY`, or `REQUEST` if there is none.
+    """
+
+    def __init__(self, name: str, method: Method, source: str, path: list[str]) -> None:
+        parameters = inspect.signature(method).parameters.values()
+        named = [each for each in parameters if each.kind not in GATHERING]
+        self._requests = [each.name for each in named if annotation(method, each) is WebRequest]
+        others = [each for each in named if each.name not in self._requests and each.name not in path]
+        self._body = others[0] if source == "BODY" and others else None
+        unfilled = [] if source == "QUERY" else others[1 if self._body else 0 :]
+        if source == "REQUEST" and not self._requests:
+            raise TypeError(f"The method {name} answers all HTTP methods, so it needs a parameter of type WebRequest")
+        for each in named:
+            if each.kind is each.POSITIONAL_ONLY or (each in unfilled and each.default is each.empty):
+                raise TypeError(
+                    f"A request cannot fill the parameter {each.name} of {name}: it must be a keyword, and be named"
+                    " in the path, be a WebRequest, or be the one parameter for the body"
+                )
+        skipped = [*self._requests, *([] if source == "QUERY" else [each.name for each in others])]
+        self.fields = Query(name, method, skipped)
+        self._reads_query = source == "QUERY" and bool(others or not self._requests or self.fields.takes_others)
+        self._body_type = annotation(method, self._body) if self._body else None
+        self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
+
+    def parts(self) -> str:
+        """Returns the parts of a request that Java must send."""
+        wanted = {"REQUEST": self._requests, "QUERY": self._reads_query, f"BODY {self._body_kind}": self._body}
+        return " ".join(part for part, is_wanted in wanted.items() if is_wanted)
+
+    def arguments(self, given: dict[str, Any], contents: Iterator[bytes]) -> dict[str, Any]:
+        fields = given.get("query", {})
+        if self._requests:  # the method can read the other parameters from its request
+            fields = {name: value for name, value in fields.items() if self.fields.takes(name)}
+        for name, value in given["path"].items():
+            if self.fields.takes(name) and fields.setdefault(name, value) != value:
+                raise BadInput(f'The path gives "{name}" a value, and the request gives it another one')
+        arguments = self.fields.arguments(fields)
+        if self._body:
+            arguments[self._body.name] = read_body(self._body_kind, given["body"], contents)
+        if self._requests:
+            method, path, query, headers = given["request"]
+            joined = {name: ("; " if name == "cookie" else ", ").join(values) for name, values in headers.items()}
+            target = f"{path}?{query}" if query else path
+            request = WebRequest(method, target, path_parameters=given["path"], headers=joined, body=next(contents))
+            arguments.update(dict.fromkeys(self._requests, request))
+        return arguments
+
+    def body_type(self) -> Any:
+        """Returns the annotation of the body, or None if the method reads none."""
+        return self._body_type if self._body else bytes if self._requests else None
+
+
+def route_schema(method: Method, style: str, fields: Query | None, body: Any) -> dict[str, Any]:
+    """Returns Java's `RouteSchema`. `body` is the annotation of one body, or None if the method reads none."""
+    returned = inspect.signature(method).return_annotation
+    result = annotation(method, inspect.Parameter("result", inspect.Parameter.KEYWORD_ONLY, annotation=returned))
+    if style != "SINGLE":
+        origin = typing.get_origin(result)
+        is_many = isinstance(origin, type) and issubclass(origin, Iterable | AsyncIterable)
+        result = next(iter(typing.get_args(result)), Any) if is_many else Any
+    choices = typing.get_args(result) if typing.get_origin(result) in (typing.Union, types.UnionType) else [result]
+    is_open = any(each in (inspect.Parameter.empty, Any, WebResponse) for each in choices)
+    parameters = fields.types.items() if fields else {}.items()
+    return {
+        "description": inspect.getdoc(method),
+        "parameters": {
+            name: {"type": "array", "items": _schema(element)} if is_list else _schema(element)
+            for name, (element, is_list) in parameters
+        },
+        "required": [name for name, (_, is_list) in parameters if fields and name in fields.required and not is_list],
+        "body": {} if body is None else _content(body),
+        "result": {} if is_open else _content(result),
+    }
+
+
+def _content(wanted: Any) -> dict[str, Any]:
+    if wanted is Form:
+        return {form: {"type": "object"} for form in _FORMS}
+    return {"*/*": {}} if wanted in (Media, bytes) else {"application/json": _schema(wanted)}
+
+
+def _schema(wanted: Any, outer: tuple[Any, ...] = ()) -> dict[str, Any]:
+    """An annotation that JSON Schema cannot express allows every value, and so does a class inside itself."""
+    origin, arguments = typing.get_origin(wanted) or wanted, typing.get_args(wanted)
+    if origin in (typing.Union, types.UnionType):
+        return {"anyOf": [_schema(each, outer) for each in arguments]}
+    if not isinstance(origin, type) or origin in outer:
+        return {}
+    if origin in _TYPES:
+        return {"type": _TYPES[origin]}
+    if origin is list:
+        return {"type": "array", "items": _schema(arguments[0], outer) if arguments else {}}
+    if origin is dict:
+        return {"type": "object", "additionalProperties": _schema(arguments[-1], outer) if arguments else {}}
+    if not dataclasses.is_dataclass(origin) and not typing.is_typeddict(origin):
+        return {}
+    try:
+        hints = typing.get_type_hints(origin)
+    except (NameError, AttributeError, TypeError, SyntaxError):
+        return {"type": "object"}
+    return {"type": "object", "properties": {name: _schema(each, (*outer, origin)) for name, each in hints.items()}}
