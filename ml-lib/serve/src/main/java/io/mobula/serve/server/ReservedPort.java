@@ -1,5 +1,6 @@
 package io.mobula.serve.server;
 
+import java.net.InetAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -16,13 +17,17 @@ record ReservedPort(int number, DatagramChannel lock) implements AutoCloseable {
 
     private static final int MAX_TRIES = 20;
 
+    static InetSocketAddress address(int port) {
+        return new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), port);
+    }
+
     static ReservedPort take() throws IOException {
         for (int tried = 1; ; tried++) {
             DatagramChannel lock = DatagramChannel.open(StandardProtocolFamily.INET);
             try (var probe = ServerSocketChannel.open(StandardProtocolFamily.INET)) {
                 int free =
-                        probe.bind(new InetSocketAddress(LOOPBACK, 0)).socket().getLocalPort();
-                return new ReservedPort(free, lock.bind(new InetSocketAddress(LOOPBACK, free)));
+                        probe.bind(address(0)).socket().getLocalPort();
+                return new ReservedPort(free, lock.bind(address(free)));
             } catch (IOException failure) {
                 lock.close();
                 if (!(failure instanceof BindException) || tried == MAX_TRIES) throw failure;

@@ -20,7 +20,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
@@ -74,7 +73,7 @@ final class ServerConnection implements AutoCloseable {
         SocketChannel socket = SocketChannel.open(StandardProtocolFamily.INET);
         try {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            socket.socket().connect(new InetSocketAddress(ReservedPort.LOOPBACK, port), (int) limit.toMillis());
+            socket.socket().connect(ReservedPort.address(port), (int) limit.toMillis());
             socket.socket().setSoTimeout((int) limit.toMillis());
             return new ServerConnection(socket);
         } catch (IOException failure) {
