@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs the tests that need scikit-learn, PyTorch, papermill, a model from the hub or a real MLflow server. */
+/** Runs the tests that need scikit-learn, PyTorch, papermill, llama.cpp, a model from the hub or a real MLflow server. */
 final class PythonModelTests {
     private static final Map<String, String> NO_TELEMETRY =
             Map.of("MLFLOW_DISABLE_TELEMETRY", "true", "DO_NOT_TRACK", "true", "HF_HUB_DISABLE_TELEMETRY", "1");
@@ -39,11 +39,12 @@ final class PythonModelTests {
 
     private static void test(Checkout checkout, Path python, String mlflow, Path work) throws IOException {
         boolean passes = true;
+        Path llama = CondaPrograms.install(List.of("llama.cpp=*=cpu*")).resolve("llama-server");
         var byModule = TestClass.mentioning(checkout, "tests.python.models", "TestMlflow").stream()
                 .collect(groupingBy(TestClass::module, TreeMap::new, mapping(TestClass::name, toList())));
         for (var tests : byModule.entrySet()) {
             Command test = checkout.mobula("test", tests.getKey(), tests.getValue())
-                    .with("-Dtests.python.models=" + python, "-Dtests.mlflow=" + mlflow);
+                    .with("-Dtests.python.models=" + python, "-Dtests.mlflow=" + mlflow, "-Dtests.llama=" + llama);
             passes &= withoutTelemetry(test).succeeds(IO::println);
         }
         // As a user runs it: with the command's own heap, and in an environment that uv builds.

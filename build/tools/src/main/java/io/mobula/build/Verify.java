@@ -38,7 +38,7 @@ final class Verify {
                               have written. It needs Python 3 and PyPI. The names are fuzz, python, ray, traces, exports,
                               lineage, prometheus and alerts.
                   --browser   Test only the dashboard, in a browser against a cluster. It needs Chromium.
-                  --python    Run only the tests with real Python models, MLflow and notebooks. It downloads 6 GB of packages.
+                  --python    Run only the tests with real Python models, MLflow, notebooks and llama.cpp. It downloads 7 GB.
                   --models    Check and test only the examples in examples/models, and the optional modules with large native
                               libraries; with names, only the modules in these folders. It downloads their libraries and models.
             """;

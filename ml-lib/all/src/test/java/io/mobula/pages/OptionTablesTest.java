@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.serve.Autoscaling;
 import io.mobula.serve.Deployment;
+import io.mobula.serve.Server;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.train.Trainer;
 import io.mobula.train.checkpoint.Checkpoints;
@@ -35,6 +36,7 @@ class OptionTablesTest {
                 new Table("train.md", "## Options of `Trainer`", Trainer.class),
                 new Table("train.md", "## Options of `Checkpoints`", Checkpoints.class),
                 new Table("serve.md", "## Options of a deployment", Deployment.class),
+                new Table("servers.md", "## Options of a server", Server.class),
                 new Table("serve.md", "## Autoscaling", Autoscaling.class),
                 new Table("serve.md", "## Limits of the listener", HttpLimits.class));
     }

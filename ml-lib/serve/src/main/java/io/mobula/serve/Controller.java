@@ -9,6 +9,7 @@ import io.mobula.serve.core.Load;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.ServeMonitor;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.RunningActor;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +204,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     @Override
     public Optional<DeploymentDetails> details(String deployment) throws Exception {
         return inLoop(() -> manager.details(deployment));
+    }
+
+    @Override
+    public Map<String, TokenFigures> tokenFigures() throws Exception {
+        return inLoop(manager::tokenFigures);
     }
 
     /** Counts HTTP requests that a listener has answered with 503 or 504. */

@@ -20,6 +20,7 @@ import io.mobula.serve.monitor.Decisions;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.Histories;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -221,6 +222,13 @@ final class DeploymentManager {
                     histories.of(name).versions(),
                     decisions.details(deployment));
         });
+    }
+
+    Map<String, TokenFigures> tokenFigures() {
+        var all = new LinkedHashMap<String, TokenFigures>();
+        replicas.forEach((id, monitor) -> monitor.tokens()
+                .ifPresent(own -> fleet.holding(id).ifPresent(of -> all.merge(of.name(), own, TokenFigures::plus))));
+        return all;
     }
 
     void refused(String name, long requests) {

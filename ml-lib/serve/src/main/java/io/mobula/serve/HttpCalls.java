@@ -80,6 +80,11 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     @Override
     public void describe(Request request, Exchange exchange) {
+        if (deployment.facts().keys().stream().anyMatch(key -> key.kind().isOfServer())) {
+            exchange.answer(
+                    Answer.error(404, "Only the server of " + name() + " knows its routes. Ask it for its document"));
+            return;
+        }
         byte[] access = Json.write(
                 new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), Optional.empty()));
         send(

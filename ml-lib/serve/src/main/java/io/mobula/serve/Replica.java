@@ -10,6 +10,7 @@ import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.DecodingMemory;
 import io.mobula.serve.replica.Failures;
@@ -324,6 +325,10 @@ final class Replica implements AutoCloseable {
         synchronized (lock) {
             return new RequestCounts(errors, durations.toPairs());
         }
+    }
+
+    Optional<TokenFigures> tokenFigures() {
+        return user instanceof RunningServer server ? server.tokenFigures() : Optional.empty();
     }
 
     /** Whether this process is about to end. This is not a field of the report, because a controller of an earlier release could not read a report with another field. */

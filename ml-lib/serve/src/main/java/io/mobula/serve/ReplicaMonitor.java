@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,6 +51,11 @@ final class ReplicaMonitor {
     private long askedNanos = System.nanoTime();
     private int misses;
     private boolean over;
+    private Optional<TokenFigures> tokens = Optional.empty();
+
+    /** False while a question is open, and once the replica has said that it is no language model. */
+    private boolean asksForTokens = true;
+
     private Replica.@Nullable Report report;
     private @Nullable RequestCounts counts;
     private boolean counting;
@@ -118,6 +124,7 @@ final class ReplicaMonitor {
         if (answer != null && answer.unhealthy().isEmpty()) {
             report = answer;
             misses = 0;
+            if (asksForTokens) askForTokens();
             if (counts == null) count();
             findings.accept(new Finding.Answered(id, processEnding));
             return;
@@ -133,6 +140,24 @@ final class ReplicaMonitor {
         ServeStatus.Traffic before = report == null ? ServeStatus.Traffic.NONE : report.traffic();
         if (now.requests() > before.requests())
             findings.accept(new Finding.Ran(id, now.requests() - before.requests(), now.errors() - before.errors()));
+    }
+
+    Optional<TokenFigures> tokens() {
+        return tokens;
+    }
+
+    /** A replica of an earlier release does not have this method, so only a language model is asked again after a failure. */
+    private void askForTokens() {
+        asksForTokens = false;
+        var _ = handle.withGroup(Starter.CONTROL)
+                .call(Replica::tokenFigures)
+                .toCompletableFuture()
+                .whenCompleteAsync(
+                        (figures, error) -> {
+                            if (error == null) tokens = figures;
+                            asksForTokens = tokens.isPresent();
+                        },
+                        loop);
     }
 
     /** Asks a replica that has started for its counts. The first answer is only the base for later ones. */

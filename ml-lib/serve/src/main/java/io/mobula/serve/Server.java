@@ -120,6 +120,7 @@ public final class Server {
                 words,
                 image,
                 isOpenAi ? health.or(() -> Optional.of("/health")) : health,
+                isOpenAi,
                 options.each,
                 options.deployTimeout,
                 options.retries > 0);

@@ -132,7 +132,7 @@ class ServerReplicasTest extends ServeFixture {
 
     @Test
     void anUnusedServerEndsAndTheNextRequestStartsOne() throws Exception {
-        Duration brief = Duration.ofMillis(300);
+        Duration brief = Duration.ofSeconds(1);
         tiny().autoscale(Autoscaling.between(0, 1).window(brief).downAfter(brief))
                 .deploy();
         long first = pid();

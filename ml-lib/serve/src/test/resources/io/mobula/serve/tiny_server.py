@@ -115,7 +115,7 @@ class Handler(BaseHTTPRequestHandler):
         self.whole(200, b"second")
 
     def on_socket(self):
-        """Returns each frame, which must be shorter than 64 KiB."""
+        """Returns each frame."""
         key = self.headers["Sec-WebSocket-Key"] + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
         accept = base64.b64encode(hashlib.sha1(key.encode()).digest())
         self.wfile.write(
@@ -124,7 +124,7 @@ class Handler(BaseHTTPRequestHandler):
         )
         self.close_connection = True
         while head := self.rfile.read(2):
-            longer = self.rfile.read(2) if head[1] == 254 else b""
+            longer = self.rfile.read({254: 2, 255: 8}.get(head[1], 0))
             length = int.from_bytes(longer, "big") or head[1] & 127
             mask = int.from_bytes((self.rfile.read(4) * length)[:length], "big")
             data = (int.from_bytes(self.rfile.read(length), "big") ^ mask).to_bytes(length, "big")
@@ -145,9 +145,8 @@ class Handler(BaseHTTPRequestHandler):
         self.begin("text/event-stream")
         for delta in ({"role": "assistant"}, {"content": "a"}, {"content": "b"}, {"content": "c"}):
             self.chunk(b"data: %s\n\n" % json.dumps({"choices": [{"delta": delta}]}).encode())
-        if request.get("crash"):
+        if request.get("stall"):
             GATE.acquire()
-            os._exit(3)
         self.chunk(b"data: [DONE]\n\n")
         self.chunk(b"")
 

@@ -42,6 +42,8 @@ enum Metric {
     REQUEST_RATE("deployment.request.rate", Kind.GAUGE, "Recent requests per second of a deployment"),
     ERROR_RATE("deployment.error.rate", Kind.GAUGE, "Recent failed requests per second of a deployment"),
     LATENCY("deployment.latency", Kind.SECONDS, "Recent latency of a deployment's slowest replica"),
+    TOKEN_RATE("deployment.token.rate", Kind.GAUGE, "Recent tokens per second that a language model generates"),
+    FIRST_TOKEN("deployment.first.token", Kind.SECONDS, "Recent time to the first token in the slowest replica"),
     DISK_FREE("node.disk.free", Kind.BYTES, "Free space of the file system with a node's data"),
     LAST_SUCCESS(
             "workflow.last.success.timestamp",

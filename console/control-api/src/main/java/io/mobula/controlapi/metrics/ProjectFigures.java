@@ -1,5 +1,6 @@
 package io.mobula.controlapi.metrics;
 
+import io.mobula.api.Mobula;
 import io.mobula.controlapi.metrics.PipelineSamples.AssetState;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.controlapi.runs.RunOperations;
@@ -15,6 +16,7 @@ import io.mobula.run.view.PoolView;
 import io.mobula.run.view.Words;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
+import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.trigger.TriggerStatus;
 import io.mobula.trigger.Triggers;
 import io.mobula.trigger.log.PendingCause;
@@ -108,9 +110,12 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
     }
 
     private List<Sample> ofDeployments() {
-        return Samples.ofDeployments(Serve.status(backend.session().withDeadline(MetricOperations.FETCH_LIMIT))
-                .map(ServeStatus::deployments)
-                .orElse(List.of()));
+        Mobula session = backend.session().withDeadline(MetricOperations.FETCH_LIMIT);
+        var samples = new ArrayList<>(Samples.ofDeployments(
+                Serve.status(session).map(ServeStatus::deployments).orElse(List.of())));
+        if (!samples.isEmpty())
+            samples.addAll(Samples.ofTokens(new ServeMonitor(session.withNamespace(Serve.NAMESPACE)).tokenFigures()));
+        return samples;
     }
 
     private RunClient client() {

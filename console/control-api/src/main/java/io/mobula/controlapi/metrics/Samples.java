@@ -9,6 +9,7 @@ import io.mobula.report.Job;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.view.Words;
 import io.mobula.serve.ServeStatus;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.trigger.TriggerStatus;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,6 +103,22 @@ final class Samples {
                 Metric.ERROR_RATE.of(traffic.errorsPerSecond(), "deployment", name),
                 Metric.LATENCY.of(traffic.p50Millis() / MILLIS_PER_SECOND, "deployment", name, "percentile", "50"),
                 Metric.LATENCY.of(traffic.p99Millis() / MILLIS_PER_SECOND, "deployment", name, "percentile", "99"));
+    }
+
+    /** The time to the first token has no series while no answer has streamed. */
+    static List<Sample> ofTokens(Map<String, TokenFigures> byDeployment) {
+        var samples = new ArrayList<Sample>();
+        byDeployment.entrySet().stream().limit(MOST_DEPLOYMENTS).forEach(entry -> {
+            String name = entry.getKey();
+            TokenFigures figures = entry.getValue();
+            samples.add(Metric.TOKEN_RATE.of(figures.tokensPerSecond(), "deployment", name));
+            if (figures.firstP99Millis() == 0) return;
+            samples.add(Metric.FIRST_TOKEN.of(
+                    figures.firstP50Millis() / MILLIS_PER_SECOND, "deployment", name, "percentile", "50"));
+            samples.add(Metric.FIRST_TOKEN.of(
+                    figures.firstP99Millis() / MILLIS_PER_SECOND, "deployment", name, "percentile", "99"));
+        });
+        return samples;
     }
 
     /** @param failing empty without a schedule */

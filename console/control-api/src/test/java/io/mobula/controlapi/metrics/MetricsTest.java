@@ -27,6 +27,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.view.PoolView;
 import io.mobula.serve.ServeStatus;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
 import java.io.IOException;
@@ -161,6 +162,7 @@ class MetricsTest {
                                         new Project.Quota(Optional.empty(), Optional.empty(), Optional.of(5L))),
                                 Map.of(),
                                 1),
+                        Samples.ofTokens(Map.of("chat", new TokenFigures(90, 9, 250, 500))),
                         Samples.ofDeployments(List.of(deployment)))
                 .flatMap(List::stream)
                 .toList();
@@ -229,6 +231,8 @@ class MetricsTest {
                 "mobula_triggers{state=\"behind\"} 1.0",
                 "mobula_notification_failing{notification=\"team\"} 1.0",
                 "mobula_trigger_queued_causes{trigger=\"beat\"} 426.0",
+                "mobula_deployment_token_rate{deployment=\"chat\"} 9.0",
+                "mobula_deployment_first_token_seconds{deployment=\"chat\",percentile=\"50\"} 0.25",
                 "mobula_deployment_latency_seconds{deployment=\"digits\",percentile=\"99\"} 0.6");
     }
 

@@ -7,6 +7,8 @@ import io.mobula.run.cli.Console;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.serve.monitor.ServeMonitor;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.net.URI;
@@ -37,7 +39,8 @@ public record ServeActions(Console console, ServeAccess access) {
             List<URI> listeners,
             List<ServeStatus.DeploymentStatus> deployments,
             Map<String, RolloutDetails> rollouts,
-            Map<String, Map<Long, String>> models) {}
+            Map<String, Map<Long, String>> models,
+            Map<String, TokenFigures> tokens) {}
 
     /** The names of a change: in the audit log, and in the message after it. */
     private record Verb(String operation, String done) {
@@ -49,6 +52,7 @@ public record ServeActions(Console console, ServeAccess access) {
     @Command(name = "status", description = "Show the listeners, the deployments, their replicas and their traffic.")
     void status(@Option(names = "--json", description = Actions.JSON) boolean json) {
         Optional<ServeStatus> status = Serve.status(mobula());
+        Map<String, TokenFigures> tokens = new ServeMonitor(mobula().withNamespace(Serve.NAMESPACE)).tokenFigures();
         if (json) {
             List<ServeStatus.DeploymentStatus> deployments =
                     status.map(ServeStatus::deployments).orElse(List.of());
@@ -58,15 +62,17 @@ public record ServeActions(Console console, ServeAccess access) {
             var models = new TreeMap<String, Map<Long, String>>();
             deployments.forEach(deployment -> models.put(deployment.name(), access.models(deployment.name())));
             models.values().removeIf(Map::isEmpty);
-            console.printJson(new Report(access.listeners(), deployments, rollouts, models));
+            console.printJson(new Report(access.listeners(), deployments, rollouts, models, tokens));
             return;
         }
         List<Cluster.Node> nodes = mobula().cluster().nodes();
         for (URI uri : access.listeners()) console.print("Listener " + uri + access.remark(uri, nodes));
-        Function<String, List<String>> remarks = name -> Stream.concat(
+        Function<String, List<String>> remarks = name -> Stream.of(
+                        Stream.ofNullable(tokens.get(name)).map(TokenFigures::line),
                         access.models(name).entrySet().stream()
                                 .map(model -> "version " + model.getKey() + " has model " + model.getValue()),
                         access.rollout(name).map(RolloutText::lines).orElse(List.of()).stream())
+                .flatMap(lines -> lines)
                 .toList();
         console.terminal()
                 .out()

@@ -104,7 +104,7 @@ public final class HttpEndpoints implements HttpHandler {
         RouteTable.Match match = forMethod(found, request.method());
         Catalog.Target route = match.route();
         if (route.key().kind() == RouteKey.Kind.OPENAI) {
-            OpenAiEndpoints.handle(catalog, request.withPathParameters(match.parameters()), exchange);
+            OpenAiEndpoints.handle(catalog, request.withRoute(route.key().path(), match.parameters()), exchange);
             return;
         }
         Optional<Answer> refusal = route.deployment().refusal(request);

@@ -2,9 +2,13 @@ package io.mobula.serve.monitor;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.openai.TokenFigures;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -31,6 +35,8 @@ public record ServeMonitor(Mobula namespace) {
         List<Address> addresses() throws Exception;
 
         Optional<DeploymentDetails> details(String deployment) throws Exception;
+
+        Map<String, TokenFigures> tokenFigures() throws Exception;
     }
 
     /** The part of a listener that the monitor calls. */
@@ -61,6 +67,17 @@ public record ServeMonitor(Mobula namespace) {
     public Optional<DeploymentDetails> details(String deployment) {
         return controller()
                 .flatMap(found -> found.call(c -> c.details(deployment)).get());
+    }
+
+    /** The figures of the deployments that take OpenAI's API, by their names. None if the controller is of an earlier release. */
+    public Map<String, TokenFigures> tokenFigures() {
+        try {
+            return controller()
+                    .map(found -> found.call(Controller::tokenFigures).get())
+                    .orElse(Map.of());
+        } catch (CodeException | TaskFailedException lacksTheMethod) {
+            return Map.of();
+        }
     }
 
     /**

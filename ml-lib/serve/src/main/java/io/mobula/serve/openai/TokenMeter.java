@@ -2,7 +2,6 @@ package io.mobula.serve.openai;
 
 import io.mobula.serve.core.Window;
 import java.util.Arrays;
-import java.util.Optional;
 
 /** Measures how fast one replica generates tokens, over the last ten seconds. Thread safety: any thread. */
 public final class TokenMeter {
@@ -36,15 +35,13 @@ public final class TokenMeter {
         total += count;
     }
 
-    /** Empty until the first token. */
-    public synchronized Optional<TokenFigures> figures(long nowNanos) {
-        if (total == 0) return Optional.empty();
+    public synchronized TokenFigures figures(long nowNanos) {
         long now = (nowNanos - beganNanos) / SLOT_NANOS;
         long recent = 0;
         for (int i = 0; i < SLOTS; i++) if (now - second[i] < SLOTS) recent += tokens[i];
         double seconds = Math.clamp((nowNanos - beganNanos) / (double) SLOT_NANOS, 1, SLOTS);
         Window.Rates first = firstTokens.rates(nowNanos);
-        return Optional.of(new TokenFigures(
-                total, recent / seconds, first.p50Nanos() / NANOS_PER_MILLI, first.p99Nanos() / NANOS_PER_MILLI));
+        return new TokenFigures(
+                total, recent / seconds, first.p50Nanos() / NANOS_PER_MILLI, first.p99Nanos() / NANOS_PER_MILLI);
     }
 }

@@ -1,8 +1,8 @@
 package io.mobula.serve.server;
 
-import java.net.InetAddress;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
@@ -25,8 +25,7 @@ record ReservedPort(int number, DatagramChannel lock) implements AutoCloseable {
         for (int tried = 1; ; tried++) {
             DatagramChannel lock = DatagramChannel.open(StandardProtocolFamily.INET);
             try (var probe = ServerSocketChannel.open(StandardProtocolFamily.INET)) {
-                int free =
-                        probe.bind(address(0)).socket().getLocalPort();
+                int free = probe.bind(address(0)).socket().getLocalPort();
                 return new ReservedPort(free, lock.bind(address(free)));
             } catch (IOException failure) {
                 lock.close();

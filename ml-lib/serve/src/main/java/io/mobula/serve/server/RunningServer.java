@@ -7,6 +7,7 @@ import io.mobula.serve.HealthCheck;
 import io.mobula.serve.Server;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.PackedRequest;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.openai.TokenMeter;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.ProcessOwner;
@@ -106,8 +107,9 @@ public final class RunningServer implements Server.Running, HealthCheck, Process
         return process.port();
     }
 
-    public TokenMeter tokens() {
-        return tokens;
+    /** Empty unless the server takes OpenAI's API. */
+    public Optional<TokenFigures> tokenFigures() {
+        return plan.isOpenAi() ? Optional.of(tokens.figures(System.nanoTime())) : Optional.empty();
     }
 
     /**

@@ -21,6 +21,7 @@ public record ServerPlan(
         List<String> words,
         Optional<String> image,
         Optional<String> health,
+        boolean isOpenAi,
         Resources resources,
         Duration startLimit,
         boolean mayRepeat) {
