@@ -13,7 +13,12 @@ public final class RolloutNames {
 
     /** The name of a deployment may be longer than that of a workflow. The input of the run has the whole name. */
     public static String workflow(String deployment) {
-        String name = PREFIX + deployment;
+return workflow(PREFIX, deployment);
+}
+
+/** The same for another workflow of a deployment. */
+public static String workflow(String prefix, String deployment) {
+String name = prefix + deployment;
         if (name.length() <= MAX_WORKFLOW_NAME_CHARS) return name;
         String hash = "-%08x".formatted(deployment.hashCode());
         return name.substring(0, MAX_WORKFLOW_NAME_CHARS - hash.length()) + hash;

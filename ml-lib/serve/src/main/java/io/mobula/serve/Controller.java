@@ -176,7 +176,12 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return inLoop(() -> manager.modelVersions(name));
     }
 
-    ServeStatus status() throws Exception {
+    /** Controllers of earlier revisions lack this method. */
+int revision() {
+return Revisions.FIRST_TOLD;
+}
+
+ServeStatus status() throws Exception {
         return inLoop(manager::status);
     }
 

@@ -231,6 +231,15 @@ public final class Deployment<A> {
         return with(o -> o.timeout = positive("timeout", longest));
     }
 
+    /**
+     * Lets clients submit a request with the header {@code Prefer: respond-async}. The listener stores the request as a run, and answers with status 202 and the {@code Location} of the later answer. Streams and inference requests are always answered at once. Default: the header has no effect.
+     *
+     * @param longest replaces {@link #timeout} for a submitted request
+     */
+    public Deployment<A> respondAsync(Duration longest) {
+        return with(o -> o.asyncTimeout = Optional.of(Duration.ofNanos(positiveNanos("respondAsync", longest))));
+    }
+
     /** Limits the time that {@link #deploy} waits until all replicas are ready. Default 2 min. */
     public Deployment<A> deployTimeout(Duration longest) {
         return with(o -> o.deployTimeout = positive("deployTimeout", longest));

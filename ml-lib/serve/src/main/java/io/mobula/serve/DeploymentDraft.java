@@ -81,6 +81,8 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (options.maxQueued == 0 && options.asyncTimeout.isPresent())
+            throw new IllegalArgumentException("Deployment " + name + ": maxQueued is 0, so no request could be submitted. Raise it, or leave out respondAsync");
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax
@@ -115,7 +117,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
         List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path(name).stream()).toList();
+                Stream.concat(routes.stream().flatMap(route -> route.path(name).stream()), Facts.asyncEntry(options.asyncTimeout)).toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();

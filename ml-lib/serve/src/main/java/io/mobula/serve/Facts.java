@@ -28,6 +28,8 @@ record Facts(
         Optional<ModelSignature> model,
         Optional<String> tokenHash,
         Rules rules) {
+private static final String ASYNC = "respond-async ";
+
     /**
      * A route.
      *
@@ -42,6 +44,11 @@ record Facts(
 
         RouteKey key() {
             return RouteKey.parse(path);
+        }
+
+        /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
+        boolean isOfRevision5() {
+            return !key().kind().isPacked() && key().path().startsWith("/");
         }
     }
 
@@ -136,6 +143,24 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
+    /** The route with this key, if it gives one answer and no stream. */
+    Optional<Path> singleRoute(String key) {
+        return routes.stream().filter(route -> route.path.equals(key) && !route.streamed).findFirst();
+    }
+
+    /** The entry that stands for {@link Deployment#respondAsync}. */
+    static Stream<Path> asyncEntry(Optional<Duration> timeout) {
+        return timeout.map(limit -> new Path(ASYNC + limit, false)).stream();
+    }
+
+    /** The time limit of submitted requests; empty if the deployment takes none. */
+    Optional<Duration> asyncTimeout() {
+        return routes.stream()
+                .filter(route -> route.path.startsWith(ASYNC))
+                .map(route -> Duration.parse(route.path.substring(ASYNC.length())))
+                .findFirst();
+    }
+
     boolean streams(String path) {
         return routes.contains(new Path(path, false, true));
     }
@@ -149,6 +174,10 @@ record Facts(
         return new Path(inferPath(deployment), true);
     }
 
+    List<Path> httpRoutes() {
+        return routes.stream().filter(route -> !route.path.startsWith(ASYNC)).toList();
+    }
+
     boolean batchesInference() {
         for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
         return false;
@@ -156,7 +185,7 @@ record Facts(
 
     /** The keys of all routes. That of inference is its path. */
     List<RouteKey> keys() {
-        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
+        return Stream.concat(httpRoutes().stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
                 .distinct()
                 .map(RouteKey::parse)
                 .toList();

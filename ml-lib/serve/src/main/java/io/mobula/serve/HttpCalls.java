@@ -1,5 +1,7 @@
 package io.mobula.serve;
 
+import java.util.concurrent.ForkJoinPool;
+import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
@@ -78,7 +80,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     @Override
     public void describe(Request request, Exchange exchange) {
         byte[] access = Json.write(
-                new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), Optional.empty()));
+                new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
         send(
                 DOCUMENT,
                 new CallKind.HttpBody(access.length, access, exchange.writer()),
@@ -122,11 +124,44 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
             return;
         }
-        BatchGroup group = route.batched()
-                ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
-                : BatchGroup.single(new CallKind.SingleHttp(path));
         var body = new CallKind.HttpBody(input.length, input, exchange.writer());
-        send(group, body, Demands.NONE, request, exchange);
+        send(group(route), body, Demands.NONE, request, exchange);
+    }
+
+    private BatchGroup group(Facts.Path route) {
+        return route.batched()
+                ? deployment.batched(new CallKind.BatchedHttp(route.path(), deployment.repeat()))
+                : BatchGroup.single(new CallKind.SingleHttp(route.path()));
+    }
+
+    @Override
+    public int maxQueued() {
+        return deployment.facts().limits().maxQueued();
+    }
+
+    @Override
+    public Duration timeout() {
+        return deployment.facts().limits().timeout();
+    }
+
+    @Override
+    public Optional<SubmittedRequest> submitted(RouteKey route, Request request) {
+        Facts facts = deployment.facts();
+        return facts.asyncTimeout()
+                .filter(_ -> facts.singleRoute(route.text()).isPresent())
+                .map(limit -> new SubmittedRequest(
+                        name(),
+                        route.text(),
+                        input(route.kind(), request),
+                        Optional.empty(),
+                        limit,
+                        facts.limits().retries() == 0));
+    }
+
+    /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
+    Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
+        var body = new CallKind.HttpBody(request.input().length, request.input(), ForkJoinPool.commonPool());
+        return deployment.facts().singleRoute(request.route()).map(route -> deployment.submit(body, group(route), demands));
     }
 
     private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
@@ -142,7 +177,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
                     deployment.cancel(request, new CancellationException("the client has closed the connection")));
     }
 
-    private Answer answer(@Nullable Object answer, @Nullable Throwable error) {
+    Answer answer(@Nullable Object answer, @Nullable Throwable error) {
         if (answer instanceof Answer given) return given;
         Answer failure = switch (error == null ? new IllegalStateException("no answer") : Errors.unwrapped(error)) {
             case TaskTimedOutException e -> Answer.error(504, e.detail());

@@ -76,6 +76,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
     private final String controller;
     private final ListenerSecurity security;
     private final Router router;
+private final RequestRuns submitted;
     private final HttpListener listener;
     private final String uri;
     private final HttpLimits limits;
@@ -92,6 +93,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
     private Ingress(Mobula mobula, ActorHandle<Controller> controller, Settings settings, ListenerSecurity security)
             throws IOException, InterruptedException {
         this.security = security;
+this.submitted = new RequestRuns(mobula);
         this.controller = controller.id();
         this.limits = settings.limits();
         Optional<ActorHandle<Ingress>> self = RunningActor.self(Ingress.class);
@@ -107,7 +109,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
             listener = reopen(
                     here,
                     earlierPort(controller, settings),
-                    security.around(new HttpEndpoints(router::catalog), mobula),
+                    security.around(new HttpEndpoints(router::catalog, submitted), mobula),
                     patience,
                     sockets(mobula, here));
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -226,7 +228,12 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
         return uri;
     }
 
-    HttpLimits limits() {
+    /** Listeners of earlier revisions lack this method. */
+int revision() {
+return Revisions.FIRST_TOLD;
+}
+
+HttpLimits limits() {
         return limits;
     }
 
@@ -246,7 +253,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
 
     @Override
     public CompletionStage<ServeMonitor.TestAnswer> test(ServeMonitor.TestRequest request) {
-        return TestRequests.send(router::catalog, request);
+        return TestRequests.send(router::catalog, submitted, request);
     }
 
     /** The current table. A restarted ingress uses it until the controller answers, because the controller may be restarting at the same time. */
@@ -271,6 +278,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
             Thread.currentThread().interrupt();
         }
         listener.close();
-        router.close();
+submitted.close();
+router.close();
     }
 }

@@ -29,7 +29,8 @@ final class Options implements Cloneable {
     Duration timeout = Duration.ofSeconds(60);
     Duration deployTimeout = Duration.ofMinutes(2);
     Optional<Duration> drainTimeout = Optional.empty();
-    Optional<String> tokenHash = Optional.empty();
+    Optional<Duration> asyncTimeout = Optional.empty();
+Optional<String> tokenHash = Optional.empty();
     Optional<ScalingRule> scaling = Optional.empty();
     Optional<Split> split = Optional.empty();
     Optional<ErrorLimit> errorLimit = Optional.empty();

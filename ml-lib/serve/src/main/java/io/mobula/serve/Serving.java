@@ -164,7 +164,8 @@ final class Serving implements Serve {
     }
 
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
-        progress.stage(() -> "storing its code, files and captured values on the nodes");
+        Revisions.require(facts, controller, namespace);
+progress.stage(() -> "storing its code, files and captured values on the nodes");
         ActorHandle<Starter> starter = starter(facts.name(), blueprints);
         long version;
         try {

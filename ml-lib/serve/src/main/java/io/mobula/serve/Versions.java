@@ -89,7 +89,7 @@ final class Versions {
                                 + " has this name. Remove it first, or choose another name.",
                         null);
             }
-            for (Facts.Path route : facts.routes()) {
+            for (Facts.Path route : facts.httpRoutes()) {
                 if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,

@@ -1,5 +1,8 @@
 package io.mobula.serve.endpoint;
 
+import io.mobula.serve.routing.SubmittedRequest;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.http.Prefer;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
@@ -26,8 +29,10 @@ public final class HttpEndpoints implements HttpHandler {
 
     private final Supplier<Catalog> catalogs;
     private final Inferences inferences;
+private final SubmittedRequests submitted;
 
-    public HttpEndpoints(Supplier<Catalog> catalogs) {
+    public HttpEndpoints(Supplier<Catalog> catalogs, SubmittedRequests submitted) {
+this.submitted = submitted;
         this.catalogs = catalogs;
         this.inferences = new Inferences(catalogs);
     }
@@ -41,7 +46,8 @@ public final class HttpEndpoints implements HttpHandler {
         else if (path.equals("/-/healthz")) exchange.answer(health(catalog));
         else if (path.equals("/-/routes")) exchange.answer(routes(catalog));
         else if (path.startsWith(OPENAPI) && path.endsWith(JSON_FILE)) document(catalog, request, exchange);
-        else route(catalog, request, exchange);
+        else if (path.startsWith(SubmittedRequest.PATH)) later(catalog, request, exchange);
+else route(catalog, request, exchange);
     }
 
     @Override
@@ -82,6 +88,19 @@ public final class HttpEndpoints implements HttpHandler {
         });
     }
 
+    /** Answers a request for {@code /-/requests/DEPLOYMENT/ID}. */
+    private void later(Catalog catalog, Request request, Exchange exchange) {
+        String[] parts = request.path().substring(SubmittedRequest.PATH.length()).split("/", 2);
+        String id = parts.length > 1 ? parts[1] : "";
+        admitted(catalog, parts[0], request, exchange).ifPresent(deployment -> {
+            switch (request.method()) {
+                case "GET" -> submitted.fetch(deployment, id, request, exchange);
+                case "DELETE" -> submitted.delete(deployment, id, exchange);
+                default -> exchange.answer(wrongMethod(request, "DELETE, GET"));
+            }
+        });
+    }
+
     /** Finds a deployment by its name and checks its token. Returns empty if it has refused the request. */
     private static Optional<ServedDeployment> admitted(
             Catalog catalog, String name, Request request, Exchange exchange) {
@@ -94,7 +113,7 @@ public final class HttpEndpoints implements HttpHandler {
         return refusal.isPresent() ? Optional.empty() : deployment;
     }
 
-    private static void route(Catalog catalog, Request request, Exchange exchange) {
+    private void route(Catalog catalog, Request request, Exchange exchange) {
         List<RouteTable.Match> found = catalog.routes().find(request);
         if (found.isEmpty()) {
             String unknown = "No deployment has a route " + request.path() + "; GET /-/routes lists all routes";
@@ -108,10 +127,23 @@ public final class HttpEndpoints implements HttpHandler {
         else if (!route.key().takes(request.method())) exchange.answer(wrongMethod(request, methods(found)));
         else if (!takesType(route.key().kind(), request))
             exchange.answer(wrongType(route.key().kind(), request));
-        else if (match.parameters().isEmpty()) route.send().accept(request, exchange);
+        else if (match.parameters().isEmpty()) send(route, request, exchange);
         else if (match.parameters().values().stream().anyMatch(HttpEndpoints::hasDotSegment))
             exchange.answer(Answer.error(400, "The path " + request.rawPath() + " has a segment . or .."));
-        else route.send().accept(request.withRoute(route.key().path(), match.parameters()), exchange);
+        else send(route, request.withRoute(route.key().path(), match.parameters()), exchange);
+    }
+
+    private void send(Catalog.Target route, Request request, Exchange exchange) {
+        Optional<SubmittedRequest> later = Optional.empty();
+        try {
+            if (request.headers().contains(Prefer.HEADER) && Prefer.of(request).respondAsync())
+                later = route.deployment().submitted(route.key(), request);
+        } catch (BadRequest refused) {
+            exchange.answer(Answer.error(400, String.valueOf(refused.getMessage())));
+            return;
+        }
+        if (later.isPresent()) submitted.submit(route.deployment(), later.get(), request, exchange);
+        else route.send().accept(request, exchange);
     }
 
     /** The narrowest route that takes the method, or else the narrowest one. */

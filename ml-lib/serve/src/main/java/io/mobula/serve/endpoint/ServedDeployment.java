@@ -1,5 +1,8 @@
 package io.mobula.serve.endpoint;
 
+import io.mobula.serve.routing.SubmittedRequest;
+import io.mobula.serve.http.RouteKey;
+import java.time.Duration;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
@@ -23,6 +26,13 @@ public interface ServedDeployment {
 
     /** All paths without parameters that take requests with {@code POST}. */
     List<String> postPaths();
+
+    int maxQueued();
+
+    Duration timeout();
+
+    /** Prepares a request for a later call. Returns empty if the deployment takes no submitted requests, or if the route streams. Failure: {@code BadRequest} if it lacks its key. */
+    Optional<SubmittedRequest> submitted(RouteKey route, Request request);
 
     /** The answer for a request that lacks the token; empty if the request may pass. */
     Optional<Answer> refusal(Request request);

@@ -30,7 +30,7 @@ public final class TestRequests implements Exchange {
 
     private TestRequests() {}
 
-    public static CompletionStage<TestAnswer> send(Supplier<Catalog> catalogs, TestRequest test) {
+    public static CompletionStage<TestAnswer> send(Supplier<Catalog> catalogs, SubmittedRequests submitted, TestRequest test) {
         long startNanos = System.nanoTime();
         var exchange = new TestRequests();
         if (catalogs.get()
@@ -40,7 +40,7 @@ public final class TestRequests implements Exchange {
             var headers = new DefaultHttpHeaders();
             if (BearerToken.isWellFormed(test.token())) headers.set("Authorization", "Bearer " + test.token());
             String path = RequestTarget.decoded(test.path());
-            new HttpEndpoints(catalogs)
+            new HttpEndpoints(catalogs, submitted)
                     .handle(new Request("POST", path, "", headers, test.body().getBytes(UTF_8)), exchange);
         } else exchange.answer(Answer.error(404, "Deployment " + test.deployment() + " has no route " + test.path()));
         // The runtime's reaction may block, which the thread that completes the answer must not.

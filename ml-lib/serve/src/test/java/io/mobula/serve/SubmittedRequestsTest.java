@@ -1,0 +1,181 @@
+package io.mobula.serve;
+
+import java.nio.file.FileSystems;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.Emitter;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.RunStatus;
+import io.mobula.workflow.Workflows;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Requests with {@code Prefer: respond-async}, which are kept as runs. */
+class SubmittedRequestsTest extends SharedServeFixture {
+    private static final String TOKEN = "0123456789abcdef";
+    private static final String[] SUBMIT = {"Authorization", "Bearer " + TOKEN, "Prefer", "respond-async"};
+    private static final String[] WAIT = {"Authorization", "Bearer " + TOKEN, "Prefer", "wait=60"};
+    private static final Semaphore BEGUN = new Semaphore(0);
+    private static final Semaphore GATE = new Semaphore(0);
+    private static final Semaphore INTERRUPTED = new Semaphore(0);
+
+    static final class Slow {
+        WebResponse work(String what) {
+            if (what.equals("bad")) throw new BadRequest("bad input");
+            if (what.equals("fail")) throw new IllegalStateException("broken");
+            if (what.equals("wait")) {
+                BEGUN.release();
+                try {
+                    GATE.acquire();
+                } catch (InterruptedException cancelled) {
+                    INTERRUPTED.release();
+                }
+            }
+            return WebResponse.of(201).json(what);
+        }
+
+        void letters(String word, Emitter<String> out) {
+            out.emit(word);
+        }
+    }
+
+    private record Receipt(String location, Run<?> run) {}
+
+    @BeforeAll
+    void deploy() {
+        var _ = slow("slow").timeout(Duration.ofMinutes(1)).deploy(Slow::new);
+    }
+
+    private Deployment<Slow> slow(String name) {
+        return serve.deployment(name, Slow.class)
+                .token(TOKEN)
+                .respondAsync(Duration.ofMinutes(1))
+                .post("/" + name, String.class, Slow::work)
+                .postBatched("/" + name + "/batch", String.class, (_, words) -> words)
+                .postStream("/" + name + "/letters", String.class, Slow::letters)
+                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.pathParameter("id"));
+    }
+
+    private Receipt submit(String methodAndPath, String body) throws Exception {
+        String answer = ask(methodAndPath, body, SUBMIT);
+        assertHas("202 {", answer);
+        JsonNode json = JsonMapper.shared().readTree(answer.substring(4));
+        return new Receipt(
+                json.path("location").asString(),
+                Workflows.on(mobula).find(json.path("run").asString()).orElseThrow());
+    }
+
+    private String fetch(Receipt receipt) throws Exception {
+        return ask("GET " + receipt.location, "", WAIT);
+    }
+
+    @Test
+    void theAnswerOutlivesTheListenerAndNeedsTheToken() throws Exception {
+        Receipt receipt = submit("POST /slow", "\"wait\"");
+        BEGUN.acquire();
+        assertEquals("request.slow", receipt.run.status().workflow());
+        assertHas("202 {", ask("GET " + receipt.location, "", SUBMIT));
+        assertHas("401 ", ask("GET " + receipt.location, ""));
+        assertHas("401 ", ask("DELETE " + receipt.location, ""));
+        assertHas("401 ", ask("POST /slow", "\"a\"", "Prefer", "respond-async"));
+        var listener = mobula.withNamespace(Serve.NAMESPACE)
+                .find(Ingress.class, "ingress 127.0.0.1:0")
+                .orElseThrow();
+        listener.run(Ingress::close).get();
+        listener.stop().get();
+        GATE.release();
+        receipt.run.result();
+        serve.http(0);
+        assertEquals("201 \"wait\"", untilServed(receipt));
+        assertEquals("201 \"wait\"", fetch(receipt));
+        assertEquals("204 ", ask("DELETE " + receipt.location, "", WAIT));
+        assertHas("404 ", fetch(receipt));
+    }
+
+    /** A new listener refuses requests until it has the routing table. */
+    private String untilServed(Receipt receipt) throws Exception {
+        while (true) {
+            String answer = fetch(receipt);
+            if (!answer.startsWith("503")) return answer;
+        }
+    }
+
+    @Test
+    void aFailureOfTheRouteFailsTheRunAndARefusalDoesNot() throws Exception {
+        Receipt failed = submit("POST /slow", "\"fail\"");
+        assertHas("500 {\"error\":\"IllegalStateException: broken (error id", fetch(failed));
+        assertEquals(RunStatus.State.FAILED, failed.run.status().state());
+        Receipt refused = submit("POST /slow", "\"bad\"");
+        assertEquals("400 {\"error\":\"bad input\"}", fetch(refused));
+        assertEquals(RunStatus.State.SUCCEEDED, refused.run.status().state());
+    }
+
+    @Test
+    void aRequestCanBeCancelled() throws Exception {
+        Receipt receipt = submit("POST /slow", "\"wait\"");
+        BEGUN.acquire();
+        assertEquals("204 ", ask("DELETE " + receipt.location, "", WAIT));
+        INTERRUPTED.acquire();
+        assertHas("410 ", fetch(receipt));
+    }
+
+    @Test
+    void theRunLacksTheToken(@TempDir Path folder) throws Exception {
+        Receipt receipt = submit("PUT /slow/seven", "");
+        assertEquals("200 \"seven\"", fetch(receipt));
+        receipt.run.export(folder.resolve("run"));
+        String records;
+        try (var zip = FileSystems.newFileSystem(folder.resolve("run"))) {
+            records = Files.readString(zip.getPath("commands"), StandardCharsets.ISO_8859_1);
+        }
+        assertHas("prefer respond-async", records);
+        assertFalse(records.contains(TOKEN));
+    }
+
+    @Test
+    void batchesAndLargeBodiesCanBeSubmittedAndStreamsAreAnsweredAtOnce() throws Exception {
+        String large = "\"" + "a".repeat(2 << 20) + "\"";
+        assertEquals("200 " + large, fetch(submit("POST /slow/batch", large)));
+        assertEquals("200 \"a\"\n", ask("POST /slow/letters", "\"a\"", SUBMIT));
+        assertEquals(
+                "201 \"a\"",
+                ask("POST /slow", "\"a\"", SUBMIT[0], SUBMIT[1], "prefer", "x=1, Respond-Async; y, wait=60"));
+        for (String id : List.of("", "x", "0".repeat(32), "a/b"))
+            assertHas("404 ", ask("GET /-/requests/slow/" + id, "", WAIT));
+        assertHas("\"/-/requests/slow/{id}\"", ask("GET /-/openapi/slow.json", "", WAIT));
+    }
+
+    @Test
+    void submittedRequestsHaveTheirOwnTimeLimitAndABound() throws Exception {
+        var _ = slow("brief").timeout(Duration.ofNanos(1)).maxQueued(1).batch(1).deploy(Slow::new);
+        Receipt first = submit("POST /brief", "\"wait\"");
+        BEGUN.acquire();
+        assertHas("503 {\"error\":\"1 submitted requests", ask("POST /brief", "\"a\"", SUBMIT));
+        GATE.release();
+        first.run.result();
+        assertEquals("201 \"wait\"", fetch(first));
+        assertHas("404 ", ask("GET " + first.location.replace("brief", "slow"), "", WAIT));
+
+        var _ = slow("late").respondAsync(Duration.ofNanos(1)).deploy(Slow::new);
+        assertHas("504 ", fetch(submit("POST /late", "\"wait\"")));
+        assertThrows(IllegalArgumentException.class, () -> slow("none").maxQueued(0).consistent());
+    }
+
+    @Test
+    void withoutTheOptionTheHeaderHasNoEffect() throws Exception {
+        var _ = serve.deployment("plain", Slow.class).post("/plain", String.class, Slow::work).deploy(Slow::new);
+        assertEquals("201 \"a\"", ask("POST /plain", "\"a\"", SUBMIT));
+    }
+}
