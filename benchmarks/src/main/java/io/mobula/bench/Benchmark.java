@@ -79,6 +79,7 @@ record Benchmark(String name, Unit unit, String description) {
     static final List<Benchmark> ALL = Stream.of(
                     BESIDE_RAY,
                     BatchedRequests.ALL,
+                    KeyedRequests.ALL,
                     TrainingRuns.ALL,
                     TriggerCosts.ALL,
                     ShortCommands.ALL,

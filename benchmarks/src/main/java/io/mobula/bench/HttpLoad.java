@@ -36,7 +36,10 @@ final class HttpLoad {
     /** Requests after which the JIT compiler has compiled the code of this class. */
     private static final int OWN_WARM_UP_REQUESTS = 20_000;
 
-    private final byte[] request;
+    /** The connections send these in turn. */
+    private final List<byte[]> requests;
+
+    private int next;
     private final String expected;
     private final int connections;
 
@@ -45,17 +48,21 @@ final class HttpLoad {
     }
 
     HttpLoad(String path, String body, int connections) {
-        this(path, body, connections, "");
+        this(List.of(request(path, "", body)), connections, "");
     }
 
     /** @param expected a text in lower case that each answer must contain */
-    private HttpLoad(String path, String body, int connections, String expected) {
+    HttpLoad(List<byte[]> requests, int connections, String expected) {
         this.expected = expected;
-        this.request = ("POST " + path
-                        + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: "
-                        + body.length() + "\r\n\r\n" + body)
-                .getBytes(StandardCharsets.US_ASCII);
+        this.requests = requests;
         this.connections = connections;
+    }
+
+    /** @param headers further headers, each with its line break */
+    static byte[] request(String path, String headers, String body) {
+        return ("POST " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers
+                        + "Content-Type: application/json\r\nContent-Length: " + body.length() + END_OF_HEAD + body)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     static int freePort() throws IOException {
@@ -73,14 +80,14 @@ final class HttpLoad {
 
     /** Sends this number of requests to a route that must echo them, and returns the responses per second. */
     static double echoesPerSecond(int port, int requests) throws IOException {
-        var load = new HttpLoad("/noop", BODY, Math.min(CONNECTIONS, requests), BODY);
+        var load = new HttpLoad(List.of(request("/noop", "", BODY)), Math.min(CONNECTIONS, requests), BODY);
         return checkedRate(load.run(port, requests, Double.MAX_VALUE));
     }
 
     /** Sends requests to threads of this process, so that the first measured requests do not wait for the generator itself. */
     static void warmUp() throws IOException {
         try (var server = new ServerSocket(0, CONNECTIONS, InetAddress.getLoopbackAddress())) {
-            int requestBytes = new HttpLoad("/noop", 1).request.length;
+            int requestBytes = request("/noop", "", BODY).length;
             for (int i = 0; i < CONNECTIONS; i++) Thread.ofPlatform().daemon().start(() -> echo(server, requestBytes));
             double _ = echoesPerSecond(server.getLocalPort(), OWN_WARM_UP_REQUESTS);
         }
@@ -184,7 +191,8 @@ final class HttpLoad {
 
         void send() throws IOException {
             sentNanos = System.nanoTime();
-            ByteBuffer rest = ByteBuffer.wrap(request);
+            ByteBuffer rest = ByteBuffer.wrap(requests.get(next));
+            next = (next + 1) % requests.size();
             while (rest.hasRemaining()) channel.write(rest);
         }
 

@@ -106,6 +106,16 @@ record MobulaSystem(String name, Path programs) implements MeasuredSystem {
         }
     }
 
+    void routingByKey(List<Benchmark> chosen, Timing timing, Results results) throws IOException {
+        int port = HttpLoad.freePort();
+        try (LocalCluster cluster = cluster();
+                ChildProcess server = ChildProcess.plain(
+                        programs.resolve("Keys.java").toString(), cluster.environment(), Integer.toString(port))) {
+            server.lineWith("serving");
+            KeyedRequests.measure(port, chosen, timing, results);
+        }
+    }
+
     void batching(List<Benchmark> chosen, Timing timing, Results results) throws IOException {
         int port = HttpLoad.freePort();
         try (LocalCluster cluster = cluster();

@@ -95,6 +95,8 @@ final class WarmRates {
         }
         if (hasAny(BatchedRequests.ALL))
             attempt("batching", ours, () -> mobula.batching(benchmarks, options.timing(), ours));
+        if (hasAny(KeyedRequests.ALL))
+            attempt("routing by key", ours, () -> mobula.routingByKey(benchmarks, options.timing(), ours));
         if (hasAny(TrainingRuns.ALL))
             attempt("training", ours, () -> TrainingRuns.measure(benchmarks, options.timing(), ours));
         if (hasAny(PageTimes.ALL)) attempt("pages", ours, () -> PageTimes.measure(ours));

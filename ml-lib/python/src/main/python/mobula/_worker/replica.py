@@ -8,19 +8,23 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import copy
+import functools
+import gc
 import inspect
 import json
 import select
 import socket
 import struct
 import threading
+import weakref
 from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mapping
 from typing import Any
 
 from mobula import serving
 from mobula._worker import resolve
 from mobula._worker.errors import describe
-from mobula._worker.routes import Query, body_of, check_streaming, method_of, read_body, write_result
+from mobula._worker.routes import Query, body_of, check_streaming, check_takes_key, method_of, read_body, write_result
 
 _LOOK_SECONDS = 0.1
 _END = object()
@@ -80,17 +84,16 @@ class Replica:
 
     def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
         serving._files.update(settings["files"])
-        self._model = resolve(target)(*settings["folders"], **json.loads(settings["arguments"]))
-        self._bodies: dict[str, str] = {}
-        self._queries: dict[str, Query] = {}
-        for name, http_method, style in settings["routes"]:
-            method = method_of(self._model, name)
-            if style != "STREAM":
-                check_streaming(name, method)
-            if http_method == "GET":
-                self._queries[name] = Query(name, method)
-            else:
-                self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+        self._routes = settings["routes"]
+        self._create = functools.partial(resolve(target), *settings["folders"], **json.loads(settings["arguments"]))
+        self._of_keys: dict[bytes, Replica] = {}
+        self._users = 0
+        self._unused = threading.Condition()
+        if settings.get("per_key"):
+            check_takes_key(self._create)
+            self._bind(None, [])
+        else:
+            self._bind(self._create(), self._routes)
         self._slots = threading.Semaphore(settings["max_ongoing"])
         self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
         self._loop = asyncio.new_event_loop()
@@ -99,6 +102,19 @@ class Replica:
         self._listener = socket.socket(socket.AF_UNIX)
         self._listener.bind(address)
         self._listener.listen(socket.SOMAXCONN)
+
+    def _bind(self, model: Any, routes: list[list[str]]) -> None:
+        self._model = model
+        self._bodies: dict[str, str] = {}
+        self._queries: dict[str, Query] = {}
+        for name, http_method, style in routes:
+            method = method_of(self._model, name)
+            if style != "STREAM":
+                check_streaming(name, method)
+            if http_method == "GET":
+                self._queries[name] = Query(name, method)
+            else:
+                self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
 
     def bodies(self) -> dict[str, str]:
         """Returns the kind of body of each POST route, by its style and method."""
@@ -122,6 +138,14 @@ class Replica:
     def _answer(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
         try:
             style, name, heads = json.loads(request[0])
+            if style == "KEY":
+                return self._answer_for_key(connection, request)
+            if style == "LOAD":
+                return self._load(request[1])
+            if style == "DROP":
+                return self._drop(connection, request[1])
+            if style == "METRIC":
+                return [b"DONE", *write_result(float(self._awaited(method_of(self._model, name)(), connection)))]
             if style in ("CHECK", "CLOSE"):
                 return self._maintain(connection, style, name)
             # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
@@ -135,6 +159,38 @@ class Replica:
             types, summary, traceback = describe(failure)[2:5]
             texts = ["FAILED", " ".join(types), summary, traceback]
             return [text.encode(errors="backslashreplace") for text in texts]
+
+    def _load(self, key: bytes) -> list[bytes]:
+        """The copy shares the limits and the event loop. A load takes no turn, so that loaded keys keep answering."""
+        of_key = copy.copy(self)
+        of_key._bind(self._create(key=key.decode(), **copy.deepcopy(self._create.keywords)), self._routes)
+        self._of_keys[key] = of_key
+        return [b"DONE", *write_result(of_key.bodies()), *write_result(of_key.has_health_check())]
+
+    def _drop(self, connection: _Connection, key: bytes) -> list[bytes]:
+        with self._unused:
+            of_key = self._of_keys.pop(key)
+            # A cancelled method still runs, although Java counts its request as ended.
+            self._unused.wait_for(lambda: not of_key._users)
+        try:
+            return of_key._maintain(connection, "DROP", "close")
+        finally:
+            # The next object may need the memory. A collection stops all requests, so it runs only if it can help.
+            watch = weakref.ref(of_key._model) if type(of_key._model).__weakrefoffset__ else None
+            of_key._model = None
+            if watch is None or watch() is not None:
+                gc.collect()
+
+    def _answer_for_key(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
+        with self._unused:
+            of_key = self._of_keys[request[1]]
+            of_key._users += 1
+        try:
+            return of_key._answer(connection, request[2:])
+        finally:
+            with self._unused:
+                of_key._users -= 1
+                self._unused.notify_all()
 
     def _maintain(self, connection: _Connection, style: str, name: str) -> list[bytes]:
         try:

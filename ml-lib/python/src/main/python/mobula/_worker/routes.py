@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import datetime
+import functools
 import inspect
 import json
 import math
@@ -30,6 +31,17 @@ def method_of(model: object, name: str) -> Method:
         return typing.cast(Method, method)
     known = [each for each, value in inspect.getmembers(type(model)) if callable(value) and each[0] != "_"]
     raise AttributeError(f"{type(model).__name__} has no method {name}. Its methods: {', '.join(known) or 'none'}")
+
+
+def check_takes_key(create: functools.partial[Any]) -> None:
+    """Checks what can be known of the objects of keys before the first one exists."""
+    name = getattr(create.func, "__name__", "The target")
+    if "key" in create.keywords:
+        raise TypeError("With object-per-key, the argument key is that of the request. Remove it from `with`")
+    try:
+        inspect.signature(create.func).bind(*create.args, **create.keywords, key="")
+    except TypeError as misfit:
+        raise TypeError(f"With object-per-key, {name} is called with the further argument key: {misfit}") from None
 
 
 def check_streaming(name: str, method: Method) -> None:

@@ -6,6 +6,7 @@ import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.AddedField;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.spi.ProcessOwner;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  * @param maxOngoing the number of calls that a replica runs at the same time
  * @param drainTimeout the longest time that a replica gets for its open requests when it must end
  * @param model the version of the model among its files, such as {@code delays@7}
+ * @param objectsOfKeys the largest number of objects in a replica; empty if one object serves all keys
+ * @param targetMetric the {@link ScalingMetric} for which there is one replica
  */
 record Blueprints(
         String deployment,
@@ -32,7 +35,9 @@ record Blueprints(
         SentFiles files,
         Map<String, String> environment,
         Optional<Duration> drainTimeout,
-        Optional<String> model) {
+        Optional<String> model,
+        @AddedField Optional<Integer> objectsOfKeys,
+        @AddedField Optional<Double> targetMetric) {
     /** Reads the deployments of earlier releases, which have no model. */
     Blueprints(
             String deployment,
@@ -43,7 +48,18 @@ record Blueprints(
             SentFiles files,
             Map<String, String> environment,
             Optional<Duration> drainTimeout) {
-        this(deployment, factory, routes, each, maxOngoing, files, environment, drainTimeout, Optional.empty());
+        this(
+                deployment,
+                factory,
+                routes,
+                each,
+                maxOngoing,
+                files,
+                environment,
+                drainTimeout,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Reads the deployments of earlier releases, which have no limit for drains. */
@@ -78,7 +94,9 @@ record Blueprints(
                 files,
                 environment,
                 drainTimeout,
-                model);
+                model,
+                objectsOfKeys,
+                targetMetric);
     }
 
     /** The refs that the factory and the routes captured. */
@@ -88,10 +106,13 @@ record Blueprints(
                 .toList();
     }
 
+    boolean startsProcess() {
+        return factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
+    }
+
     /** See {@link ReplicaVariables#ofProcesses}. */
     Map<String, String> variablesOfProcesses(Mobula mobula) {
-        boolean passesThem = factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
-        if (passesThem && FunctionCheck.isEmbedded(mobula)) return Map.of();
+        if (startsProcess() && FunctionCheck.isEmbedded(mobula)) return Map.of();
         return ReplicaVariables.ofProcesses(mobula, deployment, environment);
     }
 

@@ -64,6 +64,7 @@ public final class Deployment<A> {
         return with(o -> {
             o.replicas = atLeast(1, "replicas", count);
             o.scaling = Optional.empty();
+            o.targetMetric = Optional.empty();
         });
     }
 
@@ -72,7 +73,28 @@ public final class Deployment<A> {
         return with(o -> {
             o.replicas = Math.max(1, how.rule().min());
             o.scaling = Optional.of(how.rule());
+            o.targetMetric = how.metric();
         });
+    }
+
+    /**
+     * Sends HTTP requests with equal keys to the same replica, as long as it is not much busier than the others. A key also stays on one side of a {@link #canary}. A request without a key goes to any replica. Default: requests have no key.
+     *
+     * <p>This is a preference for caches: two replicas may run requests of one key at the same time.
+     */
+    public Deployment<A> key(RequestKey where) {
+        return with(o -> o.key = Optional.of(where.source()));
+    }
+
+    /**
+     * Gives each key its own object, such as a model for each customer. The factory runs at the first request of a key on a replica, and reads {@link ReplicaContext#key}. Each request needs a key, from {@link #key} or {@link Handle#withKey}.
+     *
+     * <p>Failure: if the factory throws an exception, only the requests that wait for that object fail. An update can neither add nor remove this option.
+     *
+     * @param maxObjects with this many objects, a replica drops the one that was used longest ago, when no request uses it. It closes an {@code AutoCloseable}
+     */
+    public Deployment<A> objectPerKey(int maxObjects) {
+        return with(o -> o.objectsOfKeys = Optional.of(atLeast(1, "objectPerKey", maxObjects)));
     }
 
     /**

@@ -19,6 +19,7 @@ import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Ticket;
 import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.LoadReports;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
@@ -71,6 +72,7 @@ final class DeploymentClient {
     private long wakeNanos = Long.MAX_VALUE;
 
     private volatile Facts facts;
+    volatile KeyRule keys = KeyRule.NONE;
     private volatile ModelVersions versions;
     private volatile boolean hasReplicas;
     private volatile @Nullable Shadow shadow;
@@ -142,6 +144,7 @@ final class DeploymentClient {
     /** Must not run at the same time as itself. */
     void update(Table.Entry entry, ModelVersions ofEntry) {
         facts = entry.facts();
+        keys = facts.keyRule();
         Optional<Table.Candidate> canary = entry.candidate(Split.Kind.CANARY);
         var next = new HashMap<String, ActorHandle<Replica>>();
         for (Table.Ready replica : entry.ready()) next.put(replica.id(), replica.handle());
@@ -190,7 +193,7 @@ final class DeploymentClient {
 
     /** Accepts an HTTP request. If the deployment is not ready, it is refused at once, so that a load balancer can send it elsewhere. */
     PendingRequest submitHttp(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
-        var request = new PendingRequest(item, group, demands, span);
+        var request = new PendingRequest(item, keys.narrow(group, demands), demands, span);
         if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
         else withLock(now -> core.arrived(request.ticket(), now));
         accepted(request, group, demands.limit(facts.limits().timeout()));
@@ -199,7 +202,7 @@ final class DeploymentClient {
 
     /** Accepts a request that also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
     PendingRequest submit(Object item, BatchGroup group, Demands demands) {
-        var request = new PendingRequest(item, group, demands, tracer.current());
+        var request = new PendingRequest(item, keys.narrow(group, demands), demands, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
         accepted(request, group, demands.timeout().orElse(facts.limits().timeout()));
         return request;
@@ -325,11 +328,12 @@ final class DeploymentClient {
     }
 
     private void perform(ReplicaCall<PendingRequest> call) {
-        ActorHandle<Replica> replica = handles.get(call.replica());
-        if (replica == null) {
+        ActorHandle<Replica> handle = handles.get(call.replica());
+        if (handle == null) {
             lost(call, Dispatcher.Loss.NOT_RUN, new DrainingException(call.replica()));
             return;
         }
+        ActorHandle<Replica> replica = KeyedReplica.of(handle, keys, call);
         var items = new ArrayList<Object>(call.tickets().size());
         for (Ticket<PendingRequest> ticket : call.tickets())
             items.add(ticket.request().item());

@@ -6,6 +6,7 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.routing.KeySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,11 +82,25 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (options.objectsOfKeys.isPresent() && options.key.isEmpty() && !routes.isEmpty())
+            throw new IllegalArgumentException("Deployment " + name
+                    + " has an object for each key, but does not say where a request has its key. Add the option key");
+        options.key.filter(key -> key.part() == KeySource.Part.PATH).ifPresent(this::checkPathHas);
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax
                     + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
         }
+    }
+
+    /** The routes of a Python class are added after the first check. */
+    private void checkPathHas(KeySource key) {
+        if (!routes.isEmpty()
+                && routes.stream()
+                        .flatMap(route -> route.path(name).stream())
+                        .noneMatch(path -> path.key().template().names().contains(key.name())))
+            throw new IllegalArgumentException("Deployment " + name + " reads its key from the " + key
+                    + ", but no route has {" + key.name() + "}");
     }
 
     <A> Handle<A> deploy(Serving serving, ActorFactory<? extends A> factory) {
@@ -114,8 +129,9 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
-        List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path(name).stream()).toList();
+        List<Facts.Path> paths = Stream.concat(
+                        routes.stream().flatMap(route -> route.path(name).stream()), Facts.entryFor(options.keyRule()))
+                .toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();
@@ -131,7 +147,9 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                     serving.read(name, options.files),
                     options.environment,
                     options.drainTimeout,
-                    options.model);
+                    options.model,
+                    options.objectsOfKeys,
+                    options.targetMetric);
             return serving.deploy(facts, blueprints, progress);
         }
     }

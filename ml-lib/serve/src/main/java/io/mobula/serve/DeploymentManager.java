@@ -250,7 +250,10 @@ final class DeploymentManager {
     void tick() {
         try {
             for (ReplicaMonitor monitor : List.copyOf(replicas.values())) monitor.tick(System.nanoTime());
-            for (DeploymentState deployment : fleet.deployments().values()) watchTraffic(deployment);
+            for (DeploymentState deployment : fleet.deployments().values()) {
+                traffic.sampleMetrics(deployment, System.nanoTime());
+                watchTraffic(deployment);
+            }
             take(new FleetEvent.Ticked());
             histories.tick(fleet, id -> monitor(id).ifPresent(ReplicaMonitor::count), System.nanoTime());
         } catch (RuntimeException e) {
@@ -353,6 +356,8 @@ final class DeploymentManager {
             case ReplicaMonitor.Finding.Drained(String id) -> take(new FleetEvent.ReplicaDrained(id));
             case ReplicaMonitor.Finding.Ran(String id, long requests, long errors) ->
                 fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), requests, errors));
+            case ReplicaMonitor.Finding.Measured(String id, double needed) ->
+                fleet.replica(id).ifPresent(replica -> traffic.measured(replica, needed));
             case ReplicaMonitor.Finding.Counted(String id, RequestCounts before, RequestCounts now) ->
                 fleet.holding(id)
                         .ifPresent(deployment -> histories.of(deployment.name()).add(before, now));
@@ -375,7 +380,8 @@ final class DeploymentManager {
         if (factory) causes.put(state.get().version(), thrown.getCause() == null ? thrown : thrown.getCause());
         LOG.warn("Replica {} has ended: {}", id, thrown.toString());
         String detail = factory && thrown.getCause() != null ? thrown.getCause().toString() : thrown.toString();
-        take(new FleetEvent.ReplicaEnded(id, factory ? End.FACTORY_FAILED : End.DIED, detail));
+        boolean noNode = thrown instanceof MobulaException e && e.code() == ErrorCode.PLACEMENT_INFEASIBLE;
+        take(new FleetEvent.ReplicaEnded(id, factory ? End.FACTORY_FAILED : noNode ? End.NO_NODE : End.DIED, detail));
     }
 
     private void settle(FleetEffect.Settle settle) {

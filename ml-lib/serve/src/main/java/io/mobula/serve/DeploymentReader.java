@@ -48,6 +48,8 @@ final class DeploymentReader {
                 "environment-secrets",
                 (d, field) ->
                         d.environmentSecret(field.key().text(), field.value().text()));
+        options.put("key", (d, value) -> d.key(key(value)));
+        options.put("object-per-key", (d, value) -> d.objectPerKey(value.whole()));
         options.put("replicas", (d, value) -> d.replicas(value.whole()));
         options.put("autoscale", (d, value) -> d.autoscale(autoscaling(value)));
         options.put("canary", (d, value) -> d.canary(value.whole()));
@@ -173,9 +175,24 @@ final class DeploymentReader {
         return deployment;
     }
 
+    private static RequestKey key(YamlNode node) {
+        node.allow(List.of("header", "path", "query", "field"));
+        if (node.fields().size() != 1) throw node.mistake("name one place of the key, as in {header: X-Session}");
+        YamlNode.Field place = node.fields().getFirst();
+        String name = place.value().text();
+        return switch (place.key().text()) {
+            case "header" -> RequestKey.header(name);
+            case "path" -> RequestKey.path(name);
+            case "query" -> RequestKey.query(name);
+            default -> RequestKey.field(name);
+        };
+    }
+
     private static Autoscaling autoscaling(YamlNode node) {
-        node.allow(List.of("min", "max", "target-ongoing", "target-latency", "window", "down-after"));
+        node.allow(List.of("min", "max", "target-ongoing", "target-latency", "target-metric", "window", "down-after"));
         node.exclude("target-ongoing", "target-latency");
+        node.exclude("target-ongoing", "target-metric");
+        node.exclude("target-latency", "target-metric");
         Autoscaling scaling =
                 Autoscaling.between(node.get("min").whole(), node.get("max").whole());
         for (YamlNode.Field field : node.fields()) {
@@ -184,6 +201,7 @@ final class DeploymentReader {
             scaling = value.checked(() -> switch (field.key().text()) {
                 case "target-ongoing" -> before.targetOngoing(value.number());
                 case "target-latency" -> before.targetLatency(value.duration());
+                case "target-metric" -> before.targetMetric(value.number());
                 case "window" -> before.window(value.duration());
                 case "down-after" -> before.downAfter(value.duration());
                 default -> before;

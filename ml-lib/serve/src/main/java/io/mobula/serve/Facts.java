@@ -6,6 +6,7 @@ import io.mobula.serve.core.Split;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
+import io.mobula.serve.routing.KeyRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches
+ * @param routes the routes; that of inference only if it takes batches. One entry may stand for the {@link KeyRule}, so use {@link #httpRoutes}
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -149,6 +150,20 @@ record Facts(
         return new Path(inferPath(deployment), true);
     }
 
+    /** The entry that stands for a rule. A new component would be unreadable for earlier releases. */
+    static Stream<Path> entryFor(KeyRule rule) {
+        return rule.equals(KeyRule.NONE) ? Stream.of() : Stream.of(new Path(rule.toText(), false));
+    }
+
+    KeyRule keyRule() {
+        for (Path route : routes) if (KeyRule.isText(route.path)) return KeyRule.parse(route.path);
+        return KeyRule.NONE;
+    }
+
+    List<Path> httpRoutes() {
+        return routes.stream().filter(route -> !KeyRule.isText(route.path)).toList();
+    }
+
     boolean batchesInference() {
         for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
         return false;
@@ -156,7 +171,7 @@ record Facts(
 
     /** The keys of all routes. That of inference is its path. */
     List<RouteKey> keys() {
-        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
+        return Stream.concat(httpRoutes().stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
                 .distinct()
                 .map(RouteKey::parse)
                 .toList();

@@ -45,6 +45,15 @@ public interface Handle<A> {
     Handle<A> withTimeout(Duration limit);
 
     /**
+     * Returns a handle on the same deployment whose calls have this key. They prefer the same replica as HTTP requests with that {@linkplain Deployment#key key}. The deployment needs no option for it.
+     *
+     * <p>Failure: {@code IllegalArgumentException} unless the key has 1 to 1,024 bytes in UTF-8, without control characters.
+     */
+    default Handle<A> withKey(String key) {
+        throw new UnsupportedOperationException(getClass().getName() + " takes no keys");
+    }
+
+    /**
      * Returns the state of the deployment, with its replicas and their traffic.
      *
      * <p>Cost: one call to the controller.

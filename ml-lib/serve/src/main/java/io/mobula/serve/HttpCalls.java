@@ -12,6 +12,7 @@ import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
@@ -114,7 +115,14 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         send(group, body, Demands.NONE, request, exchange);
     }
 
-    private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
+    private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
+        Demands demands;
+        try {
+            demands = deployment.keys.addKey(ofClient, http);
+        } catch (BadRequest wrongKey) {
+            exchange.answer(Failures.of(name(), wrongKey));
+            return;
+        }
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
         PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {

@@ -10,6 +10,7 @@ import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.replica.Failures;
+import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.Results;
 import io.mobula.serve.replica.RouteInput;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ sealed interface JsonRoute {
         @SuppressWarnings("unchecked") // the builder's types have checked it
         static Applied of(Route<?, ?, ?> body, Object user) {
             var typed = (Route<Object, Object, Object>) body;
-            return input -> typed.on(user, input);
+            return input -> typed.on(KeyedObjects.resolve(user), input);
         }
     }
 

@@ -5,6 +5,8 @@ import io.mobula.api.resource.Resources;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
+import io.mobula.serve.routing.KeyRule;
+import io.mobula.serve.routing.KeySource;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.workflow.Mlflow;
 import java.nio.file.Path;
@@ -33,6 +35,9 @@ final class Options implements Cloneable {
     Optional<ScalingRule> scaling = Optional.empty();
     Optional<Split> split = Optional.empty();
     Optional<ErrorLimit> errorLimit = Optional.empty();
+    Optional<Double> targetMetric = Optional.empty();
+    Optional<KeySource> key = Optional.empty();
+    Optional<Integer> objectsOfKeys = Optional.empty();
     List<Path> files = List.of();
     Map<String, String> environment = Map.of();
 
@@ -73,6 +78,10 @@ final class Options implements Cloneable {
                 timeout,
                 deployTimeout,
                 batchWait.isEmpty());
+    }
+
+    KeyRule keyRule() {
+        return new KeyRule(key, objectsOfKeys.isPresent());
     }
 
     Facts.Rules rules() {

@@ -14,7 +14,9 @@ import io.mobula.serve.replica.DecodingMemory;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
 import io.mobula.serve.replica.JsonWarmUp;
+import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.LocalFiles;
+import io.mobula.serve.replica.Metrics;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
@@ -64,6 +66,7 @@ final class Replica implements AutoCloseable {
     private final AtomicBoolean finished = new AtomicBoolean();
     private final RunningCalls running = new RunningCalls();
     private final Optional<Duration> drainTimeout;
+    private final Optional<Double> targetMetric;
 
     /** Guards the fields below. */
     private final Object lock = new Object();
@@ -81,6 +84,7 @@ final class Replica implements AutoCloseable {
         this.id = id;
         this.node = RunningActor.node();
         this.drainTimeout = blueprints.drainTimeout();
+        this.targetMetric = blueprints.targetMetric();
         ClassLoader loader = programsClasses();
         if (!blueprints.routes().isEmpty()) JsonWarmUp.start();
         this.files = LocalFiles.use(blueprints.files());
@@ -90,7 +94,7 @@ final class Replica implements AutoCloseable {
                     files.paths(blueprints.files()),
                     ReplicaVariables.revealed(blueprints.environment(), Secret::read),
                     blueprints.maxOngoing());
-            this.user = context.run(blueprints.factory().body(loader));
+            this.user = UserObjects.create(blueprints, context, loader);
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);
                 if (spec instanceof RouteSpec.Streamed stream)
@@ -204,7 +208,12 @@ final class Replica implements AutoCloseable {
     }
 
     <R extends @Nullable Object> R invoke(ActorCall<Object, R> call) {
-        return metered(1, _ -> 0, () -> call.on(user));
+        return metered(1, _ -> 0, () -> call.on(KeyedObjects.resolve(user)));
+    }
+
+    /** Runs a request on the object of its key. */
+    <R extends @Nullable Object> R withKey(String key, Callable<R> request) throws Exception {
+        return user instanceof KeyedObjects objects ? objects.withKey(key, request) : request.call();
     }
 
     /** Calls a method with a batch of items. Returns a result or a {@link Batches.Failure} for each item. */
@@ -216,7 +225,7 @@ final class Replica implements AutoCloseable {
                 results -> (int) results.stream()
                         .filter(Batches.Failure.class::isInstance)
                         .count(),
-                () -> new Batches(inputs -> typed.on(user, inputs), repeat).run(items));
+                () -> new Batches(inputs -> typed.on(KeyedObjects.resolve(user), inputs), repeat).run(items));
     }
 
     private <R extends @Nullable Object> R metered(int count, ToIntFunction<R> failures, Callable<R> work) {
@@ -294,6 +303,11 @@ final class Replica implements AutoCloseable {
                     rates.p99Nanos() / NANOS_PER_MILLI);
             return new Report(node, ongoing, traffic, unhealthy);
         }
+    }
+
+    /** See {@link Metrics#neededReplicas}. */
+    Optional<Double> neededReplicas() throws Exception {
+        return Metrics.neededReplicas(user, targetMetric);
     }
 
     RequestCounts counts() {

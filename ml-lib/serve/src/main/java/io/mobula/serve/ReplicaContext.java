@@ -29,6 +29,16 @@ public interface ReplicaContext {
     String id();
 
     /**
+     * The key whose object the factory creates. A client has chosen it, so check it before you use it in a path.
+     *
+     * <p>Failure: {@code IllegalStateException} unless the deployment has {@link Deployment#objectPerKey}.
+     */
+    default String key() {
+        throw new IllegalStateException(
+                "Replica " + id() + " has one object for all keys. Deploy it with objectPerKey");
+    }
+
+    /**
      * Returns the local copy of a file or folder that was given to {@link Deployment#file}. It exists until the replica ends. Replicas share it, so it must not be changed.
      *
      * <p>Failure: {@code IllegalArgumentException} if the deployment has no file of this name.

@@ -38,6 +38,9 @@ final class ReplicaMonitor {
         /** The replica has sent the durations of its requests. */
         record Counted(String replica, RequestCounts before, RequestCounts now) implements Finding {}
 
+        /** The metric of the replica needs this many replicas. */
+        record Measured(String replica, double neededReplicas) implements Finding {}
+
         /** The replica has died, or has failed its health check too often. */
         record Lost(String replica, Throwable error) implements Finding {}
     }
@@ -53,6 +56,9 @@ final class ReplicaMonitor {
     private Replica.@Nullable Report report;
     private @Nullable RequestCounts counts;
     private boolean counting;
+
+    /** False while a question is open, and once the replica has said that it has no metric. */
+    private boolean asksForMetric = true;
 
     /** Null until the replica drains. */
     private @Nullable Supplier<Optional<Duration>> streamLimit;
@@ -120,6 +126,7 @@ final class ReplicaMonitor {
             misses = 0;
             if (counts == null) count();
             findings.accept(new Finding.Answered(id, processEnding));
+            if (asksForMetric && streamLimit == null) askForMetric();
             return;
         }
         Throwable why = error == null
@@ -127,6 +134,21 @@ final class ReplicaMonitor {
                 : Errors.unwrapped(error);
         if (answer != null) report = answer;
         if (why instanceof ActorDiedException || ++misses > MISSES_ALLOWED) findings.accept(new Finding.Lost(id, why));
+    }
+
+    private void askForMetric() {
+        asksForMetric = false;
+        var _ = handle.withGroup(Starter.CONTROL)
+                .withTimeout(PATIENCE)
+                .call(Replica::neededReplicas)
+                .toCompletableFuture()
+                .whenCompleteAsync(
+                        (needed, error) -> {
+                            asksForMetric = error != null || needed.isPresent();
+                            if (error == null && !over)
+                                needed.ifPresent(replicas -> findings.accept(new Finding.Measured(id, replicas)));
+                        },
+                        loop);
     }
 
     private void reportTraffic(ServeStatus.Traffic now) {

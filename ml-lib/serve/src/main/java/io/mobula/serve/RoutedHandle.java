@@ -11,7 +11,9 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Body;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.PendingRequest;
 import java.time.Duration;
 import java.util.List;
@@ -47,13 +49,21 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
 
     @Override
     public <R extends @Nullable Object> ObjectRef<R> call(ActorCall<? super A, ? extends R> call) {
+        return call(call, Optional.empty());
+    }
+
+    <R extends @Nullable Object> ObjectRef<R> call(ActorCall<? super A, ? extends R> call, Optional<RoutingKey> key) {
         DeploymentClient deployment = deployment();
-        return ref(deployment, deployment.submit(call, CALLS, demands()));
+        return ref(deployment, deployment.submit(call, CALLS, demands(deployment, key)));
     }
 
     @Override
-    @SuppressWarnings("unchecked") // replicas hold an A, and items of a group are of its method's type
     public <I, O> ObjectRef<O> callBatched(Route<? super A, List<I>, List<O>> method, I item) {
+        return callBatched(method, item, Optional.empty());
+    }
+
+    @SuppressWarnings("unchecked") // replicas hold an A, and items of a group are of its method's type
+    <I, O> ObjectRef<O> callBatched(Route<? super A, List<I>, List<O>> method, I item, Optional<RoutingKey> key) {
         Body body = Body.of(method);
         if (body.captured().length > 0) {
             throw new IllegalArgumentException("A batched call on deployment " + name
@@ -63,11 +73,14 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
         DeploymentClient deployment = deployment();
         var kind = new CallKind.HandleBatch(
                 body.code(), (Route<Object, List<Object>, List<Object>>) (Route<?, ?, ?>) method, deployment.repeat());
-        return ref(deployment, deployment.submit(item, deployment.batched(kind), demands()));
+        return ref(deployment, deployment.submit(item, deployment.batched(kind), demands(deployment, key)));
     }
 
-    private Demands demands() {
-        return new Demands(Optional.empty(), limit);
+    private Demands demands(DeploymentClient deployment, Optional<RoutingKey> key) {
+        if (key.isEmpty() && deployment.keys.objectPerKey())
+            throw new IllegalStateException(
+                    "Deployment " + name + " has an object for each key, so a call needs one: use withKey(key)");
+        return new Demands(Optional.empty(), limit, key);
     }
 
     @SuppressWarnings("unchecked") // the answer is the call's
@@ -114,6 +127,14 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
     @Override
     public Handle<A> withTimeout(Duration longest) {
         return new RoutedHandle<>(name, controller, mobula, Optional.of(longest));
+    }
+
+    @Override
+    public Handle<A> withKey(String key) {
+        Optional<String> problem = KeyRule.problem(key);
+        if (problem.isPresent())
+            throw new IllegalArgumentException("The key of a call to deployment " + name + " " + problem.get());
+        return new KeyedHandle<>(this, key);
     }
 
     @Override

@@ -220,7 +220,7 @@ final class Router implements DeploymentClient.Notices {
             deployments.put(name, deployment);
             var http = new HttpCalls(deployment);
             served.put(name, http);
-            for (Facts.Path route : entry.facts().routes()) routes.add(http.route(route));
+            for (Facts.Path route : entry.facts().httpRoutes()) routes.add(http.route(route));
         }
         view = new View(table, deployments, new Catalog(table.version(), served, new RouteTable(routes)));
         before.deployments().forEach((name, deployment) -> {

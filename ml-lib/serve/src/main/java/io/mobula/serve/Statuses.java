@@ -70,7 +70,7 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
 
     private static List<String> routes(Facts facts) {
         var routes = new ArrayList<String>();
-        for (Facts.Path route : facts.routes())
+        for (Facts.Path route : facts.httpRoutes())
             routes.add(route.key().methodAndPath()
                     + (route.batched() ? " (batched)" : route.streamed() ? " (stream)" : ""));
         if (facts.model().isPresent()) routes.add("/v2/models/" + facts.name());

@@ -79,6 +79,7 @@ final class Versions {
             Version there = byNumber.get(other.wanted().version());
             if (there == null || other.removing()) continue;
             if (other.name().equals(facts.name())) {
+                refuseOtherObjects(facts, there.facts());
                 if (facts.rules().split().isPresent())
                     servedFacts(other).ifPresent(served -> refuseMissingRoutes(facts, served));
                 if (there.facts().type().equals(facts.type()) || there.serve().equals(serve)) continue;
@@ -89,7 +90,7 @@ final class Versions {
                                 + " has this name. Remove it first, or choose another name.",
                         null);
             }
-            for (Facts.Path route : facts.routes()) {
+            for (Facts.Path route : facts.httpRoutes()) {
                 if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,
@@ -100,6 +101,16 @@ final class Versions {
                         null);
             }
         }
+    }
+
+    /** During an update, routers treat the replicas of both versions alike. */
+    private static void refuseOtherObjects(Facts next, Facts before) {
+        if (next.keyRule().objectPerKey() == before.keyRule().objectPerKey()) return;
+        throw new ServeException(
+                Code.DEPLOYMENT_NAME_TAKEN,
+                "Deployment " + next.name() + " cannot be updated: only one of the two versions has objectPerKey."
+                        + " Remove the deployment first, or choose another name.",
+                null);
     }
 
     private static void refuseMissingRoutes(Facts candidate, Facts served) {

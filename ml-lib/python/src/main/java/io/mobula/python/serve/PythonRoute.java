@@ -47,18 +47,18 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
     }
 
     private Object answer(PythonModel model, Object input) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         return process.results(message(process, input), _ -> {}).getFirst();
     }
 
     private void stream(PythonModel model, Object input, Emitter<Object> out) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         var _ = process.results(message(process, input), out::emit);
     }
 
     /** A malformed body gets its answer here, so that the others need not run again. */
     private List<Object> answerAll(PythonModel model, List<Media> bodies) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         var inputs = new ArrayList<List<Form.Part>>();
         var refusals = new ArrayList<Optional<Answer>>();
         for (Media body : bodies) {
@@ -76,7 +76,7 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
                 .toList();
     }
 
-    private List<byte[]> message(ReplicaProcess process, Object input) {
+    private List<byte[]> message(PythonObject process, Object input) {
         if (input instanceof Media body) return message(List.of(parts(process, body)));
         return List.of(ReplicaProcess.head(style.name(), method, input));
     }
@@ -96,7 +96,7 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
     }
 
     /** Checks a body by the rules of Java's routes. One that is not a form travels as a single part. */
-    private List<Form.Part> parts(ReplicaProcess process, Media body) {
+    private List<Form.Part> parts(PythonObject process, Media body) {
         String wanted = process.bodyOf(this);
         if (wanted.equals("FORM")) return Forms.read(body).parts();
         if (wanted.equals("JSON")) {

@@ -73,6 +73,7 @@ public record ReplicaPlan(
                 "folders", folders,
                 "arguments", arguments,
                 "routes", methods,
+                "per_key", replica.hasKeys(),
                 "takes_turns", takesTurns,
                 "max_ongoing", replica.maxOngoing());
     }

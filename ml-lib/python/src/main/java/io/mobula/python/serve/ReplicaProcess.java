@@ -2,9 +2,7 @@ package io.mobula.python.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.json.JsonRules;
 import io.mobula.python.PythonException;
-import io.mobula.python.PythonModel;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.serve.HealthCheck;
@@ -12,13 +10,13 @@ import io.mobula.serve.Media;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +26,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.RawValue;
 
 /** The worker of one replica. If it dies, each request and the health check throw {@code WorkerLostException}, which ends the replica as lost. */
-final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, AutoCloseable {
-    private static final JsonRules RULES = JsonRules.ofRoutes();
-
+final class ReplicaProcess implements PythonObject, HealthCheck, KeyLoader, ProcessOwner, AutoCloseable {
     /** How long a worker gets to end by itself after it has closed a connection, or its object. */
     private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
@@ -74,8 +70,13 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         }
     }
 
-    /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
-    String bodyOf(PythonRoute route) {
+    @Override
+    public Object load(String key) throws InterruptedException {
+        return KeyObject.load(this, key);
+    }
+
+    @Override
+    public String bodyOf(PythonRoute route) {
         return String.valueOf(bodies.get(route.style() + " " + route.method()));
     }
 
@@ -84,12 +85,8 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         return Json.write(List.of(style, method, inputs));
     }
 
-    /**
-     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
-     *
-     * @param elements gets the results of a stream, each before the worker computes the next
-     */
-    List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
+    @Override
+    public List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
         RequestConnection connection = idle.poll();
         try {
             if (connection == null) connection = new RequestConnection(socket);
@@ -141,17 +138,6 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
             // A client may get this text. The replica's output has the place of the crash.
             return new WorkerLostException(lost.why().replaceFirst("(?s) in File \".*", ""));
         }
-    }
-
-    @Override
-    public <T> @Nullable T call(Class<T> result, String method, @Nullable Object... arguments)
-            throws InterruptedException {
-        Object value = results(List.of(head("CALL", method, Arrays.asList(arguments))), _ -> {})
-                .getFirst();
-        if (!(value instanceof RawValue json)) return result.cast(value);
-        @SuppressWarnings("unchecked") // a cast would refuse the box of a primitive type
-        T bound = (T) RULES.binder(result).read(json.rawValue().toString());
-        return bound;
     }
 
     @Override

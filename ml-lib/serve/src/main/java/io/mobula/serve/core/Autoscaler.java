@@ -23,7 +23,11 @@ final class Autoscaler {
 
     private record Report(Load load, long atNanos) {}
 
+    /** @param replicas the sum of the replicas' metrics, divided by its target */
+    private record Metric(double replicas, long atNanos) {}
+
     private final ScalingRule rule;
+    private final ArrayDeque<Metric> metrics = new ArrayDeque<>();
     private final ArrayDeque<Report> window = new ArrayDeque<>();
 
     /** For each number of replicas, the last time at which exactly this number was needed. */
@@ -42,6 +46,11 @@ final class Autoscaler {
         window.addLast(new Report(load, nowNanos));
     }
 
+    /** Takes the number of replicas that the metric needs now. The owner should call this at even intervals. */
+    void addMetric(double replicas, long nowNanos) {
+        metrics.addLast(new Metric(replicas, nowNanos));
+    }
+
     /**
      * Returns the new number of replicas; empty if it stays.
      *
@@ -50,8 +59,10 @@ final class Autoscaler {
      */
     Optional<Decision> decide(int replicas, int ready, long nowNanos) {
         while (!window.isEmpty() && nowNanos - window.getFirst().atNanos >= rule.windowNanos()) window.removeFirst();
+        while (!metrics.isEmpty() && nowNanos - metrics.getFirst().atNanos >= rule.windowNanos()) metrics.removeFirst();
         if (ready < replicas) changedNanos = nowNanos;
-        neededNanos.put(rule.clamp(needed(replicas, nowNanos)), nowNanos);
+        int forMetric = metric() > 0 ? roundUp(metric()) : 0;
+        neededNanos.put(rule.clamp(Math.max(forMetric, needed(replicas, nowNanos))), nowNanos);
         // The first replica gets the time to start. If it ended whenever reports are late, a busy cluster would never
         // wake.
         if (ready == 0 && replicas > 0) neededNanos.put(1, nowNanos);
@@ -71,6 +82,10 @@ final class Autoscaler {
             case ScalingRule.Goal.Latency _ ->
                 Math.clamp(neededForLatency(replicas, nowNanos), 1, roundUp(ongoing(nowNanos)));
         };
+    }
+
+    private double metric() {
+        return metrics.stream().mapToDouble(Metric::replicas).average().orElse(0);
     }
 
     private int neededForLatency(int replicas, long nowNanos) {
@@ -105,6 +120,8 @@ final class Autoscaler {
     }
 
     private String reason(int replicas, long nowNanos) {
+        if (!metrics.isEmpty() && replicas > 0)
+            return String.format(Locale.ROOT, "the replicas' metrics add up to %.1f times the target", metric());
         if (window.isEmpty()) return "no requests";
         if (replicas == 0) return "a request waits";
         String ongoing = String.format(Locale.ROOT, "%.1f ongoing requests", ongoing(nowNanos));

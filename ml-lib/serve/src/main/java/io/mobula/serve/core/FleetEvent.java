@@ -74,6 +74,8 @@ public sealed interface FleetEvent {
     enum End {
         /** The user's factory threw an exception, and would probably throw again. */
         FACTORY_FAILED,
+        /** No node of the cluster has the resources of the replica, even without other work. */
+        NO_NODE,
         DIED
     }
 }

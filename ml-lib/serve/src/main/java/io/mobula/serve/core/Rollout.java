@@ -14,6 +14,9 @@ import java.util.Set;
 
 /** Calculates the next state of one deployment: it applies an event, and then starts and ends replicas to get closer to the wanted version. Used for a single call of {@link Fleet#next}. */
 final class Rollout {
+    /** A replica that has waited this long for a node is replaced without a pause. */
+    private static final long MIN_WAIT_NANOS = 1_000_000_000L;
+
     private final String name;
     private final long nowNanos;
     private final List<FleetEffect> effects;
@@ -138,6 +141,9 @@ final class Rollout {
         boolean hopeless = ended.end() == FleetEvent.End.FACTORY_FAILED && state().pending() && isWanted(replica);
         if (hopeless && replicas.count(wanted.version(), Phase.READY) == 0) {
             fallBack(Reason.FACTORY_FAILED, ended.detail());
+        } else if (ended.end() == FleetEvent.End.NO_NODE && nowNanos - replica.sinceNanos() >= MIN_WAIT_NANOS) {
+            // The cluster's autoscaler adds a node only for work that waits without a break.
+            backoff = Backoff.NONE.failed(nowNanos);
         } else {
             backoff = backoff.failed(nowNanos);
         }

@@ -9,6 +9,9 @@ package io.mobula.serve.core;
 public record ScalingRule(int min, int max, Goal goal, long windowNanos, long downAfterNanos) {
     /** The figure that scaling keeps below a limit. */
     public sealed interface Goal {
+        /** The goal of a version whose replicas report a metric: requests only keep the first replica running. */
+        Goal ONE_FOR_ALL_REQUESTS = new Ongoing(Double.MAX_VALUE);
+
         /** The mean number of unanswered requests for each replica. */
         record Ongoing(double perReplica) implements Goal {}
 

@@ -19,6 +19,32 @@ public final class TrafficWatch {
     /** By version. */
     private final Map<Long, ErrorRate> errorRates = new HashMap<>();
 
+    /** For each version, the last metric of each of its replicas, divided by the target. */
+    private final Map<Long, Map<String, Double>> metrics = new HashMap<>();
+
+    /** Takes the number of replicas that the metric of one replica needs. */
+    public void measured(ReplicaState replica, double neededReplicas) {
+        metrics.computeIfAbsent(replica.version(), _ -> new HashMap<>()).put(replica.id(), neededReplicas);
+    }
+
+    /** Adds the present metrics to the window. The owner should call this a few times a second, at even intervals. */
+    public void sampleMetrics(DeploymentState deployment, long nowNanos) {
+        Map<String, Double> ofServed = metrics.get(deployment.servedVersion().orElse(-1));
+        if (ofServed == null) return;
+        ofServed.keySet()
+                .retainAll(deployment.ready().stream().map(ReplicaState::id).toList());
+        // A shadow's load is a copy.
+        boolean hasShadow = deployment
+                .split()
+                .filter(split -> split.kind() == Split.Kind.SHADOW)
+                .isPresent();
+        double sum = 0;
+        for (ReplicaState replica : hasShadow ? deployment.serving() : deployment.ready())
+            sum += metrics.getOrDefault(replica.version(), Map.of()).getOrDefault(replica.id(), 0.0);
+        Optional<Autoscaler> autoscaler = autoscaler(deployment, nowNanos);
+        if (autoscaler.isPresent()) autoscaler.get().addMetric(sum, nowNanos);
+    }
+
     /** Takes the report of a router. */
     public void loaded(DeploymentState deployment, Load load, long nowNanos) {
         autoscaler(deployment, nowNanos).ifPresent(autoscaler -> autoscaler.add(load, nowNanos));
@@ -33,6 +59,7 @@ public final class TrafficWatch {
     public void forget(long version) {
         autoscalers.remove(version);
         errorRates.remove(version);
+        metrics.remove(version);
     }
 
     /** Returns what should happen to the deployment now. The owner should call this a few times a second. */

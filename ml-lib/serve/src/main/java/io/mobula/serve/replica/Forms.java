@@ -43,7 +43,7 @@ public final class Forms {
     }
 
     /** Reads pairs such as {@code a=1&b=x+y}. */
-    static Form urlEncoded(byte[] pairs) {
+    public static Form urlEncoded(byte[] pairs) {
         var parts = new ArrayList<Form.Part>();
         for (var each = new StringTokenizer(new String(pairs, ISO_8859_1), "&"); each.hasMoreTokens(); ) {
             String[] pair = each.nextToken().split("=", 2);

@@ -18,7 +18,8 @@ public record JsonStream(String path, RouteInput type, StreamRoute<Object, Objec
     public Optional<Answer> run(byte[] body, Emitter<Object> out) {
         var elements = new StreamElements(out);
         try {
-            route.on(user, type.read(body), elements::emit);
+            Object input = type.read(body);
+            route.on(KeyedObjects.resolve(user), input, elements::emit);
             return elements.end();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
             if (TaskContext.current().isCancelled()) return Optional.empty();

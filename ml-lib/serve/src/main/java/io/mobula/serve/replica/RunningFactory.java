@@ -5,12 +5,42 @@ import io.mobula.serve.ReplicaContext;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
-/** The implementation of {@link ReplicaContext}. */
-public record RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing)
+/**
+ * The implementation of {@link ReplicaContext}.
+ *
+ * @param hasKeys whether the replica has an object for each key
+ * @param ownKey empty unless the factory creates one of these objects
+ */
+public record RunningFactory(
+        String id,
+        Map<String, Path> files,
+        Map<String, String> variables,
+        int maxOngoing,
+        boolean hasKeys,
+        Optional<String> ownKey)
         implements ReplicaContext {
     private static final ScopedValue<RunningFactory> CURRENT = ScopedValue.newInstance();
+
+    public RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing) {
+        this(id, files, variables, maxOngoing, false, Optional.empty());
+    }
+
+    public RunningFactory forKey(String key) {
+        return new RunningFactory(id, files, variables, maxOngoing, true, Optional.of(key));
+    }
+
+    /** The context of a factory that starts the process for the objects of all keys. */
+    public RunningFactory forAllKeys() {
+        return new RunningFactory(id, files, variables, maxOngoing, true, Optional.empty());
+    }
+
+    @Override
+    public String key() {
+        return ownKey.orElseGet(ReplicaContext.super::key);
+    }
 
     public static ReplicaContext current() {
         return CURRENT.orElseThrow(

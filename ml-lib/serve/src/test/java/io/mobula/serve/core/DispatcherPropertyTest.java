@@ -20,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports random events to a dispatcher, and checks the invariants after each of them. */
-@SuppressWarnings("ReferenceEquality") // the very same group
 class DispatcherPropertyTest {
     private static final int STEPS = 3_000;
     private static final Limits LIMITS = new Limits(2, 6, 2);
@@ -50,7 +49,7 @@ class DispatcherPropertyTest {
         @Override
         public void send(ReplicaCall<Integer> call) {
             assertTrue(call.tickets().size() <= call.group().max());
-            assertTrue(call.tickets().stream().allMatch(t -> t.group == call.group()));
+            assertTrue(call.tickets().stream().allMatch(t -> t.group.equals(call.group())));
             assertTrue(replicas.contains(call.replica()), "sent to one that is not ready");
             running.add(call);
             assertTrue(ongoing.merge(call.replica(), 1, Integer::sum) <= LIMITS.maxOngoing(), "SERVE-2");
@@ -122,6 +121,7 @@ class DispatcherPropertyTest {
                             ? Optional.of(RoutingKey.of("key" + random.nextInt(5)))
                             : Optional.empty();
                     BatchGroup group = List.of(SINGLE, BATCHED, PACED).get(random.nextInt(3));
+                    if (key.isPresent() && random.nextBoolean()) group = group.onlyFor(key.get());
                     var ticket = new Ticket<>(requests++, group, Optional.empty(), key);
                     open.add(ticket);
                     dispatcher.arrived(ticket, now);

@@ -36,6 +36,9 @@ class ScalingSimTest {
         TrafficWatch watch = new TrafficWatch();
         int changes;
 
+        /** The sum of the replicas' metrics, in multiples of the target; empty if they report none. */
+        Optional<Double> metric = Optional.empty();
+
         Simulation(long seed, int min, Goal goal) {
             random = new Random(seed);
             rule = new ScalingRule(min, 10, goal, 5 * SECOND, DOWN_AFTER);
@@ -69,6 +72,10 @@ class ScalingSimTest {
                         .filter(_ -> random.nextInt(30) > 0)
                         .ifPresent(load -> watch.loaded(world.deployment(), load, world.now));
             }
+            List<ReplicaState> ready = world.deployment().ready();
+            for (ReplicaState replica : ready)
+                if (metric.isPresent() && random.nextInt(20) == 0) watch.measured(replica, metric.get() / ready.size());
+            watch.sampleMetrics(world.deployment(), world.now);
             watch.decide(world.deployment(), world.now).ifPresent(event -> {
                 changes++;
                 world.take(event);
@@ -140,6 +147,42 @@ class ScalingSimTest {
         world.take(new FleetEvent.ReplicaEnded(world.starting.iterator().next(), FleetEvent.End.DIED, "test"));
         assertEquals(1, world.deployment().replicas().size());
         assertEquals(0, world.deployment().scalingUp(SECOND, world.now));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void replicasFollowTheirMetricAndRequestsKeepOnlyOne(long seed) {
+        var simulation = new Simulation(seed, 0, Goal.ONE_FOR_ALL_REQUESTS);
+        simulation.metric = Optional.of(3.5);
+        assertEquals(4, simulation.run(0, 60));
+        simulation.restartController();
+        int changes = simulation.changes;
+        assertEquals(4, simulation.run(50, 100));
+        assertEquals(changes, simulation.changes, "a steady metric changes nothing");
+        simulation.metric = Optional.of(1e300);
+        assertEquals(10, simulation.run(0, 10));
+        simulation.metric = Optional.of(0.0);
+        assertEquals(10, simulation.run(50, 28), "SERVE-7");
+        assertEquals(1, simulation.run(50, 20));
+        assertEquals(0, simulation.run(0, 40));
+        assertEquals(1, simulation.run(1, 3));
+    }
+
+    /** The cluster ends such a replica after a few seconds, and its autoscaler adds a node only for work that waits without a break. */
+    @Test
+    void aReplicaThatFitsNoNodeIsReplacedWithoutAPauseUnlessItFailsAtOnce() {
+        var world = new FleetWorld();
+        world.deploy(1);
+        for (int i = 0; i < 10; i++) {
+            world.now += 3 * SECOND;
+            world.take(new FleetEvent.ReplicaEnded(world.starting.iterator().next(), FleetEvent.End.NO_NODE, "test"));
+            assertEquals(1, world.deployment().replicas().size());
+            world.starting.retainAll(
+                    Set.of(world.deployment().replicas().getFirst().id()));
+        }
+        assertTrue(world.deployment().backoff().hasRecentFailure(world.now), "its state must be DEGRADED");
+        world.take(new FleetEvent.ReplicaEnded(world.starting.iterator().next(), FleetEvent.End.NO_NODE, "test"));
+        assertEquals(List.of(), world.deployment().replicas());
     }
 
     /** With n replicas, each of 24 clients waits 24 / n steps. */

@@ -1,0 +1,48 @@
+package io.mobula.python.serve;
+
+import io.mobula.json.JsonRules;
+import io.mobula.python.PythonModel;
+import io.mobula.serve.Media;
+import io.mobula.serve.ScalingMetric;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
+
+/** An object of the user's class in the worker of a replica. */
+interface PythonObject extends PythonModel, ScalingMetric {
+    JsonRules RULES = JsonRules.ofRoutes();
+
+    /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
+    String bodyOf(PythonRoute route);
+
+    /**
+     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
+     *
+     * @param elements gets the results of a stream, each before the worker computes the next
+     */
+    List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException;
+
+    @Override
+    default <T> @Nullable T call(Class<T> result, String method, @Nullable Object... arguments)
+            throws InterruptedException {
+        return read(
+                result,
+                results(List.of(ReplicaProcess.head("CALL", method, Arrays.asList(arguments))), _ -> {})
+                        .getFirst());
+    }
+
+    @Override
+    default double scalingMetric() throws InterruptedException {
+        List<Object> metric = results(List.of(ReplicaProcess.head("METRIC", "scaling_metric", List.of())), _ -> {});
+        return Objects.requireNonNull(read(Double.class, metric.getFirst()));
+    }
+
+    @SuppressWarnings("unchecked") // a cast would refuse the box of a primitive type
+    static <T> @Nullable T read(Class<T> type, Object result) {
+        if (!(result instanceof RawValue json)) return type.cast(result);
+        return (T) RULES.binder(type).read(json.rawValue().toString());
+    }
+}

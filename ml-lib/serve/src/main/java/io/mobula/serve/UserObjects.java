@@ -1,0 +1,43 @@
+package io.mobula.serve;
+
+import io.mobula.api.spi.Body;
+import io.mobula.serve.replica.KeyedObjects;
+import io.mobula.serve.replica.Metrics;
+import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.KeyLoader;
+import io.mobula.serve.spi.ProcessOwner;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** Creates the object on which a replica runs its requests. */
+final class UserObjects {
+    private UserObjects() {}
+
+    /** Returns the result of the factory, or {@link KeyedObjects} if each key has its own. Exceptions of the factory are passed on unchanged. */
+    static Object create(Blueprints blueprints, RunningFactory context, ClassLoader loader) throws Exception {
+        Body factory = blueprints.factory().body(loader);
+        if (blueprints.objectsOfKeys().isEmpty()) return checked(blueprints, () -> context.run(factory));
+        int max = blueprints.objectsOfKeys().get();
+        if (!blueprints.startsProcess())
+            return new KeyedObjects(
+                    max, key -> checked(blueprints, () -> context.forKey(key).run(factory)), Optional.empty());
+        Object host = context.forAllKeys().run(factory);
+        if (host instanceof KeyLoader process)
+            return new KeyedObjects(max, key -> checked(blueprints, () -> process.load(key)), Optional.of(host));
+        if (host instanceof ProcessOwner process) process.kill();
+        throw new IllegalArgumentException("The replicas of this deployment cannot have an object for each key");
+    }
+
+    private static Object checked(Blueprints blueprints, Callable<Object> factory) throws Exception {
+        Object made = factory.call();
+        if (blueprints.targetMetric().isEmpty()) return made;
+        try {
+            var _ = Metrics.read(made);
+            return made;
+        } catch (Exception e) {
+            if (made instanceof ProcessOwner process) process.kill();
+            else if (made instanceof AutoCloseable closeable) closeable.close();
+            throw e;
+        }
+    }
+}
