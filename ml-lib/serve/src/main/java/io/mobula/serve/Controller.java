@@ -177,11 +177,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** Controllers of earlier revisions lack this method. */
-int revision() {
-return Revisions.FIRST_TOLD;
-}
+    int revision() {
+        return Revisions.FIRST_TOLD;
+    }
 
-ServeStatus status() throws Exception {
+    ServeStatus status() throws Exception {
         return inLoop(manager::status);
     }
 

@@ -6,6 +6,7 @@ import io.mobula.serve.core.Split;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
+import io.mobula.serve.routing.KeyRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches
+ * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -28,7 +29,7 @@ record Facts(
         Optional<ModelSignature> model,
         Optional<String> tokenHash,
         Rules rules) {
-private static final String ASYNC = "respond-async ";
+    private static final String ASYNC = "respond-async ";
 
     /**
      * A route.
@@ -145,7 +146,9 @@ private static final String ASYNC = "respond-async ";
 
     /** The route with this key, if it gives one answer and no stream. */
     Optional<Path> singleRoute(String key) {
-        return routes.stream().filter(route -> route.path.equals(key) && !route.streamed).findFirst();
+        return routes.stream()
+                .filter(route -> route.path.equals(key) && !route.streamed)
+                .findFirst();
     }
 
     /** The entry that stands for {@link Deployment#respondAsync}. */
@@ -174,8 +177,20 @@ private static final String ASYNC = "respond-async ";
         return new Path(inferPath(deployment), true);
     }
 
+    /** The entry that stands for a rule. A new component would be unreadable for earlier releases. */
+    static Stream<Path> entryFor(KeyRule rule) {
+        return rule.equals(KeyRule.NONE) ? Stream.of() : Stream.of(new Path(rule.toText(), false));
+    }
+
+    KeyRule keyRule() {
+        for (Path route : routes) if (KeyRule.isText(route.path)) return KeyRule.parse(route.path);
+        return KeyRule.NONE;
+    }
+
     List<Path> httpRoutes() {
-        return routes.stream().filter(route -> !route.path.startsWith(ASYNC)).toList();
+        return routes.stream()
+                .filter(route -> !KeyRule.isText(route.path) && !route.path.startsWith(ASYNC))
+                .toList();
     }
 
     boolean batchesInference() {

@@ -1,11 +1,10 @@
 package io.mobula.serve;
 
-import java.util.concurrent.ForkJoinPool;
-import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
@@ -14,6 +13,7 @@ import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.Json;
@@ -23,12 +23,14 @@ import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.serve.util.Errors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
@@ -79,9 +81,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     @Override
     public void describe(Request request, Exchange exchange) {
-        byte[] access = Json.write(
-                new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
-        send(
+        byte[] access = Json.write(new OpenApiDocument.Access(
+                deployment.facts().tokenHash().isPresent(),
+                deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
+        sendAsIs(
                 DOCUMENT,
                 new CallKind.HttpBody(access.length, access, exchange.writer()),
                 Demands.NONE,
@@ -153,7 +156,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
                         name(),
                         route.text(),
                         input(route.kind(), request),
-                        Optional.empty(),
+                        deployment.keys.addKey(Demands.NONE, request).key().map(RoutingKey::text),
                         limit,
                         facts.limits().retries() == 0));
     }
@@ -161,10 +164,24 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
     Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
         var body = new CallKind.HttpBody(request.input().length, request.input(), ForkJoinPool.commonPool());
-        return deployment.facts().singleRoute(request.route()).map(route -> deployment.submit(body, group(route), demands));
+        return deployment
+                .facts()
+                .singleRoute(request.route())
+                .map(route -> deployment.submit(body, group(route), demands));
     }
 
-    private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
+    private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
+        Demands demands;
+        try {
+            demands = deployment.keys.addKey(ofClient, http);
+        } catch (BadRequest wrongKey) {
+            exchange.answer(Failures.of(name(), wrongKey));
+            return;
+        }
+        sendAsIs(group, item, demands, http, exchange);
+    }
+
+    private void sendAsIs(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
         PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {

@@ -76,7 +76,7 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
     private final String controller;
     private final ListenerSecurity security;
     private final Router router;
-private final RequestRuns submitted;
+    private final RequestRuns submitted;
     private final HttpListener listener;
     private final String uri;
     private final HttpLimits limits;
@@ -93,7 +93,7 @@ private final RequestRuns submitted;
     private Ingress(Mobula mobula, ActorHandle<Controller> controller, Settings settings, ListenerSecurity security)
             throws IOException, InterruptedException {
         this.security = security;
-this.submitted = new RequestRuns(mobula);
+        this.submitted = new RequestRuns(mobula);
         this.controller = controller.id();
         this.limits = settings.limits();
         Optional<ActorHandle<Ingress>> self = RunningActor.self(Ingress.class);
@@ -229,11 +229,11 @@ this.submitted = new RequestRuns(mobula);
     }
 
     /** Listeners of earlier revisions lack this method. */
-int revision() {
-return Revisions.FIRST_TOLD;
-}
+    int revision() {
+        return Revisions.FIRST_TOLD;
+    }
 
-HttpLimits limits() {
+    HttpLimits limits() {
         return limits;
     }
 
@@ -278,7 +278,7 @@ HttpLimits limits() {
             Thread.currentThread().interrupt();
         }
         listener.close();
-submitted.close();
-router.close();
+        submitted.close();
+        router.close();
     }
 }

@@ -99,17 +99,21 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
     @Override
     public void fetch(ServedDeployment deployment, String id, Request request, Exchange exchange) {
         Duration patience = patience(deployment, request);
-        Future<?> work = answerLater(exchange, () -> find(deployment, id)
-                .map(run -> outcome(deployment, id, run, patience))
-                .orElseGet(() -> unknown(deployment)));
+        Future<?> work = answerLater(
+                exchange,
+                () -> find(deployment, id)
+                        .map(run -> outcome(deployment, id, run, patience))
+                        .orElseGet(() -> unknown(deployment)));
         if (patience.isPositive()) exchange.onGone(() -> work.cancel(true));
     }
 
     @Override
     public void delete(ServedDeployment deployment, String id, Exchange exchange) {
-        var _ = answerLater(exchange, () -> find(deployment, id)
-                .map(run -> cancelOrDelete(deployment, run))
-                .orElseGet(() -> unknown(deployment)));
+        var _ = answerLater(
+                exchange,
+                () -> find(deployment, id)
+                        .map(run -> cancelOrDelete(deployment, run))
+                        .orElseGet(() -> unknown(deployment)));
     }
 
     private static Answer cancelOrDelete(ServedDeployment deployment, Run<Answer> run) {
@@ -162,7 +166,9 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
 
     private static Answer unknown(ServedDeployment deployment) {
         return Answer.error(
-                404, "Deployment " + deployment.name() + " has no submitted request with this id. Its run may have been deleted");
+                404,
+                "Deployment " + deployment.name()
+                        + " has no submitted request with this id. Its run may have been deleted");
     }
 
     private Future<?> answerLater(Exchange exchange, Supplier<Answer> work) {

@@ -3,9 +3,9 @@ package io.mobula.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.ActorHandle;
-import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
+import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.run.RolloutNames;
 import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
@@ -78,17 +78,19 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         }
 
         /** Returns empty if the queue is full, and time is left to try again. */
-        private Optional<Answer> tryOnce(ActorHandle<Controller> controller, Duration left) throws InterruptedException {
+        private Optional<Answer> tryOnce(ActorHandle<Controller> controller, Duration left)
+                throws InterruptedException {
             Router router = Router.shared(controller);
             if (deployment(router).isEmpty()) catchUp(router, controller);
             var calls = new HttpCalls(deployment(router).orElseThrow(this::removed));
-            var demands = new Demands(Optional.empty(), Optional.of(left), request.key().map(RoutingKey::of));
+            var demands = new Demands(
+                    Optional.empty(), Optional.of(left), request.key().map(RoutingKey::of));
             PendingRequest sent = calls.sendSubmitted(request, demands).orElseThrow(this::removed);
             try {
                 return Optional.of(calls.answer(sent.answer().get(), null));
             } catch (ExecutionException failed) {
-                if (failed.getCause() instanceof ActorQueueFullException && left.compareTo(QUEUE_PAUSE.multipliedBy(2)) > 0)
-                    return Optional.empty();
+                if (failed.getCause() instanceof ActorQueueFullException
+                        && left.compareTo(QUEUE_PAUSE.multipliedBy(2)) > 0) return Optional.empty();
                 return Optional.of(calls.answer(null, failed.getCause()));
             } catch (InterruptedException cancelled) {
                 calls.deployment().cancel(sent, new CancellationException("its run was cancelled"));
@@ -109,7 +111,8 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
 
         private RequestFailed removed() {
             return new RequestFailed(Answer.error(
-                    410, "Deployment " + request.deployment() + " or this route of it was removed before the request ran"));
+                    410,
+                    "Deployment " + request.deployment() + " or this route of it was removed before the request ran"));
         }
     }
 }

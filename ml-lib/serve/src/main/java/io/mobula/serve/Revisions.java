@@ -1,8 +1,8 @@
 package io.mobula.serve;
 
-import io.mobula.api.error.ActorException;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskTimedOutException;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import java.nio.file.FileSystems;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +10,7 @@ import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.Workflows;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,12 +170,28 @@ class SubmittedRequestsTest extends SharedServeFixture {
 
         var _ = slow("late").respondAsync(Duration.ofNanos(1)).deploy(Slow::new);
         assertHas("504 ", fetch(submit("POST /late", "\"wait\"")));
-        assertThrows(IllegalArgumentException.class, () -> slow("none").maxQueued(0).consistent());
+        assertThrows(
+                IllegalArgumentException.class, () -> slow("none").maxQueued(0).consistent());
+    }
+
+    @Test
+    void aSubmittedRequestKeepsItsKeyAndTheDocumentNeedsNone() throws Exception {
+        var _ = serve.deployment("keyed", String.class)
+                .key(RequestKey.header("X-Key"))
+                .objectPerKey(2)
+                .respondAsync(Duration.ofMinutes(1))
+                .post("/keyed", String.class, (ofKey, _) -> ofKey)
+                .deploy(() -> ReplicaContext.current().key());
+        assertEquals("200 \"ada\"", ask("POST /keyed", "\"\"", "X-Key", "ada", "Prefer", "respond-async, wait=60"));
+        assertHas("400 ", ask("POST /keyed", "\"\"", "Prefer", "respond-async"));
+        assertHas("200 ", ask("GET /-/openapi/keyed.json", ""));
     }
 
     @Test
     void withoutTheOptionTheHeaderHasNoEffect() throws Exception {
-        var _ = serve.deployment("plain", Slow.class).post("/plain", String.class, Slow::work).deploy(Slow::new);
+        var _ = serve.deployment("plain", Slow.class)
+                .post("/plain", String.class, Slow::work)
+                .deploy(Slow::new);
         assertEquals("201 \"a\"", ask("POST /plain", "\"a\"", SUBMIT));
     }
 }

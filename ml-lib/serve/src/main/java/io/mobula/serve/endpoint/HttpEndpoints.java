@@ -1,16 +1,16 @@
 package io.mobula.serve.endpoint;
 
-import io.mobula.serve.routing.SubmittedRequest;
-import io.mobula.serve.infer.BadRequest;
-import io.mobula.serve.http.Prefer;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
+import io.mobula.serve.http.Prefer;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.SubmittedRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +29,10 @@ public final class HttpEndpoints implements HttpHandler {
 
     private final Supplier<Catalog> catalogs;
     private final Inferences inferences;
-private final SubmittedRequests submitted;
+    private final SubmittedRequests submitted;
 
     public HttpEndpoints(Supplier<Catalog> catalogs, SubmittedRequests submitted) {
-this.submitted = submitted;
+        this.submitted = submitted;
         this.catalogs = catalogs;
         this.inferences = new Inferences(catalogs);
     }
@@ -47,7 +47,7 @@ this.submitted = submitted;
         else if (path.equals("/-/routes")) exchange.answer(routes(catalog));
         else if (path.startsWith(OPENAPI) && path.endsWith(JSON_FILE)) document(catalog, request, exchange);
         else if (path.startsWith(SubmittedRequest.PATH)) later(catalog, request, exchange);
-else route(catalog, request, exchange);
+        else route(catalog, request, exchange);
     }
 
     @Override
@@ -90,7 +90,8 @@ else route(catalog, request, exchange);
 
     /** Answers a request for {@code /-/requests/DEPLOYMENT/ID}. */
     private void later(Catalog catalog, Request request, Exchange exchange) {
-        String[] parts = request.path().substring(SubmittedRequest.PATH.length()).split("/", 2);
+        String[] parts =
+                request.path().substring(SubmittedRequest.PATH.length()).split("/", 2);
         String id = parts.length > 1 ? parts[1] : "";
         admitted(catalog, parts[0], request, exchange).ifPresent(deployment -> {
             switch (request.method()) {

@@ -1,13 +1,13 @@
 package io.mobula.serve.endpoint;
 
-import io.mobula.serve.routing.SubmittedRequest;
-import io.mobula.serve.http.RouteKey;
-import java.time.Duration;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
+import io.mobula.serve.routing.SubmittedRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 

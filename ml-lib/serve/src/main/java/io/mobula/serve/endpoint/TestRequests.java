@@ -30,7 +30,8 @@ public final class TestRequests implements Exchange {
 
     private TestRequests() {}
 
-    public static CompletionStage<TestAnswer> send(Supplier<Catalog> catalogs, SubmittedRequests submitted, TestRequest test) {
+    public static CompletionStage<TestAnswer> send(
+            Supplier<Catalog> catalogs, SubmittedRequests submitted, TestRequest test) {
         long startNanos = System.nanoTime();
         var exchange = new TestRequests();
         if (catalogs.get()

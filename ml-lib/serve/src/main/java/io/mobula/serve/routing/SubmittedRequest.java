@@ -17,7 +17,7 @@ public record SubmittedRequest(
         String deployment, String route, byte[] input, Optional<String> key, Duration timeout, boolean atMostOnce) {
     public static final String PATH = "/-/requests/";
 
-/** The path below which clients fetch the answers of a deployment. */
+    /** The path below which clients fetch the answers of a deployment. */
     public static String pathOf(String deployment) {
         return PATH + deployment + "/";
     }
