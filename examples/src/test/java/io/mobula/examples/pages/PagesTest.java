@@ -79,13 +79,14 @@ class PagesTest {
         }
     }
 
-    @Test
-    void theFirstProgramOfServeAnswersItsRequest(@TempDir Path folder) throws Exception {
-        Page page = Page.read("docs/serve.md");
+    @ParameterizedTest
+    @CsvSource({"serve.md, Moods.java", "serve-http.md, Notebook.java"})
+    void theFirstProgramOfServeAnswersItsRequest(String name, String file, @TempDir Path folder) throws Exception {
+        Page page = Page.read("docs/" + name);
         try (var terminal = Terminal.withTestClasses(folder)) {
-            terminal.save("Moods.java", page.blocks("java").getFirst());
+            terminal.save(file, page.blocks("java").getFirst());
             terminal.runUntilShown(page.commands().get(0));
-            terminal.run(page.commands().get(1));
+            for (var command : page.commands().subList(1, page.commands().size())) terminal.run(command);
         }
     }
 

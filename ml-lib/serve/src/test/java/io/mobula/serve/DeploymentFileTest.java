@@ -48,6 +48,9 @@ class DeploymentFileTest {
                 rollback-on-errors: {share: 0.1, watch: 1h}
                 max-queued: 64
                 get: {/mark: mark}
+                route: {"PUT /names/{id}": one}
+                route-stream: {PUT /letters: letters}
+                respond-async: 1h
             """;
 
     public static final class Greeter {
@@ -117,16 +120,16 @@ class DeploymentFileTest {
                     printed.toString().startsWith("Deployed greeter, version 1.\nListener http://"), printed::toString);
             try (Serve serve = Serve.on(mobula)) {
                 var answers = new ArrayList<String>();
-                for (String asked : List.of("/one \"Al\"", "/many \"Al\"", "/letters \"Al\"", "/one \"\"")) {
-                    String[] parts = asked.split(" ", 2);
-                    HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve(parts[0]))
-                            .POST(HttpRequest.BodyPublishers.ofString(parts[1]))
+                for (String asked : List.of("POST /one \"Al\"", "POST /many \"Al\"", "POST /letters \"Al\"", "POST /one \"\"", "PUT /names/1 \"B\"", "PUT /letters \"B\"")) {
+                    String[] parts = asked.split(" ", 3);
+                    HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve(parts[1]))
+                            .method(parts[0], HttpRequest.BodyPublishers.ofString(parts[2]))
                             .build();
                     answers.add(http.send(request, HttpResponse.BodyHandlers.ofString())
                             .body());
                 }
                 assertEquals(
-                        List.of("\"Hello Al!\"", "\"Hello Al!\"", "\"A\"\n\"l\"\n", "{\"error\":\"no name\"}"),
+                        List.of("\"Hello Al!\"", "\"Hello Al!\"", "\"A\"\n\"l\"\n", "{\"error\":\"no name\"}", "\"Hello B!\"", "\"B\"\n"),
                         answers);
                 HttpRequest get =
                         HttpRequest.newBuilder(serve.uri().resolve("/mark")).build();
