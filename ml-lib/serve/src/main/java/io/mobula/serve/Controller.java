@@ -177,6 +177,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return inLoop(() -> manager.modelVersions(name));
     }
 
+    /** Controllers of earlier revisions lack this method. */
+    int revision() {
+        return Revisions.FIRST_TOLD;
+    }
+
     ServeStatus status() throws Exception {
         return inLoop(manager::status);
     }

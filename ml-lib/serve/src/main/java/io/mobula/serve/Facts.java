@@ -6,6 +6,7 @@ import io.mobula.serve.core.Split;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.BearerToken;
+import io.mobula.serve.routing.KeyRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches
+ * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -28,6 +29,8 @@ record Facts(
         Optional<ModelSignature> model,
         Optional<String> tokenHash,
         Rules rules) {
+    private static final String ASYNC = "respond-async ";
+
     /**
      * A route.
      *
@@ -42,6 +45,11 @@ record Facts(
 
         RouteKey key() {
             return RouteKey.parse(path);
+        }
+
+        /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
+        boolean isOfRevision5() {
+            return !key().kind().isPacked() && key().path().startsWith("/");
         }
     }
 
@@ -136,6 +144,26 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
+    /** The route with this key, if it gives one answer and no stream. */
+    Optional<Path> singleRoute(String key) {
+        return routes.stream()
+                .filter(route -> route.path.equals(key) && !route.streamed)
+                .findFirst();
+    }
+
+    /** The entry that stands for {@link Deployment#respondAsync}. */
+    static Stream<Path> asyncEntry(Optional<Duration> timeout) {
+        return timeout.map(limit -> new Path(ASYNC + limit, false)).stream();
+    }
+
+    /** The time limit of submitted requests; empty if the deployment takes none. */
+    Optional<Duration> asyncTimeout() {
+        return routes.stream()
+                .filter(route -> route.path.startsWith(ASYNC))
+                .map(route -> Duration.parse(route.path.substring(ASYNC.length())))
+                .findFirst();
+    }
+
     boolean streams(String path) {
         return routes.contains(new Path(path, false, true));
     }
@@ -149,6 +177,22 @@ record Facts(
         return new Path(inferPath(deployment), true);
     }
 
+    /** The entry that stands for a rule. A new component would be unreadable for earlier releases. */
+    static Stream<Path> entryFor(KeyRule rule) {
+        return rule.equals(KeyRule.NONE) ? Stream.of() : Stream.of(new Path(rule.toText(), false));
+    }
+
+    KeyRule keyRule() {
+        for (Path route : routes) if (KeyRule.isText(route.path)) return KeyRule.parse(route.path);
+        return KeyRule.NONE;
+    }
+
+    List<Path> httpRoutes() {
+        return routes.stream()
+                .filter(route -> !KeyRule.isText(route.path) && !route.path.startsWith(ASYNC))
+                .toList();
+    }
+
     boolean batchesInference() {
         for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
         return false;
@@ -156,7 +200,7 @@ record Facts(
 
     /** The keys of all routes. That of inference is its path. */
     List<RouteKey> keys() {
-        return Stream.concat(routes.stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
+        return Stream.concat(httpRoutes().stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
                 .distinct()
                 .map(RouteKey::parse)
                 .toList();

@@ -82,18 +82,18 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
     }
 
     private Object answer(PythonModel model, Object input) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         return process.results(message(process, input), _ -> {}).getFirst();
     }
 
     private void stream(PythonModel model, Object input, Emitter<Object> out) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         var _ = process.results(message(process, input), out::emit);
     }
 
     /** A malformed body gets its answer here, so that the others need not run again. */
     private List<Object> answerAll(PythonModel model, List<Media> bodies) throws InterruptedException {
-        var process = (ReplicaProcess) model;
+        var process = (PythonObject) model;
         var inputs = new ArrayList<List<Form.Part>>();
         var refusals = new ArrayList<Optional<Answer>>();
         for (Media body : bodies) {
@@ -111,14 +111,14 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
                 .toList();
     }
 
-    private List<byte[]> message(ReplicaProcess process, Object input) {
+    private List<byte[]> message(PythonObject process, Object input) {
         if (input instanceof WebRequest request) return wholeMessage(process, request);
         if (input instanceof Media body) return message(List.of(parts(process.bodyOf(this), body)));
         return List.of(ReplicaProcess.head(style.name(), method, input));
     }
 
     /** The worker gets only the parts of the request that the method takes. The body of a {@code WebRequest} is the last piece. */
-    private List<byte[]> wholeMessage(ReplicaProcess process, WebRequest request) {
+    private List<byte[]> wholeMessage(PythonObject process, WebRequest request) {
         List<String> wanted = process.partsOf(this);
         var given = new LinkedHashMap<String, Object>();
         var contents = new ArrayList<byte[]>();
