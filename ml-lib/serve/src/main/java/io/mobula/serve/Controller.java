@@ -205,6 +205,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return inLoop(() -> manager.details(deployment));
     }
 
+    /** See {@link KeySupport}. */
+    boolean knowsKeys() {
+        return true;
+    }
+
     /** Counts HTTP requests that a listener has answered with 503 or 504. */
     void refused(String deployment, long requests) {
         loop.execute(() -> manager.refused(deployment, requests));

@@ -127,6 +127,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     }
 
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
+        serving.requireSupport(options);
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
         List<Facts.Path> paths = Stream.concat(

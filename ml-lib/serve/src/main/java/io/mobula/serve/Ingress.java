@@ -226,6 +226,11 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
         return uri;
     }
 
+    /** See {@link KeySupport}. */
+    boolean knowsKeys() {
+        return true;
+    }
+
     HttpLimits limits() {
         return limits;
     }

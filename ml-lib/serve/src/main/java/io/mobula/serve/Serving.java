@@ -159,6 +159,10 @@ final class Serving implements Serve {
         FunctionCheck.check(mobula, function);
     }
 
+    void requireSupport(Options options) {
+        KeySupport.require(options, namespace, controller);
+    }
+
     SentFiles read(String deployment, List<Path> files) {
         return SentFiles.read(mobula, deployment, files, SentFiles.LOCAL_BYTES);
     }

@@ -26,11 +26,6 @@ record KeyObject(ReplicaProcess process, String key, Map<?, ?> bodies, boolean h
     }
 
     @Override
-    public String bodyOf(PythonRoute route) {
-        return String.valueOf(bodies.get(route.style() + " " + route.method()));
-    }
-
-    @Override
     public List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
         var pieces = new ArrayList<>(message("KEY", key));
         pieces.addAll(request);

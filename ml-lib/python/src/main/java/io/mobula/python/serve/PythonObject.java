@@ -6,6 +6,7 @@ import io.mobula.serve.Media;
 import io.mobula.serve.ScalingMetric;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +16,21 @@ import tools.jackson.databind.util.RawValue;
 interface PythonObject extends PythonModel, ScalingMetric {
     JsonRules RULES = JsonRules.ofRoutes();
 
+    /** The result of Python's {@code Replica.bodies}. */
+    Map<?, ?> bodies();
+
     /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
-    String bodyOf(PythonRoute route);
+    default String bodyOf(PythonRoute route) {
+        return String.valueOf(bodies().get(route.style() + " " + route.method()));
+    }
+
+    /** The parts of a whole request that a method takes: {@code REQUEST}, {@code QUERY}, and {@code BODY} followed by the {@linkplain #bodyOf kind of the body}. */
+    default List<String> partsOf(PythonRoute route) {
+        return List.of(String.valueOf(bodies().get(route.methodAndPath())).split(" ", -1));
+    }
 
     /**
-     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
+     * Runs a request. Each result is a {@link Media}, a {@code WebResponse}, or JSON as a {@link RawValue}.
      *
      * @param elements gets the results of a stream, each before the worker computes the next
      */

@@ -43,6 +43,7 @@ class PythonKeysTest extends ServingFixture {
                     get-stream: {/letters: letters}
                 """);
         assertEquals("0 Deployed tenants, version 1.\n", command("deploy", file));
+        assertHas("\"name\":\"tenant\"", get("/-/openapi/tenants.json"));
         assertEquals("200 \"hello a\"", post("/greet?tenant=a", "{}").join());
         assertEquals("200 \"hello я\"", post("/greet?tenant=%D1%8F", "{}").join());
         assertEquals("200 \"b\"\n\"c\"\n", get("/letters?tenant=bc"));

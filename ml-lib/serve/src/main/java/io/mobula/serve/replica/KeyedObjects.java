@@ -3,7 +3,9 @@ package io.mobula.serve.replica;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.serve.HealthCheck;
 import io.mobula.serve.ScalingMetric;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.openapi.RouteSchema;
 import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.Sneaky;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread safety: all methods from any thread.
  */
-public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOwner, AutoCloseable {
+public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOwner, RouteSchema.Source, AutoCloseable {
     private static final int MAX_CAUSES = 100;
     private static final ScopedValue<Use> CURRENT = ScopedValue.newInstance();
 
@@ -91,6 +93,11 @@ public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOw
                     + noMemory.get().getMessage() + "). Raise executor.heap, or lower objectPerKey");
         String cause = PrintableError.of(thrown).toString().lines().findFirst().orElse("");
         return new IllegalStateException(what + "could not be created: " + cause, thrown);
+    }
+
+    @Override
+    public Optional<RouteSchema> schemaOf(RouteKey route) {
+        return host.orElse(null) instanceof RouteSchema.Source process ? process.schemaOf(route) : Optional.empty();
     }
 
     @Override
