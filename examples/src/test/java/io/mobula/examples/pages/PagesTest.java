@@ -80,13 +80,13 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serve.md, Moods.java", "serve-keys.md, Shops.java"})
+    @CsvSource({"serve.md, Moods.java", "serve-http.md, Notebook.java", "serve-keys.md, Shops.java"})
     void theFirstProgramOfServeAnswersItsRequest(String name, String file, @TempDir Path folder) throws Exception {
         Page page = Page.read("docs/" + name);
         try (var terminal = Terminal.withTestClasses(folder)) {
             terminal.save(file, page.blocks("java").getFirst());
             terminal.runUntilShown(page.commands().get(0));
-            terminal.run(page.commands().get(1));
+            for (var command : page.commands().subList(1, page.commands().size())) terminal.run(command);
         }
     }
 

@@ -38,6 +38,31 @@ record Blueprints(
         Optional<String> model,
         @AddedField Optional<Integer> objectsOfKeys,
         @AddedField Optional<Double> targetMetric) {
+    /** Reads the deployments of earlier releases, which have neither keys nor a metric. */
+    Blueprints(
+            String deployment,
+            Blueprint factory,
+            List<RouteSpec> routes,
+            Resources each,
+            int maxOngoing,
+            SentFiles files,
+            Map<String, String> environment,
+            Optional<Duration> drainTimeout,
+            Optional<String> model) {
+        this(
+                deployment,
+                factory,
+                routes,
+                each,
+                maxOngoing,
+                files,
+                environment,
+                drainTimeout,
+                model,
+                Optional.empty(),
+                Optional.empty());
+    }
+
     /** Reads the deployments of earlier releases, which have no model. */
     Blueprints(
             String deployment,
@@ -48,18 +73,7 @@ record Blueprints(
             SentFiles files,
             Map<String, String> environment,
             Optional<Duration> drainTimeout) {
-        this(
-                deployment,
-                factory,
-                routes,
-                each,
-                maxOngoing,
-                files,
-                environment,
-                drainTimeout,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        this(deployment, factory, routes, each, maxOngoing, files, environment, drainTimeout, Optional.empty());
     }
 
     /** Reads the deployments of earlier releases, which have no limit for drains. */

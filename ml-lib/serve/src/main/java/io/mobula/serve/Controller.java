@@ -176,6 +176,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return inLoop(() -> manager.modelVersions(name));
     }
 
+    /** Controllers of earlier revisions lack this method. */
+    int revision() {
+        return Revisions.FIRST_TOLD;
+    }
+
     ServeStatus status() throws Exception {
         return inLoop(manager::status);
     }
@@ -203,11 +208,6 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     @Override
     public Optional<DeploymentDetails> details(String deployment) throws Exception {
         return inLoop(() -> manager.details(deployment));
-    }
-
-    /** See {@link KeySupport}. */
-    boolean knowsKeys() {
-        return true;
     }
 
     /** Counts HTTP requests that a listener has answered with 503 or 504. */

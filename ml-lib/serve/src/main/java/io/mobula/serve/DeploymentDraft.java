@@ -82,6 +82,9 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (options.maxQueued == 0 && options.asyncTimeout.isPresent())
+            throw new IllegalArgumentException("Deployment " + name
+                    + ": maxQueued is 0, so no request could be submitted. Raise it, or leave out respondAsync");
         if (options.objectsOfKeys.isPresent() && options.key.isEmpty() && !routes.isEmpty())
             throw new IllegalArgumentException("Deployment " + name
                     + " has an object for each key, but does not say where a request has its key. Add the option key");
@@ -127,11 +130,11 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     }
 
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
-        serving.requireSupport(options);
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
-        List<Facts.Path> paths = Stream.concat(
-                        routes.stream().flatMap(route -> route.path(name).stream()), Facts.entryFor(options.keyRule()))
+        Stream<Facts.Path> entries =
+                Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
+        List<Facts.Path> paths = Stream.concat(routes.stream().flatMap(route -> route.path(name).stream()), entries)
                 .toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches. One entry may stand for the {@link KeyRule}, so use {@link #httpRoutes}
+ * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -29,6 +29,8 @@ record Facts(
         Optional<ModelSignature> model,
         Optional<String> tokenHash,
         Rules rules) {
+    private static final String ASYNC = "respond-async ";
+
     /**
      * A route.
      *
@@ -43,6 +45,11 @@ record Facts(
 
         RouteKey key() {
             return RouteKey.parse(path);
+        }
+
+        /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
+        boolean isOfRevision5() {
+            return !key().kind().isPacked() && key().path().startsWith("/");
         }
     }
 
@@ -137,6 +144,26 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
+    /** The route with this key, if it gives one answer and no stream. */
+    Optional<Path> singleRoute(String key) {
+        return routes.stream()
+                .filter(route -> route.path.equals(key) && !route.streamed)
+                .findFirst();
+    }
+
+    /** The entry that stands for {@link Deployment#respondAsync}. */
+    static Stream<Path> asyncEntry(Optional<Duration> timeout) {
+        return timeout.map(limit -> new Path(ASYNC + limit, false)).stream();
+    }
+
+    /** The time limit of submitted requests; empty if the deployment takes none. */
+    Optional<Duration> asyncTimeout() {
+        return routes.stream()
+                .filter(route -> route.path.startsWith(ASYNC))
+                .map(route -> Duration.parse(route.path.substring(ASYNC.length())))
+                .findFirst();
+    }
+
     boolean streams(String path) {
         return routes.contains(new Path(path, false, true));
     }
@@ -161,7 +188,9 @@ record Facts(
     }
 
     List<Path> httpRoutes() {
-        return routes.stream().filter(route -> !KeyRule.isText(route.path)).toList();
+        return routes.stream()
+                .filter(route -> !KeyRule.isText(route.path) && !route.path.startsWith(ASYNC))
+                .toList();
     }
 
     boolean batchesInference() {

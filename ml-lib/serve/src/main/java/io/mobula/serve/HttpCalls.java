@@ -4,6 +4,7 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
@@ -22,12 +23,14 @@ import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.serve.util.Errors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
@@ -78,9 +81,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     @Override
     public void describe(Request request, Exchange exchange) {
-        byte[] access = Json.write(
-                new OpenApiDocument.Access(deployment.facts().tokenHash().isPresent(), Optional.empty()));
-        send(
+        byte[] access = Json.write(new OpenApiDocument.Access(
+                deployment.facts().tokenHash().isPresent(),
+                deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
+        sendAsIs(
                 DOCUMENT,
                 new CallKind.HttpBody(access.length, access, exchange.writer()),
                 Demands.NONE,
@@ -123,11 +127,47 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
             return;
         }
-        BatchGroup group = route.batched()
-                ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
-                : BatchGroup.single(new CallKind.SingleHttp(path));
         var body = new CallKind.HttpBody(input.length, input, exchange.writer());
-        send(group, body, Demands.NONE, request, exchange);
+        send(group(route), body, Demands.NONE, request, exchange);
+    }
+
+    private BatchGroup group(Facts.Path route) {
+        return route.batched()
+                ? deployment.batched(new CallKind.BatchedHttp(route.path(), deployment.repeat()))
+                : BatchGroup.single(new CallKind.SingleHttp(route.path()));
+    }
+
+    @Override
+    public int maxQueued() {
+        return deployment.facts().limits().maxQueued();
+    }
+
+    @Override
+    public Duration timeout() {
+        return deployment.facts().limits().timeout();
+    }
+
+    @Override
+    public Optional<SubmittedRequest> submitted(RouteKey route, Request request) {
+        Facts facts = deployment.facts();
+        return facts.asyncTimeout()
+                .filter(_ -> facts.singleRoute(route.text()).isPresent())
+                .map(limit -> new SubmittedRequest(
+                        name(),
+                        route.text(),
+                        input(route.kind(), request),
+                        deployment.keys.addKey(Demands.NONE, request).key().map(RoutingKey::text),
+                        limit,
+                        facts.limits().retries() == 0));
+    }
+
+    /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
+    Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
+        var body = new CallKind.HttpBody(request.input().length, request.input(), ForkJoinPool.commonPool());
+        return deployment
+                .facts()
+                .singleRoute(request.route())
+                .map(route -> deployment.submit(body, group(route), demands));
     }
 
     private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
@@ -138,6 +178,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             exchange.answer(Failures.of(name(), wrongKey));
             return;
         }
+        sendAsIs(group, item, demands, http, exchange);
+    }
+
+    private void sendAsIs(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
         PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {
@@ -150,7 +194,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
                     deployment.cancel(request, new CancellationException("the client has closed the connection")));
     }
 
-    private Answer answer(@Nullable Object answer, @Nullable Throwable error) {
+    Answer answer(@Nullable Object answer, @Nullable Throwable error) {
         if (answer instanceof Answer given) return given;
         Answer failure = switch (error == null ? new IllegalStateException("no answer") : Errors.unwrapped(error)) {
             case TaskTimedOutException e -> Answer.error(504, e.detail());

@@ -159,15 +159,12 @@ final class Serving implements Serve {
         FunctionCheck.check(mobula, function);
     }
 
-    void requireSupport(Options options) {
-        KeySupport.require(options, namespace, controller);
-    }
-
     SentFiles read(String deployment, List<Path> files) {
         return SentFiles.read(mobula, deployment, files, SentFiles.LOCAL_BYTES);
     }
 
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
+        Revisions.require(facts, blueprints, controller, namespace);
         progress.stage(() -> "storing its code, files and captured values on the nodes");
         ActorHandle<Starter> starter = starter(facts.name(), blueprints);
         long version;
