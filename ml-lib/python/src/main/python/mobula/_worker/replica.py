@@ -33,6 +33,7 @@ from mobula._worker.routes import (
     check_streaming,
     check_takes_key,
     method_of,
+    outline_of,
     read_body,
     write_result,
 )
@@ -106,7 +107,9 @@ class Replica:
         self._unused = threading.Condition()
         if settings.get("per_key"):
             check_takes_key(self._create)
-            self._bind(None, [])
+            outline = outline_of(self._create.func)
+            self._bind(outline, [route for route in self._routes if hasattr(outline, route[0])])
+            self._model: Any = None
         else:
             self._bind(self._create(), self._routes)
         self._slots = threading.Semaphore(settings["max_ongoing"])

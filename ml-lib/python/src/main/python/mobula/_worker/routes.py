@@ -34,7 +34,7 @@ def method_of(model: object, name: str) -> Method:
 
 
 def check_takes_key(create: functools.partial[Any]) -> None:
-    """Checks what can be known of the objects of keys before the first one exists."""
+    """Refuses a class that could not be created for a key."""
     name = getattr(create.func, "__name__", "The target")
     if "key" in create.keywords:
         raise TypeError("With object-per-key, the argument key is that of the request. Remove it from `with`")
@@ -42,6 +42,15 @@ def check_takes_key(create: functools.partial[Any]) -> None:
         inspect.signature(create.func).bind(*create.args, **create.keywords, key="")
     except TypeError as misfit:
         raise TypeError(f"With object-per-key, {name} is called with the further argument key: {misfit}") from None
+
+
+def outline_of(target: object) -> object:
+    """Returns a stand-in with the signatures of a class's methods. An object may have further methods."""
+    outline = types.SimpleNamespace()
+    for name in dir(target) if isinstance(target, type) else []:
+        if inspect.isfunction(function := inspect.getattr_static(target, name, None)) and name[:2] != "__":
+            setattr(outline, name, types.MethodType(function, outline))
+    return outline
 
 
 def check_streaming(name: str, method: Method) -> None:

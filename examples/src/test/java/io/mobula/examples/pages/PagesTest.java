@@ -80,7 +80,7 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serve.md, Moods.java", "serve-http.md, Notebook.java"})
+    @CsvSource({"serve.md, Moods.java", "serve-http.md, Notebook.java", "serve-keys.md, Shops.java"})
     void theFirstProgramOfServeAnswersItsRequest(String name, String file, @TempDir Path folder) throws Exception {
         Page page = Page.read("docs/" + name);
         try (var terminal = Terminal.withTestClasses(folder)) {

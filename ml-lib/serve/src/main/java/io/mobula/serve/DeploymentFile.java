@@ -140,7 +140,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         Server server = ServerEntries.read(field.value());
         return new Entry(
                 field.key().text(),
-                field.key().checked(() -> options.withServer(server)),
+                field.key().checked(() -> options.withServer(server).consistent()),
                 Deployment::deploy,
                 field.value().find("token-secret"),
                 Optional.empty());

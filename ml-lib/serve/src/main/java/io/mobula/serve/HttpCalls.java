@@ -194,7 +194,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
         Demands demands;
         try {
-            demands = deployment.keys.addKey(ofClient, http);
+            demands = group.equals(DOCUMENT) ? ofClient : deployment.keys.addKey(ofClient, http);
         } catch (BadRequest wrongKey) {
             exchange.answer(Failures.of(name(), wrongKey));
             return;

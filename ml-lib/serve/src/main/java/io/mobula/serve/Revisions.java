@@ -20,8 +20,9 @@ final class Revisions {
     private Revisions() {}
 
     /** Throws {@link ServeException} with {@code OTHER_RELEASE} if the deployment needs revision 6, and an actor lacks it. */
-    static void require(Facts facts, ActorHandle<Controller> controller, Mobula namespace) {
-        if (facts.routes().stream().allMatch(Facts.Path::isOfRevision5)) return;
+    static void require(Facts facts, Blueprints blueprints, ActorHandle<Controller> controller, Mobula namespace) {
+        if (facts.routes().stream().allMatch(Facts.Path::isOfRevision5)
+                && blueprints.targetMetric().isEmpty()) return;
         var _ = RetriedCalls.get(() -> controller.call(c -> c.revision()));
         for (Listener listener : RetriedCalls.get(() -> controller.call(Controller::listeners)))
             namespace.find(Ingress.class, listener.actor()).ifPresent(Revisions::require);

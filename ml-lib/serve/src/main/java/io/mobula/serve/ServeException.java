@@ -16,7 +16,7 @@ public final class ServeException extends CodedException {
         DEPLOYMENT_NOT_READY,
         /** The deploy was cancelled, because another deploy of the same name or its removal followed. */
         DEPLOYMENT_SUPERSEDED,
-        /** A deployment of another class has this name. Remove it, or choose another name. */
+        /** A deployment of another class has this name, or only one of the two has {@link Deployment#objectPerKey}. Remove it, or choose another name. */
         DEPLOYMENT_NAME_TAKEN,
         /** Another deployment has a route with the same path. Choose another path, or remove that deployment. */
         ROUTE_TAKEN,

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.serve.routing.KeySource;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.server.ServerPlan;
@@ -100,6 +101,19 @@ public final class Server {
         if (isOpenAi) routes.add(RouteKey.OPENAI);
         if (prefix.isPresent() || !isOpenAi) routes.add(RouteKey.ofServer(prefix.orElse("/")));
         return routes;
+    }
+
+    /** Throws {@code IllegalArgumentException} for an option that would have no effect on a server. */
+    static void checkOptions(String deployment, Options options) {
+        String start = "The replicas of " + deployment + " are servers, so it cannot have ";
+        if (options.objectsOfKeys.isPresent())
+            throw new IllegalArgumentException(start + "an object for each key. Use only the option key");
+        if (options.key.filter(key -> key.part() == KeySource.Part.PATH).isPresent())
+            throw new IllegalArgumentException(start + "a key in the path. Use a header, the query or a field");
+        if (options.targetMetric.isPresent())
+            throw new IllegalArgumentException(start + "a target metric. Scale by open requests or by latency");
+        if (options.asyncTimeout.isPresent())
+            throw new IllegalArgumentException(start + "respondAsync, because their answers may stream");
     }
 
     Stream<Facts.Path> paths() {

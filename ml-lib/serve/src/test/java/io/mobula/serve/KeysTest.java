@@ -189,6 +189,7 @@ class KeysTest extends SharedServeFixture {
         assertEquals(
                 "400 {\"error\":\"The request has no key: send it in the header \\\"X-Model\\\"\"}",
                 ask("POST /key", "{}"));
+        assertHas("200 {\"openapi", ask("GET /-/openapi/m.json", ""));
         assertHas("longer than 1024 bytes", ask("POST /key", "{}", "X-Model", "a".repeat(2_000)));
         assertThrows(IllegalStateException.class, () -> handle.call(m -> m.key));
         assertThrows(IllegalArgumentException.class, () -> handle.withKey(""));

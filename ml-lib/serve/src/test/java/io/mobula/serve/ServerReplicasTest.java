@@ -173,6 +173,8 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], prefix: /v2", "reserved");
         assertRefused("command: [a], openai: perhaps", "expected true or false");
         assertRefused("command: [a], post: {/a: b}", "post");
+        assertRefused("command: [a], object-per-key: 2", "cannot have an object for each key");
+        assertRefused("command: [a], respond-async: 1h", "cannot have respondAsync");
         assertRefused("command: [a], class: A", "class");
     }
 

@@ -26,7 +26,11 @@ class ServingPagesTest extends ServingFixture {
     record Mood(String mood) {}
 
     private static String block(String language) throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/python-serving.md"));
+        return block("python-serving.md", language);
+    }
+
+    private static String block(String name, String language) throws IOException {
+        String page = Files.readString(ROOT.resolve("docs").resolve(name));
         return page.split("```" + language + "\n", 2)[1].split("```", 2)[0];
     }
 
@@ -51,6 +55,18 @@ class ServingPagesTest extends ServingFixture {
         assertEquals(new Mood("happy"), mood);
         String source = Files.readString(Path.of("src/test/java/io/mobula/python/serve/ServingPagesTest.java"));
         assertTrue(source.replaceAll("\\s", "").contains(block("java").replaceAll("\\s", "")));
+    }
+
+    @Test
+    void theCodeOfThePageAboutKeysRuns(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("shops.py"), block("serve-keys.md", "python"));
+        String text = block("serve-keys.md", "yaml").replace(LISTEN, "");
+        assertEquals(
+                "0 Deployed forecast, version 1.\n",
+                command("deploy", Files.writeString(folder.resolve("serve.yaml"), text)));
+        assertEquals(
+                "200 \"oslo will sell 8\"",
+                post("/forecast", "{\"shop\": \"oslo\", \"items\": 4}").join());
     }
 
     @Test
