@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import java.util.concurrent.CancellationException;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -171,7 +172,13 @@ final class Replica implements AutoCloseable {
                         return route.run(body, out);
                     }
                 });
-        failure.ifPresent(out::emit);
+        endStream(failure, out);
+    }
+
+    /** A stream is also cancelled when its replica is killed. If its call then succeeded, the client would take the answer for complete. */
+    private static void endStream(Optional<Answer> last, Emitter<Object> out) {
+        if (RunningActor.cancellation().getAsBoolean()) throw new CancellationException("The stream was cancelled");
+        last.ifPresent(out::emit);
     }
 
     /** Passes a request on to the server of this replica. See {@link RunningServer#forward}; the last element may be an {@link Answer}. */
@@ -180,13 +187,8 @@ final class Replica implements AutoCloseable {
             out.emit(unknownRoute("for a server"));
             return;
         }
-        metered(
-                        RunningCalls.Kind.STREAM,
-                        1,
-                        end -> end.hasFailed() ? 1 : 0,
-                        () -> server.forward(how, request, socket, out))
-                .last()
-                .ifPresent(out::emit);
+        RunningServer.Ending ending = metered(RunningCalls.Kind.STREAM, 1, end -> end.hasFailed() ? 1 : 0, () -> server.forward(how, request, socket, out));
+        endStream(ending.last(), out);
     }
 
     boolean sendToSocket(long socket, byte[] bytes) {

@@ -71,13 +71,17 @@ class ServerReplicasTest extends ServeFixture {
     }
 
     @Test
-    void aServerThatDiesInAStreamLeavesTheAnswerIncomplete() throws Exception {
-        tiny().deploy();
+    void aServerThatDiesInAStreamLeavesTheAnswerIncompleteAndNoChild() throws Exception {
+        TinyServer.on(serve, "tiny", Server.command("sh", "-c", "sleep 600 & exec python3 tiny_server.py $HOST $PORT"))
+                .deploy();
         HttpResponse<InputStream> answer = http.send(at("/gated").build(), HttpResponse.BodyHandlers.ofInputStream());
         try (InputStream events = answer.body()) {
             assertEquals(11, events.readNBytes(11).length);
-            ProcessHandle.of(TinyServer.pid(answer)).orElseThrow().destroyForcibly();
+            ProcessHandle server = ProcessHandle.of(TinyServer.pid(answer)).orElseThrow();
+            long child = server.children().findFirst().orElseThrow().pid();
+            server.destroyForcibly();
             assertThrows(IOException.class, events::readAllBytes);
+            until(() -> isGone(child));
         }
         until(() -> answer("/", "").startsWith("201"));
     }

@@ -40,7 +40,7 @@ public final class RunningServer implements Server.Running, HealthCheck, Process
      * @param last the whole answer, or the error that has broken a streamed one; to be emitted after the request has been counted
      */
     public record Ending(Optional<Answer> last, boolean hasFailed) {
-        /** A client that leaves a stream is no failure. */
+        /** A cancelled stream is no failure: usually its client has left. */
         private static final Ending LEFT = new Ending(Optional.empty(), false);
     }
 
@@ -128,6 +128,7 @@ public final class RunningServer implements Server.Running, HealthCheck, Process
             } finally {
                 if (how == Forwarding.WEBSOCKET) sockets.remove(socket);
                 pool.giveBack(connection);
+                if (closing) pool.closeAll();
             }
         } catch (TaskCancelledException clientLeft) {
             return Ending.LEFT;
