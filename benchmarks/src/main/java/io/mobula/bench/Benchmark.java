@@ -85,6 +85,7 @@ record Benchmark(String name, Unit unit, String description) {
     static final List<Benchmark> ALL = Stream.of(
                     BESIDE_RAY,
                     BatchedRequests.ALL,
+                    KeyedRequests.ALL,
                     TrainingRuns.ALL,
                     TriggerCosts.ALL,
                     ShortCommands.ALL,
@@ -125,7 +126,8 @@ record Benchmark(String name, Unit unit, String description) {
                         PythonRuns.ALL,
                         KeyRuns.ALL,
                         ALL,
-                        EmbeddingService.ALL)
+                        EmbeddingService.ALL,
+                        ServerReplicas.ALL)
                 .flatMap(List::stream)
                 .filter(each -> each.name.equals(name))
                 .findFirst();

@@ -8,19 +8,35 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import copy
+import functools
+import gc
 import inspect
 import json
 import select
 import socket
 import struct
 import threading
+import weakref
 from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mapping
 from typing import Any
 
 from mobula import serving
 from mobula._worker import resolve
+from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.errors import describe
-from mobula._worker.routes import Query, body_of, check_streaming, method_of, read_body, write_result
+from mobula._worker.routes import (
+    Query,
+    body_of,
+    body_type,
+    check_plain,
+    check_streaming,
+    check_takes_key,
+    method_of,
+    outline_of,
+    read_body,
+    write_result,
+)
 
 _LOOK_SECONDS = 0.1
 _END = object()
@@ -76,21 +92,26 @@ class _Connection:
 
 
 class Replica:
-    """Creates the user's object and checks its routes. Each route is a method's name, an HTTP method and a style."""
+    """Creates the user's object and checks its routes.
+
+    A route has a method's name, a kind, a style, its HTTP method with its path, and the parameters of that path. The
+    kind is `GET` or `POST`, or the `source` of a `Binding`.
+    """
 
     def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
         serving._files.update(settings["files"])
-        self._model = resolve(target)(*settings["folders"], **json.loads(settings["arguments"]))
-        self._bodies: dict[str, str] = {}
-        self._queries: dict[str, Query] = {}
-        for name, http_method, style in settings["routes"]:
-            method = method_of(self._model, name)
-            if style != "STREAM":
-                check_streaming(name, method)
-            if http_method == "GET":
-                self._queries[name] = Query(name, method)
-            else:
-                self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+        self._routes = settings["routes"]
+        self._create = functools.partial(resolve(target), *settings["folders"], **json.loads(settings["arguments"]))
+        self._of_keys: dict[bytes, Replica] = {}
+        self._users = 0
+        self._unused = threading.Condition()
+        if settings.get("per_key"):
+            check_takes_key(self._create)
+            outline = outline_of(self._create.func)
+            self._bind(outline, [route for route in self._routes if hasattr(outline, route[0])])
+            self._model: Any = None
+        else:
+            self._bind(self._create(), self._routes)
         self._slots = threading.Semaphore(settings["max_ongoing"])
         self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
         self._loop = asyncio.new_event_loop()
@@ -100,9 +121,38 @@ class Replica:
         self._listener.bind(address)
         self._listener.listen(socket.SOMAXCONN)
 
+    def _bind(self, model: Any, routes: list[list[Any]]) -> None:
+        self._model = model
+        self._bodies: dict[str, str] = {}
+        self._queries: dict[str, Query] = {}
+        self._bindings: dict[str, Binding] = {}
+        self._schemas: dict[str, Any] = {}
+        for route in routes:
+            self._add_route(*route)
+
+    def _add_route(self, name: str, kind: str, style: str, route: str, path: list[str]) -> None:
+        method = method_of(self._model, name)
+        if style != "STREAM":
+            check_streaming(name, method)
+        if kind in ("GET", "POST"):
+            check_plain(name, method)
+        if kind == "GET":
+            self._queries[name] = Query(name, method)
+            self._schemas[route] = route_schema(method, style, self._queries[name], None)
+        elif kind == "POST":
+            self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
+            self._schemas[route] = route_schema(method, style, None, body_type(name, method, batched=style == "BATCH"))
+        else:
+            binding = self._bindings[route] = Binding(name, method, kind, path)
+            self._bodies[route] = binding.parts()
+            self._schemas[route] = route_schema(method, style, binding.fields, binding.body_type())
+
     def bodies(self) -> dict[str, str]:
-        """Returns the kind of body of each POST route, by its style and method."""
+        """Returns the kind of body of each POST route by its style and method, and the parts of each other route."""
         return self._bodies
+
+    def schemas(self) -> dict[str, Any]:
+        return self._schemas
 
     def has_health_check(self) -> bool:
         return callable(getattr(self._model, "check_health", None))
@@ -122,6 +172,14 @@ class Replica:
     def _answer(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
         try:
             style, name, heads = json.loads(request[0])
+            if style == "KEY":
+                return self._answer_for_key(connection, request)
+            if style == "LOAD":
+                return self._load(request[1])
+            if style == "DROP":
+                return self._drop(connection, request[1])
+            if style == "METRIC":
+                return [b"DONE", *write_result(float(self._awaited(method_of(self._model, name)(), connection)))]
             if style in ("CHECK", "CLOSE"):
                 return self._maintain(connection, style, name)
             # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
@@ -135,6 +193,38 @@ class Replica:
             types, summary, traceback = describe(failure)[2:5]
             texts = ["FAILED", " ".join(types), summary, traceback]
             return [text.encode(errors="backslashreplace") for text in texts]
+
+    def _load(self, key: bytes) -> list[bytes]:
+        """The copy shares the limits and the event loop. A load takes no turn, so that loaded keys keep answering."""
+        of_key = copy.copy(self)
+        of_key._bind(self._create(key=key.decode(), **copy.deepcopy(self._create.keywords)), self._routes)
+        self._of_keys[key] = of_key
+        return [b"DONE", *write_result(of_key.bodies()), *write_result(of_key.has_health_check())]
+
+    def _drop(self, connection: _Connection, key: bytes) -> list[bytes]:
+        with self._unused:
+            of_key = self._of_keys.pop(key)
+            # A cancelled method still runs, although Java counts its request as ended.
+            self._unused.wait_for(lambda: not of_key._users)
+        try:
+            return of_key._maintain(connection, "DROP", "close")
+        finally:
+            # The next object may need the memory. A collection stops all requests, so it runs only if it can help.
+            watch = weakref.ref(of_key._model) if type(of_key._model).__weakrefoffset__ else None
+            of_key._model = None
+            if watch is None or watch() is not None:
+                gc.collect()
+
+    def _answer_for_key(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
+        with self._unused:
+            of_key = self._of_keys[request[1]]
+            of_key._users += 1
+        try:
+            return of_key._answer(connection, request[2:])
+        finally:
+            with self._unused:
+                of_key._users -= 1
+                self._unused.notify_all()
 
     def _maintain(self, connection: _Connection, style: str, name: str) -> list[bytes]:
         try:
@@ -154,6 +244,8 @@ class Replica:
             arguments = heads
         elif isinstance(heads, dict):
             arguments, keywords = [], self._queries[name].arguments(heads)
+        elif isinstance(heads[0], str):
+            arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
         else:
             remaining = iter(contents)
             inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
@@ -166,6 +258,8 @@ class Replica:
         result = self._awaited(result, connection)
         if style not in ("BATCH", "STREAM"):
             return [b"DONE", *write_result(result)]
+        if style == "STREAM" and isinstance(result, serving.WebResponse):
+            result = [result]
         is_many = isinstance(result, Iterable) or (style == "STREAM" and isinstance(result, AsyncIterable))
         if not is_many or isinstance(result, str | bytes | Mapping | serving.Media) or hasattr(result, "columns"):
             wanted = "a generator" if style == "STREAM" else "a list with one result for each input"

@@ -64,6 +64,7 @@ public final class Deployment<A> {
         return with(o -> {
             o.replicas = atLeast(1, "replicas", count);
             o.scaling = Optional.empty();
+            o.targetMetric = Optional.empty();
         });
     }
 
@@ -72,7 +73,28 @@ public final class Deployment<A> {
         return with(o -> {
             o.replicas = Math.max(1, how.rule().min());
             o.scaling = Optional.of(how.rule());
+            o.targetMetric = how.metric();
         });
+    }
+
+    /**
+     * Sends HTTP requests with equal keys to the same replica, as long as it is not much busier than the others. A key also stays on one side of a {@link #canary}. A request without a key goes to any replica. Default: requests have no key.
+     *
+     * <p>This is a preference for caches: two replicas may run requests of one key at the same time.
+     */
+    public Deployment<A> key(RequestKey where) {
+        return with(o -> o.key = Optional.of(where.source()));
+    }
+
+    /**
+     * Gives each key its own object, such as a model for each customer. The factory runs at the first request of a key on a replica, and reads {@link ReplicaContext#key}. Each request needs a key, from {@link #key} or {@link Handle#withKey}.
+     *
+     * <p>Failure: if the factory throws an exception, only the requests that wait for that object fail. An update can neither add nor remove this option.
+     *
+     * @param maxObjects with this many objects, a replica drops the one that was used longest ago, when no request uses it. It closes an {@code AutoCloseable}
+     */
+    public Deployment<A> objectPerKey(int maxObjects) {
+        return with(o -> o.objectsOfKeys = Optional.of(atLeast(1, "objectPerKey", maxObjects)));
     }
 
     /**
@@ -231,6 +253,15 @@ public final class Deployment<A> {
         return with(o -> o.timeout = positive("timeout", longest));
     }
 
+    /**
+     * Lets clients submit a request with the header {@code Prefer: respond-async}. The listener stores the request as a run, and answers with status 202 and the {@code Location} of the later answer. Streams and inference requests are always answered at once. Default: the header has no effect.
+     *
+     * @param longest replaces {@link #timeout} for a submitted request
+     */
+    public Deployment<A> respondAsync(Duration longest) {
+        return with(o -> o.asyncTimeout = Optional.of(Duration.ofNanos(positiveNanos("respondAsync", longest))));
+    }
+
     /** Limits the time that {@link #deploy} waits until all replicas are ready. Default 2 min. */
     public Deployment<A> deployTimeout(Duration longest) {
         return with(o -> o.deployTimeout = positive("deployTimeout", longest));
@@ -263,7 +294,7 @@ public final class Deployment<A> {
     /**
      * Adds an HTTP route for POST requests. The body of a request is an input in JSON; the answer is the result of the route in JSON. With {@link Media} or {@link Form} as the input, the route takes other bodies. A result that is a {@code Media} is sent unchanged.
      *
-     * @param path begins with a slash. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
+     * @param path begins with a slash, and may have parameters as for {@link #route}. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
      * @param input the class that the JSON is converted to
      */
     public <I, O> Deployment<A> post(String path, Class<I> input, Route<? super A, I, O> route) {
@@ -296,6 +327,23 @@ public final class Deployment<A> {
     /** Adds an HTTP route with the input of {@link #get} and the answer of {@link #postStream}, as a browser's {@code EventSource} needs it. */
     public <I, O> Deployment<A> getStream(String path, Class<I> input, StreamRoute<? super A, I, O> route) {
         return with(new RouteDraft.Streamed(draft.getKey(path, input), input, route));
+    }
+
+    /**
+     * Adds an HTTP route for any method, whose path may have parameters. It can return a {@link WebResponse}, like every route.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if some request would also fit another route, and neither path is narrower than the other.
+     *
+     * @param methodAndPath such as {@code PUT /items/{id}}. A path alone takes all methods. {@code {rest...}} at the end takes the rest of the path
+     * @param input {@link WebRequest}, or an input of {@link #get} or {@link #post}. A parameter of the path fills the component of its name. The other components come from the query for GET, DELETE and OPTIONS, and otherwise from the JSON body
+     */
+    public <I, O> Deployment<A> route(String methodAndPath, Class<I> input, Route<? super A, I, O> route) {
+        return with(new RouteDraft.Single(draft.key(methodAndPath, input), input, route));
+    }
+
+    /** Adds an HTTP route with the input of {@link #route} and the answer of {@link #postStream}. */
+    public <I, O> Deployment<A> routeStream(String methodAndPath, Class<I> input, StreamRoute<? super A, I, O> route) {
+        return with(new RouteDraft.Streamed(draft.key(methodAndPath, input), input, route));
     }
 
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
@@ -331,17 +379,26 @@ public final class Deployment<A> {
      * {@link Serve} has deployed a different class under this name. In strict mode, {@code CaptureException} if the factory or a route uses a static field that the program changes.
      */
     public Handle<A> deploy(ActorFactory<? extends A> factory) {
+        if (options().server.isPresent())
+            throw new IllegalArgumentException(
+                    "The replicas of " + draft.name() + " are servers: call deploy() without a factory");
         return draft.deploy(Objects.requireNonNull(cluster), factory);
     }
 
-    /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. */
+    /** Like {@link #deploy(ActorFactory)}, with the constructor without parameters as the factory. For {@link Serve#server}, each replica starts the program. */
+    @SuppressWarnings("unchecked") // only a deployment of this type has a server
     public Handle<A> deploy() {
+        if (options().server.isPresent()) return (Handle<A>) draft.deployServer(Objects.requireNonNull(cluster));
         return deployWith(NamedMethod.constructorOf(draft.type()));
     }
 
     @SuppressWarnings("unchecked") // the constructor is that of the deployed class
     private Handle<A> deployWith(NamedMethod constructor) {
         return (Handle<A>) ((Deployment<Object>) this).deploy(constructor::create);
+    }
+
+    Deployment<A> withServer(Server server) {
+        return new Deployment<>(cluster, draft.withServer(server));
     }
 
     Options options() {

@@ -19,9 +19,11 @@ import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Ticket;
 import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.LoadReports;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.Relay;
 import io.mobula.serve.routing.RequestErrors;
 import io.mobula.serve.routing.Timers;
 import io.mobula.serve.util.Errors;
@@ -71,6 +73,7 @@ final class DeploymentClient {
     private long wakeNanos = Long.MAX_VALUE;
 
     private volatile Facts facts;
+    volatile KeyRule keys = KeyRule.NONE;
     private volatile ModelVersions versions;
     private volatile boolean hasReplicas;
     private volatile @Nullable Shadow shadow;
@@ -142,6 +145,7 @@ final class DeploymentClient {
     /** Must not run at the same time as itself. */
     void update(Table.Entry entry, ModelVersions ofEntry) {
         facts = entry.facts();
+        keys = facts.keyRule();
         Optional<Table.Candidate> canary = entry.candidate(Split.Kind.CANARY);
         var next = new HashMap<String, ActorHandle<Replica>>();
         for (Table.Ready replica : entry.ready()) next.put(replica.id(), replica.handle());
@@ -190,7 +194,7 @@ final class DeploymentClient {
 
     /** Accepts an HTTP request. If the deployment is not ready, it is refused at once, so that a load balancer can send it elsewhere. */
     PendingRequest submitHttp(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
-        var request = new PendingRequest(item, group, demands.version(), span);
+        var request = new PendingRequest(item, keys.narrow(group, demands), demands, span);
         if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
         else withLock(now -> core.arrived(request.ticket(), now));
         accepted(request, group, demands.limit(facts.limits().timeout()));
@@ -198,10 +202,10 @@ final class DeploymentClient {
     }
 
     /** Accepts a request that also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
-    PendingRequest submit(Object item, BatchGroup group, Optional<Duration> timeout) {
-        var request = new PendingRequest(item, group, Optional.empty(), tracer.current());
+    PendingRequest submit(Object item, BatchGroup group, Demands demands) {
+        var request = new PendingRequest(item, keys.narrow(group, demands), demands, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
-        accepted(request, group, timeout.orElse(facts.limits().timeout()));
+        accepted(request, group, demands.timeout().orElse(facts.limits().timeout()));
         return request;
     }
 
@@ -210,8 +214,9 @@ final class DeploymentClient {
         Optional<ScalingRule> scaling = facts.rules().scaling();
         if (scaling.isPresent()) load.measure(request.answer(), scaling.get(), hasReplicas);
         Shadow copies = shadow;
-        if (copies != null && ThreadLocalRandom.current().nextInt(100) < copies.percent) {
-            var _ = copies.client.submitHttp(request.itemForShadow(), group, Demands.NONE, request.span());
+        if (copies != null && request.ticket().isInShare(copies.percent, ThreadLocalRandom.current())) {
+            Demands sameKey = Demands.NONE.withKey(request.ticket().key());
+            var _ = copies.client.submitHttp(request.itemForShadow(), group, sameKey, request.span());
         }
     }
 
@@ -317,18 +322,20 @@ final class DeploymentClient {
     private void giveUp(String replica) {
         if (facts.limits().retries() == 0) return;
         for (ReplicaCall<PendingRequest> call : running.keySet()) {
-            if (call.group().key() instanceof CallKind.StreamedHttp) continue; // two calls must not write one answer
+            if (call.tickets().getFirst().request().item() instanceof Relay)
+                continue; // two calls must not write one answer
             if (!call.replica().equals(replica) || running.remove(call) == null) continue;
             lost(call, Dispatcher.Loss.MAY_HAVE_RUN, errors().silent(replica));
         }
     }
 
     private void perform(ReplicaCall<PendingRequest> call) {
-        ActorHandle<Replica> replica = handles.get(call.replica());
-        if (replica == null) {
+        ActorHandle<Replica> handle = handles.get(call.replica());
+        if (handle == null) {
             lost(call, Dispatcher.Loss.NOT_RUN, new DrainingException(call.replica()));
             return;
         }
+        ActorHandle<Replica> replica = KeyedReplica.of(handle, keys, call);
         var items = new ArrayList<Object>(call.tickets().size());
         for (Ticket<PendingRequest> ticket : call.tickets())
             items.add(ticket.request().item());

@@ -6,6 +6,7 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.routing.KeySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,12 +48,34 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         return with(o -> o.environment = Map.copyOf(all));
     }
 
+    DeploymentDraft withServer(Server server) {
+        for (RouteKey route : server.routes()) {
+            var _ = checked(route.path());
+        }
+        return with(o -> o.setServer(server));
+    }
+
+    Handle<Server.Running> deployServer(Serving serving) {
+        try {
+            return deploy(serving, options.server.orElseThrow().plan(options).factory());
+        } catch (ServeException failed) {
+            if (failed.code() != ServeException.Code.DEPLOYMENT_NOT_READY) throw failed;
+            throw Server.withHint(failed);
+        }
+    }
+
     String postKey(String path, Class<?> input) {
-        return RouteKey.post(checked(path), input).text();
+        return RouteKey.of("POST", checked(path), input).text();
     }
 
     String getKey(String path, Class<?> input) {
-        return RouteKey.get(checked(path), input).text();
+        return RouteKey.of("GET", checked(path), input).text();
+    }
+
+    String key(String methodAndPath, Class<?> input) {
+        RouteKey key = RouteKey.of(methodAndPath, input);
+        var _ = checked(key.path());
+        return key.text();
     }
 
     private String checked(String path) {
@@ -65,23 +88,39 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
 
     DeploymentDraft with(RouteDraft route) {
         var next = new ArrayList<>(routes);
-        if (next.stream().anyMatch(route::collidesWith)) {
-            throw new IllegalArgumentException("Deployment " + name + " already has a route " + route.key());
-        }
+        for (RouteDraft other : routes) if (route.collidesWith(other)) throw route.collision(name, other);
         next.add(route);
         return new DeploymentDraft(name, type, options, next);
     }
 
     /** Throws {@code IllegalArgumentException} if the options contradict each other. */
     void checkConsistent() {
+        if (options.server.isPresent()) Server.checkOptions(name, options);
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");
+        if (options.maxQueued == 0 && options.asyncTimeout.isPresent())
+            throw new IllegalArgumentException("Deployment " + name
+                    + ": maxQueued is 0, so no request could be submitted. Raise it, or leave out respondAsync");
+        if (options.objectsOfKeys.isPresent() && options.key.isEmpty() && !routes.isEmpty())
+            throw new IllegalArgumentException("Deployment " + name
+                    + " has an object for each key, but does not say where a request has its key. Add the option key");
+        options.key.filter(key -> key.part() == KeySource.Part.PATH).ifPresent(this::checkPathHas);
         if (options.maxQueued < options.batchMax && routes.stream().anyMatch(RouteDraft::batched)) {
             throw new IllegalArgumentException("Deployment " + name + ": maxQueued is " + options.maxQueued
                     + ", which is less than the batch size of " + options.batchMax
                     + ", so a batch could never fill. Raise maxQueued or lower the batch size.");
         }
+    }
+
+    /** The routes of a Python class are added after the first check. */
+    private void checkPathHas(KeySource key) {
+        if (!routes.isEmpty()
+                && routes.stream()
+                        .flatMap(route -> route.path(name).stream())
+                        .noneMatch(path -> path.key().template().names().contains(key.name())))
+            throw new IllegalArgumentException("Deployment " + name + " reads its key from the " + key
+                    + ", but no route has {" + key.name() + "}");
     }
 
     <A> Handle<A> deploy(Serving serving, ActorFactory<? extends A> factory) {
@@ -107,11 +146,19 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                 .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors, false));
     }
 
+    private Stream<Facts.Path> httpPaths() {
+        return Stream.concat(
+                routes.stream().flatMap(route -> route.path(name).stream()),
+                options.server.stream().flatMap(Server::paths));
+    }
+
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(options.choose(factory));
         for (RouteDraft route : routes) serving.check(route.body());
-        List<Facts.Path> paths =
-                routes.stream().flatMap(route -> route.path(name).stream()).toList();
+        Stream<Facts.Path> entries =
+                Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
+        List<Facts.Path> paths = Stream.concat(httpPaths(), entries)
+                .toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();
@@ -127,7 +174,9 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                     serving.read(name, options.files),
                     options.environment,
                     options.drainTimeout,
-                    options.model);
+                    options.model,
+                    options.objectsOfKeys,
+                    options.targetMetric);
             return serving.deploy(facts, blueprints, progress);
         }
     }

@@ -36,6 +36,8 @@ final class DeploymentReader {
         eachField("post", this::post);
         eachField("post-batched", this::postBatched);
         eachField("post-stream", this::postStream);
+        eachField("route", this::route);
+        eachField("route-stream", this::routeStream);
         options.put("inference", (d, name) -> d.inference(inference(name)::answer));
         options.put(
                 "inference-batched", (d, name) -> d.inferenceBatched(ModelSignature.none(), inference(name)::answer));
@@ -48,6 +50,8 @@ final class DeploymentReader {
                 "environment-secrets",
                 (d, field) ->
                         d.environmentSecret(field.key().text(), field.value().text()));
+        options.put("key", (d, value) -> d.key(key(value)));
+        options.put("object-per-key", (d, value) -> d.objectPerKey(value.whole()));
         options.put("replicas", (d, value) -> d.replicas(value.whole()));
         options.put("autoscale", (d, value) -> d.autoscale(autoscaling(value)));
         options.put("canary", (d, value) -> d.canary(value.whole()));
@@ -59,6 +63,7 @@ final class DeploymentReader {
         options.put("max-retries", (d, value) -> d.maxRetries(value.whole()));
         options.put("batch", (d, value) -> d.batch(value.whole()));
         options.put("timeout", (d, value) -> d.timeout(value.duration()));
+        options.put("respond-async", (d, value) -> d.respondAsync(value.duration()));
         options.put("drain-timeout", (d, value) -> d.drainTimeout(value.duration()));
         options.put("deploy-timeout", (d, value) -> d.deployTimeout(value.duration()));
     }
@@ -76,7 +81,7 @@ final class DeploymentReader {
 
     /** Replaces the keys for Java's classes and routes by keys that the caller reads. */
     DeploymentReader leaving(List<String> keys) {
-        options.keySet().removeIf(key -> key.matches("class|(get|post|inference).*"));
+        options.keySet().removeIf(key -> key.matches("class|route|route-stream|(get|post|inference).*"));
         for (String key : keys) options.put(key, (d, _) -> d);
         return this;
     }
@@ -100,11 +105,22 @@ final class DeploymentReader {
     }
 
     private Deployment<?> get(Deployment<?> deployment, YamlNode.Field route) {
-        NamedMethod named =
-                method(route.value(), "Output NAME(Input) or Output NAME()", method -> method.getParameterCount() <= 1);
-        Class<?>[] parameters = named.method().getParameterTypes();
-        Class<?> input = parameters.length == 0 ? NamedMethod.NoInput.class : parameters[0];
-        return deployment.get(route.key().text(), input, named::answer);
+        NamedMethod named = withOptionalInput(route.value());
+        return deployment.get(route.key().text(), named.input(), named::answer);
+    }
+
+    private Deployment<?> route(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = withOptionalInput(route.value());
+        return deployment.route(route.key().text(), named.input(), named::answer);
+    }
+
+    private Deployment<?> routeStream(Deployment<?> deployment, YamlNode.Field route) {
+        NamedMethod named = streaming(route.value());
+        return deployment.routeStream(route.key().text(), named.input(), named::stream);
+    }
+
+    private NamedMethod withOptionalInput(YamlNode name) {
+        return method(name, "Output NAME(Input) or Output NAME()", method -> method.getParameterCount() <= 1);
     }
 
     private Deployment<?> getStream(Deployment<?> deployment, YamlNode.Field route) {
@@ -173,9 +189,24 @@ final class DeploymentReader {
         return deployment;
     }
 
+    private static RequestKey key(YamlNode node) {
+        node.allow(List.of("header", "path", "query", "field"));
+        if (node.fields().size() != 1) throw node.mistake("name one place of the key, as in {header: X-Session}");
+        YamlNode.Field place = node.fields().getFirst();
+        String name = place.value().text();
+        return switch (place.key().text()) {
+            case "header" -> RequestKey.header(name);
+            case "path" -> RequestKey.path(name);
+            case "query" -> RequestKey.query(name);
+            default -> RequestKey.field(name);
+        };
+    }
+
     private static Autoscaling autoscaling(YamlNode node) {
-        node.allow(List.of("min", "max", "target-ongoing", "target-latency", "window", "down-after"));
+        node.allow(List.of("min", "max", "target-ongoing", "target-latency", "target-metric", "window", "down-after"));
         node.exclude("target-ongoing", "target-latency");
+        node.exclude("target-ongoing", "target-metric");
+        node.exclude("target-latency", "target-metric");
         Autoscaling scaling =
                 Autoscaling.between(node.get("min").whole(), node.get("max").whole());
         for (YamlNode.Field field : node.fields()) {
@@ -184,6 +215,7 @@ final class DeploymentReader {
             scaling = value.checked(() -> switch (field.key().text()) {
                 case "target-ongoing" -> before.targetOngoing(value.number());
                 case "target-latency" -> before.targetLatency(value.duration());
+                case "target-metric" -> before.targetMetric(value.number());
                 case "window" -> before.window(value.duration());
                 case "down-after" -> before.downAfter(value.duration());
                 default -> before;

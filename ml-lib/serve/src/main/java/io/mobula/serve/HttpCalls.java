@@ -4,31 +4,41 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.BatchGroup;
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.Failures;
+import io.mobula.serve.replica.Json;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
+import io.mobula.serve.routing.SubmittedRequest;
+import io.mobula.serve.server.ServerRequests;
 import io.mobula.serve.util.Errors;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
 record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private static final BatchGroup FORWARD = BatchGroup.single(new CallKind.Forwarded());
+    private static final BatchGroup DOCUMENT = BatchGroup.single(new CallKind.SingleHttp(OpenApiDocument.KEY));
     private static final BatchGroup INFER_GRPC = BatchGroup.single(new CallKind.GrpcInfer());
 
     @Override
@@ -71,23 +81,62 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         send(batchedOr(INFER_GRPC), call.body(), demands, call, exchange);
     }
 
+    @Override
+    public void describe(Request request, Exchange exchange) {
+        if (deployment.facts().keys().stream().anyMatch(key -> key.kind().isOfServer())) {
+            exchange.answer(
+                    Answer.error(404, "Only the server of " + name() + " knows its routes. Ask it for its document"));
+            return;
+        }
+        byte[] access = Json.write(new OpenApiDocument.Access(
+                deployment.facts().tokenHash().isPresent(),
+                deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
+        sendAsIs(
+                DOCUMENT,
+                new CallKind.HttpBody(access.length, access, exchange.writer()),
+                Demands.NONE,
+                request,
+                exchange);
+    }
+
     private BatchGroup batchedOr(BatchGroup single) {
         if (!deployment.facts().batchesInference()) return single;
         return deployment.batched(new CallKind.BatchedInfer(deployment.repeat()));
     }
 
     Catalog.Target route(Facts.Path route) {
-        RouteKey.Kind kind = route.key().kind();
+        RouteKey key = route.key();
+        RouteKey.Kind kind = key.kind();
+        if (kind.isOfServer())
+            return new Catalog.Target(this, key, (request, exchange) -> forward(key, Demands.NONE, request, exchange));
         return new Catalog.Target(
-                this, kind, (request, exchange) -> call(route, input(kind, request), request, exchange));
+                this, route.key(), (request, exchange) -> call(route, input(kind, request), request, exchange));
     }
 
-    private static byte[] input(RouteKey.Kind kind, Request request) {
+    @Override
+    public void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange) {
+        forward(RouteKey.OPENAI, Demands.NONE.withKey(beginning), request, exchange);
+    }
+
+    private void forward(RouteKey route, Demands demands, Request request, Exchange exchange) {
+        Duration timeout = deployment.facts().limits().timeout();
+        var requests = new ServerRequests(route, name -> !isOwnToken(name));
+        send(FORWARD, requests.relay(request, exchange, timeout), demands, request, exchange);
+    }
+
+    private byte[] input(RouteKey.Kind kind, Request request) {
         return switch (kind) {
             case JSON -> request.body();
             case MEDIA -> TypedBody.pack(request);
             case QUERY -> request.query().getBytes(StandardCharsets.ISO_8859_1);
+            case TYPED -> PackedRequest.pack(request, "content-type"::equals);
+            case WHOLE, SERVER, OPENAI -> PackedRequest.pack(request, name -> !isOwnToken(name));
         };
+    }
+
+    /** The deployment's token ends at the listener, so that no route can log it or pass it on. */
+    private boolean isOwnToken(String header) {
+        return header.equals("authorization") && deployment.facts().tokenHash().isPresent();
     }
 
     private void call(Facts.Path route, byte[] input, Request request, Exchange exchange) {
@@ -99,14 +148,61 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
             return;
         }
-        BatchGroup group = route.batched()
-                ? deployment.batched(new CallKind.BatchedHttp(path, deployment.repeat()))
-                : BatchGroup.single(new CallKind.SingleHttp(path));
         var body = new CallKind.HttpBody(input.length, input, exchange.writer());
-        send(group, body, Demands.NONE, request, exchange);
+        send(group(route), body, Demands.NONE, request, exchange);
     }
 
-    private void send(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
+    private BatchGroup group(Facts.Path route) {
+        return route.batched()
+                ? deployment.batched(new CallKind.BatchedHttp(route.path(), deployment.repeat()))
+                : BatchGroup.single(new CallKind.SingleHttp(route.path()));
+    }
+
+    @Override
+    public int maxQueued() {
+        return deployment.facts().limits().maxQueued();
+    }
+
+    @Override
+    public Duration timeout() {
+        return deployment.facts().limits().timeout();
+    }
+
+    @Override
+    public Optional<SubmittedRequest> submitted(RouteKey route, Request request) {
+        Facts facts = deployment.facts();
+        return facts.asyncTimeout()
+                .filter(_ -> facts.singleRoute(route.text()).isPresent())
+                .map(limit -> new SubmittedRequest(
+                        name(),
+                        route.text(),
+                        input(route.kind(), request),
+                        deployment.keys.addKey(Demands.NONE, request).key().map(RoutingKey::text),
+                        limit,
+                        facts.limits().retries() == 0));
+    }
+
+    /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
+    Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
+        var body = new CallKind.HttpBody(request.input().length, request.input(), ForkJoinPool.commonPool());
+        return deployment
+                .facts()
+                .singleRoute(request.route())
+                .map(route -> deployment.submit(body, group(route), demands));
+    }
+
+    private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
+        Demands demands;
+        try {
+            demands = group.equals(DOCUMENT) ? ofClient : deployment.keys.addKey(ofClient, http);
+        } catch (BadRequest wrongKey) {
+            exchange.answer(Failures.of(name(), wrongKey));
+            return;
+        }
+        sendAsIs(group, item, demands, http, exchange);
+    }
+
+    private void sendAsIs(BatchGroup group, Object item, Demands demands, Request http, Exchange exchange) {
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
         PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {
@@ -119,7 +215,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
                     deployment.cancel(request, new CancellationException("the client has closed the connection")));
     }
 
-    private Answer answer(@Nullable Object answer, @Nullable Throwable error) {
+    Answer answer(@Nullable Object answer, @Nullable Throwable error) {
         if (answer instanceof Answer given) return given;
         Answer failure = switch (error == null ? new IllegalStateException("no answer") : Errors.unwrapped(error)) {
             case TaskTimedOutException e -> Answer.error(504, e.detail());

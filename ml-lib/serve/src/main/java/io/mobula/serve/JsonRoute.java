@@ -10,6 +10,7 @@ import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.replica.Failures;
+import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.Results;
 import io.mobula.serve.replica.RouteInput;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A route as a replica runs it, with the user's object. It reads the body of a request, calls the user's code and returns the HTTP answer; exceptions become answers, too. */
-sealed interface JsonRoute {
+interface JsonRoute {
     /**
      * Answers a single request.
      *
@@ -52,7 +53,7 @@ sealed interface JsonRoute {
         @SuppressWarnings("unchecked") // the builder's types have checked it
         static Applied of(Route<?, ?, ?> body, Object user) {
             var typed = (Route<Object, Object, Object>) body;
-            return input -> typed.on(user, input);
+            return input -> typed.on(KeyedObjects.resolve(user), input);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import java.util.concurrent.CancellationException;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -10,14 +11,20 @@ import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openai.TokenFigures;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.DecodingMemory;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
 import io.mobula.serve.replica.JsonWarmUp;
+import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.LocalFiles;
+import io.mobula.serve.replica.Metrics;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.server.Forwarding;
+import io.mobula.serve.server.RunningServer;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
@@ -64,6 +71,7 @@ final class Replica implements AutoCloseable {
     private final AtomicBoolean finished = new AtomicBoolean();
     private final RunningCalls running = new RunningCalls();
     private final Optional<Duration> drainTimeout;
+    private final Optional<Double> targetMetric;
 
     /** Guards the fields below. */
     private final Object lock = new Object();
@@ -81,6 +89,7 @@ final class Replica implements AutoCloseable {
         this.id = id;
         this.node = RunningActor.node();
         this.drainTimeout = blueprints.drainTimeout();
+        this.targetMetric = blueprints.targetMetric();
         ClassLoader loader = programsClasses();
         if (!blueprints.routes().isEmpty()) JsonWarmUp.start();
         this.files = LocalFiles.use(blueprints.files());
@@ -90,13 +99,15 @@ final class Replica implements AutoCloseable {
                     files.paths(blueprints.files()),
                     ReplicaVariables.revealed(blueprints.environment(), Secret::read),
                     blueprints.maxOngoing());
-            this.user = context.run(blueprints.factory().body(loader));
+            this.user = UserObjects.create(blueprints, context, loader);
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);
                 if (spec instanceof RouteSpec.Streamed stream)
                     streams.put(spec.path(), JsonStream.of(stream.path(), stream.input(), body, user));
                 else routes.put(spec.path(), JsonRoute.of(spec, body.as(Route.class), user));
             }
+            routes.put(
+                    OpenApiDocument.KEY, new RouteDocument(blueprints.deployment(), blueprints.routes(), user, loader));
         } catch (Exception | Error e) {
             files.release();
             throw e;
@@ -161,7 +172,27 @@ final class Replica implements AutoCloseable {
                         return route.run(body, out);
                     }
                 });
-        failure.ifPresent(out::emit);
+        endStream(failure, out);
+    }
+
+    /** A stream is also cancelled when its replica is killed. If its call then succeeded, the client would take the answer for complete. */
+    private static void endStream(Optional<Answer> last, Emitter<Object> out) {
+        if (RunningActor.cancellation().getAsBoolean()) throw new CancellationException("The stream was cancelled");
+        last.ifPresent(out::emit);
+    }
+
+    /** Passes a request on to the server of this replica. See {@link RunningServer#forward}; the last element may be an {@link Answer}. */
+    void forward(Forwarding how, byte[] request, long socket, Emitter<Object> out) {
+        if (!(user instanceof RunningServer server)) {
+            out.emit(unknownRoute("for a server"));
+            return;
+        }
+        RunningServer.Ending ending = metered(RunningCalls.Kind.STREAM, 1, end -> end.hasFailed() ? 1 : 0, () -> server.forward(how, request, socket, out));
+        endStream(ending.last(), out);
+    }
+
+    boolean sendToSocket(long socket, byte[] bytes) {
+        return user instanceof RunningServer server && server.sendToSocket(socket, bytes);
     }
 
     /** Answers a batch of HTTP requests, with one answer for each body in the same order. */
@@ -204,7 +235,12 @@ final class Replica implements AutoCloseable {
     }
 
     <R extends @Nullable Object> R invoke(ActorCall<Object, R> call) {
-        return metered(1, _ -> 0, () -> call.on(user));
+        return metered(1, _ -> 0, () -> call.on(KeyedObjects.resolve(user)));
+    }
+
+    /** Runs a request on the object of its key. */
+    <R extends @Nullable Object> R withKey(String key, Callable<R> request) throws Exception {
+        return user instanceof KeyedObjects objects ? objects.withKey(key, request) : request.call();
     }
 
     /** Calls a method with a batch of items. Returns a result or a {@link Batches.Failure} for each item. */
@@ -216,7 +252,7 @@ final class Replica implements AutoCloseable {
                 results -> (int) results.stream()
                         .filter(Batches.Failure.class::isInstance)
                         .count(),
-                () -> new Batches(inputs -> typed.on(user, inputs), repeat).run(items));
+                () -> new Batches(inputs -> typed.on(KeyedObjects.resolve(user), inputs), repeat).run(items));
     }
 
     private <R extends @Nullable Object> R metered(int count, ToIntFunction<R> failures, Callable<R> work) {
@@ -296,10 +332,19 @@ final class Replica implements AutoCloseable {
         }
     }
 
+    /** See {@link Metrics#neededReplicas}. */
+    Optional<Double> neededReplicas() throws Exception {
+        return Metrics.neededReplicas(user, targetMetric);
+    }
+
     RequestCounts counts() {
         synchronized (lock) {
             return new RequestCounts(errors, durations.toPairs());
         }
+    }
+
+    Optional<TokenFigures> tokenFigures() {
+        return user instanceof RunningServer server ? server.tokenFigures() : Optional.empty();
     }
 
     /** Whether this process is about to end. This is not a field of the report, because a controller of an earlier release could not read a report with another field. */

@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,6 +39,9 @@ final class ReplicaMonitor {
         /** The replica has sent the durations of its requests. */
         record Counted(String replica, RequestCounts before, RequestCounts now) implements Finding {}
 
+        /** The metric of the replica needs this many replicas. */
+        record Measured(String replica, double neededReplicas) implements Finding {}
+
         /** The replica has died, or has failed its health check too often. */
         record Lost(String replica, Throwable error) implements Finding {}
     }
@@ -50,9 +54,17 @@ final class ReplicaMonitor {
     private long askedNanos = System.nanoTime();
     private int misses;
     private boolean over;
+    private Optional<TokenFigures> tokens = Optional.empty();
+
+    /** False while a question is open, and once the replica has said that it is no language model. */
+    private boolean asksForTokens = true;
+
     private Replica.@Nullable Report report;
     private @Nullable RequestCounts counts;
     private boolean counting;
+
+    /** False while a question is open, and once the replica has said that it has no metric. */
+    private boolean asksForMetric = true;
 
     /** Null until the replica drains. */
     private @Nullable Supplier<Optional<Duration>> streamLimit;
@@ -118,8 +130,10 @@ final class ReplicaMonitor {
         if (answer != null && answer.unhealthy().isEmpty()) {
             report = answer;
             misses = 0;
+            if (asksForTokens) askForTokens();
             if (counts == null) count();
             findings.accept(new Finding.Answered(id, processEnding));
+            if (asksForMetric && streamLimit == null) askForMetric();
             return;
         }
         Throwable why = error == null
@@ -129,10 +143,43 @@ final class ReplicaMonitor {
         if (why instanceof ActorDiedException || ++misses > MISSES_ALLOWED) findings.accept(new Finding.Lost(id, why));
     }
 
+    private void askForMetric() {
+        asksForMetric = false;
+        var _ = handle.withGroup(Starter.CONTROL)
+                .withTimeout(PATIENCE)
+                .call(Replica::neededReplicas)
+                .toCompletableFuture()
+                .whenCompleteAsync(
+                        (needed, error) -> {
+                            asksForMetric = error != null || needed.isPresent();
+                            if (error == null && !over)
+                                needed.ifPresent(replicas -> findings.accept(new Finding.Measured(id, replicas)));
+                        },
+                        loop);
+    }
+
     private void reportTraffic(ServeStatus.Traffic now) {
         ServeStatus.Traffic before = report == null ? ServeStatus.Traffic.NONE : report.traffic();
         if (now.requests() > before.requests())
             findings.accept(new Finding.Ran(id, now.requests() - before.requests(), now.errors() - before.errors()));
+    }
+
+    Optional<TokenFigures> tokens() {
+        return tokens;
+    }
+
+    /** A replica of an earlier release does not have this method, so only a language model is asked again after a failure. */
+    private void askForTokens() {
+        asksForTokens = false;
+        var _ = handle.withGroup(Starter.CONTROL)
+                .call(Replica::tokenFigures)
+                .toCompletableFuture()
+                .whenCompleteAsync(
+                        (figures, error) -> {
+                            if (error == null) tokens = figures;
+                            asksForTokens = tokens.isPresent();
+                        },
+                        loop);
     }
 
     /** Asks a replica that has started for its counts. The first answer is only the base for later ones. */

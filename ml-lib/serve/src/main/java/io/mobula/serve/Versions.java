@@ -9,7 +9,6 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +79,7 @@ final class Versions {
             Version there = byNumber.get(other.wanted().version());
             if (there == null || other.removing()) continue;
             if (other.name().equals(facts.name())) {
+                refuseOtherObjects(facts, there.facts());
                 if (facts.rules().split().isPresent())
                     servedFacts(other).ifPresent(served -> refuseMissingRoutes(facts, served));
                 if (there.facts().type().equals(facts.type()) || there.serve().equals(serve)) continue;
@@ -90,8 +90,8 @@ final class Versions {
                                 + " has this name. Remove it first, or choose another name.",
                         null);
             }
-            for (Facts.Path route : facts.routes()) {
-                if (!there.facts().paths().contains(route.key().path())) continue;
+            for (Facts.Path route : facts.httpRoutes()) {
+                if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,
                         "Deployment " + facts.name() + " cannot be deployed: its route "
@@ -103,6 +103,16 @@ final class Versions {
         }
     }
 
+    /** During an update, routers treat the replicas of both versions alike. */
+    private static void refuseOtherObjects(Facts next, Facts before) {
+        if (next.keyRule().objectPerKey() == before.keyRule().objectPerKey()) return;
+        throw new ServeException(
+                Code.DEPLOYMENT_NAME_TAKEN,
+                "Deployment " + next.name() + " cannot be updated: only one of the two versions has objectPerKey."
+                        + " Remove the deployment first, or choose another name.",
+                null);
+    }
+
     private static void refuseMissingRoutes(Facts candidate, Facts served) {
         for (RouteKey key : served.keys()) {
             String path = key.text();
@@ -110,7 +120,8 @@ final class Versions {
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "
-                            + path + " of the version that serves. Add the route, or deploy it as a plain update.",
+                            + (key.kind().isPacked() ? key.methodAndPath() : path)
+                            + " of the version that serves. Add the route, or deploy it as a plain update.",
                     null);
         }
     }
@@ -121,7 +132,7 @@ final class Versions {
                 .filter(other -> !other.name().equals(facts.name()))
                 .filter(other -> other.previous()
                         .flatMap(plan -> facts(plan.version()))
-                        .filter(previous -> !Collections.disjoint(previous.paths(), facts.paths()))
+                        .filter(previous -> facts.keys().stream().anyMatch(previous::claims))
                         .isPresent())
                 .map(DeploymentState::name)
                 .toList();

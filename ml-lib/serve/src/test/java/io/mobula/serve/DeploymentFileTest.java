@@ -48,6 +48,9 @@ class DeploymentFileTest {
                 rollback-on-errors: {share: 0.1, watch: 1h}
                 max-queued: 64
                 get: {/mark: mark}
+                route: {"PUT /names/{id}": one}
+                route-stream: {PUT /letters: letters}
+                respond-async: 1h
             """;
 
     public static final class Greeter {
@@ -117,16 +120,28 @@ class DeploymentFileTest {
                     printed.toString().startsWith("Deployed greeter, version 1.\nListener http://"), printed::toString);
             try (Serve serve = Serve.on(mobula)) {
                 var answers = new ArrayList<String>();
-                for (String asked : List.of("/one \"Al\"", "/many \"Al\"", "/letters \"Al\"", "/one \"\"")) {
-                    String[] parts = asked.split(" ", 2);
-                    HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve(parts[0]))
-                            .POST(HttpRequest.BodyPublishers.ofString(parts[1]))
+                for (String asked : List.of(
+                        "POST /one \"Al\"",
+                        "POST /many \"Al\"",
+                        "POST /letters \"Al\"",
+                        "POST /one \"\"",
+                        "PUT /names/1 \"B\"",
+                        "PUT /letters \"B\"")) {
+                    String[] parts = asked.split(" ", 3);
+                    HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve(parts[1]))
+                            .method(parts[0], HttpRequest.BodyPublishers.ofString(parts[2]))
                             .build();
                     answers.add(http.send(request, HttpResponse.BodyHandlers.ofString())
                             .body());
                 }
                 assertEquals(
-                        List.of("\"Hello Al!\"", "\"Hello Al!\"", "\"A\"\n\"l\"\n", "{\"error\":\"no name\"}"),
+                        List.of(
+                                "\"Hello Al!\"",
+                                "\"Hello Al!\"",
+                                "\"A\"\n\"l\"\n",
+                                "{\"error\":\"no name\"}",
+                                "\"Hello B!\"",
+                                "\"B\"\n"),
                         answers);
                 HttpRequest get =
                         HttpRequest.newBuilder(serve.uri().resolve("/mark")).build();
@@ -148,6 +163,12 @@ class DeploymentFileTest {
             max-queued: 64 | inference: infer   | 15:5: "inference" is given twice
             max-queued: 64 | replicas: 2        | 12:16: give either "replicas" or "autoscale"
             max-queued: 64 | canary: 100        | 15:13: canary is 100 percent
+            max-queued: 64 | key: {}            | 15:10: name one place of the key
+            max-queued: 64 | key: {header: a b} | 15:10: "a b" cannot be the name of a header
+            max-queued: 64 | key: {path: id}    | 4:3: Deployment greeter reads its key from the path parameter "id"
+            max-queued: 64 | object-per-key: 0  | 15:21: objectPerKey is 0
+            max-queued: 64 | object-per-key: 9  | 4:3: Deployment greeter has an object for each key
+            latency: 2m    | metric: 0          | 12:48: targetMetric is 0.0
             /one: one      | /one: two          | 6:18: io.mobula.serve.DeploymentFileTest$Greeter has no public method named two
             /one: one      | one: one           | 6:12: Route "one"
             /many: many    | /many: one         | 7:27: the method must have the form List<Output> one(List<Input>)

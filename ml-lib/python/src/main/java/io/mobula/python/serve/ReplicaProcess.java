@@ -2,41 +2,43 @@ package io.mobula.python.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.json.JsonRules;
 import io.mobula.python.PythonException;
-import io.mobula.python.PythonModel;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.serve.HealthCheck;
 import io.mobula.serve.Media;
+import io.mobula.serve.WebResponse;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.openapi.RouteSchema;
 import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.RawValue;
 
 /** The worker of one replica. If it dies, each request and the health check throw {@code WorkerLostException}, which ends the replica as lost. */
-final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, AutoCloseable {
-    private static final JsonRules RULES = JsonRules.ofRoutes();
-
+final class ReplicaProcess
+        implements PythonObject, HealthCheck, KeyLoader, ProcessOwner, RouteSchema.Source, AutoCloseable {
     /** How long a worker gets to end by itself after it has closed a connection, or its object. */
     private static final Duration END_LIMIT = Duration.ofSeconds(5);
 
     private final PythonWorker worker;
     private final Path socket;
     private final Map<?, ?> bodies;
+    private final Map<?, ?> schemas;
     private final boolean hasHealthCheck;
     private final Deque<RequestConnection> idle = new ConcurrentLinkedDeque<>();
 
@@ -52,6 +54,7 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         try {
             worker.keep("mobula._worker.replica:Replica", plan.target(), settings, socket.toString());
             bodies = worker.call(Map.class, ".bodies");
+            schemas = worker.call(Map.class, ".schemas");
             hasHealthCheck = worker.call(Boolean.class, ".has_health_check");
         } catch (InterruptedException | RuntimeException | Error e) {
             kill();
@@ -74,9 +77,20 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         }
     }
 
-    /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
-    String bodyOf(PythonRoute route) {
-        return String.valueOf(bodies.get(route.style() + " " + route.method()));
+    @Override
+    public Object load(String key) throws InterruptedException {
+        return KeyObject.load(this, key);
+    }
+
+    @Override
+    public Map<?, ?> bodies() {
+        return bodies;
+    }
+
+    @Override
+    public Optional<RouteSchema> schemaOf(RouteKey route) {
+        return Optional.ofNullable(schemas.get(route.methodAndPath()))
+                .map(schema -> RULES.mapper().convertValue(schema, RouteSchema.class));
     }
 
     /** The first piece of a request. */
@@ -84,12 +98,8 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         return Json.write(List.of(style, method, inputs));
     }
 
-    /**
-     * Runs a request. Each result is a {@link Media}, or JSON as a {@link RawValue}.
-     *
-     * @param elements gets the results of a stream, each before the worker computes the next
-     */
-    List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
+    @Override
+    public List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
         RequestConnection connection = idle.poll();
         try {
             if (connection == null) connection = new RequestConnection(socket);
@@ -125,9 +135,26 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
         var values = new ArrayList<Object>();
         for (int i = 1; i < answer.size(); i += 2) {
             String type = text(answer, i);
-            values.add(type.equals("JSON") ? new RawValue(text(answer, i + 1)) : new Media(type, answer.get(i + 1)));
+            if (type.startsWith("{"))
+                values.add(RULES.mapper().readValue(type, ResponseHead.class).with(answer.get(i + 1)));
+            else
+                values.add(
+                        type.equals("JSON") ? new RawValue(text(answer, i + 1)) : new Media(type, answer.get(i + 1)));
         }
         return values;
+    }
+
+    /**
+     * A {@code mobula.WebResponse} without its body.
+     *
+     * @param headers each has a name and a value
+     */
+    record ResponseHead(int status, List<List<String>> headers, boolean hasBody) {
+        WebResponse with(byte[] body) {
+            WebResponse response = WebResponse.of(status);
+            for (List<String> header : headers) response = response.header(header.getFirst(), header.getLast());
+            return hasBody ? response.bytes(body) : response;
+        }
     }
 
     /** Waits for the cause of the worker's end. A worker that lives on cannot be reached, so it is killed. */
@@ -141,17 +168,6 @@ final class ReplicaProcess implements PythonModel, HealthCheck, ProcessOwner, Au
             // A client may get this text. The replica's output has the place of the crash.
             return new WorkerLostException(lost.why().replaceFirst("(?s) in File \".*", ""));
         }
-    }
-
-    @Override
-    public <T> @Nullable T call(Class<T> result, String method, @Nullable Object... arguments)
-            throws InterruptedException {
-        Object value = results(List.of(head("CALL", method, Arrays.asList(arguments))), _ -> {})
-                .getFirst();
-        if (!(value instanceof RawValue json)) return result.cast(value);
-        @SuppressWarnings("unchecked") // a cast would refuse the box of a primitive type
-        T bound = (T) RULES.binder(result).read(json.rawValue().toString());
-        return bound;
     }
 
     @Override

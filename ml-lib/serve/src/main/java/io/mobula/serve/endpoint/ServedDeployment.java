@@ -1,10 +1,14 @@
 package io.mobula.serve.endpoint;
 
+import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
+import io.mobula.serve.routing.SubmittedRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,8 +25,15 @@ public interface ServedDeployment {
 
     ModelVersions versions();
 
-    /** All paths that take requests with {@code POST}. */
+    /** All paths without parameters that take requests with {@code POST}. */
     List<String> postPaths();
+
+    int maxQueued();
+
+    Duration timeout();
+
+    /** Prepares a request for a later call. Returns empty if the deployment takes no submitted requests, or if the route streams. Failure: {@code BadRequest} if it lacks its key. */
+    Optional<SubmittedRequest> submitted(RouteKey route, Request request);
 
     /** The answer for a request that lacks the token; empty if the request may pass. */
     Optional<Answer> refusal(Request request);
@@ -30,5 +41,11 @@ public interface ServedDeployment {
     /** @param headerBytes the length of the JSON at the start of the body */
     void infer(int headerBytes, Demands demands, Request request, Exchange exchange);
 
+    /** Answers with the OpenAPI document, which a replica writes. */
+    void describe(Request request, Exchange exchange);
+
     void inferGrpc(Demands demands, Request call, Exchange exchange);
+
+    /** Sends a request of OpenAI's API to the server of a replica. */
+    void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange);
 }

@@ -15,7 +15,6 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,8 @@ public final class TestRequests implements Exchange {
 
     private TestRequests() {}
 
-    public static CompletionStage<TestAnswer> send(Supplier<Catalog> catalogs, TestRequest test) {
+    public static CompletionStage<TestAnswer> send(
+            Supplier<Catalog> catalogs, SubmittedRequests submitted, TestRequest test) {
         long startNanos = System.nanoTime();
         var exchange = new TestRequests();
         if (catalogs.get()
@@ -41,7 +41,7 @@ public final class TestRequests implements Exchange {
             var headers = new DefaultHttpHeaders();
             if (BearerToken.isWellFormed(test.token())) headers.set("Authorization", "Bearer " + test.token());
             String path = RequestTarget.decoded(test.path());
-            new HttpEndpoints(catalogs)
+            new HttpEndpoints(catalogs, submitted)
                     .handle(new Request("POST", path, "", headers, test.body().getBytes(UTF_8)), exchange);
         } else exchange.answer(Answer.error(404, "Deployment " + test.deployment() + " has no route " + test.path()));
         // The runtime's reaction may block, which the thread that completes the answer must not.
@@ -62,7 +62,7 @@ public final class TestRequests implements Exchange {
 
     /** Collects the stream, and ends it when it is longer than a test shows. */
     @Override
-    public Chunks stream(String contentType) {
+    public Chunks stream(Answer head) {
         var collected = new ByteArrayOutputStream();
         return new Chunks() {
             @Override
@@ -74,7 +74,7 @@ public final class TestRequests implements Exchange {
 
             @Override
             public void end() {
-                answer(new Answer(200, contentType, List.of(), collected.toByteArray()));
+                answer(new Answer(head.status(), head.contentType(), head.headers(), collected.toByteArray()));
             }
 
             @Override

@@ -1,8 +1,10 @@
 package io.mobula.serve.http;
 
-import static io.netty.handler.codec.http.HttpHeaderNames.CACHE_CONTROL;
+import static io.netty.handler.codec.http.HttpHeaderNames.CONNECTION;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
+import static io.netty.handler.codec.http.HttpHeaderNames.UPGRADE;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,6 +13,7 @@ import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -30,7 +33,7 @@ final class ChunkedAnswer implements Chunks {
         BROKEN
     }
 
-    private final String contentType;
+    private final Answer start;
     private final OpenExchange exchange;
 
     /** Chunks that the event loop has not taken yet. Guarded by this object, like the next two fields. */
@@ -44,8 +47,8 @@ final class ChunkedAnswer implements Chunks {
 
     private boolean headWritten;
 
-    ChunkedAnswer(String contentType, OpenExchange exchange) {
-        this.contentType = contentType;
+    ChunkedAnswer(Answer start, OpenExchange exchange) {
+        this.start = start;
         this.exchange = exchange;
     }
 
@@ -103,11 +106,17 @@ final class ChunkedAnswer implements Chunks {
         }
         if (!headWritten) {
             headWritten = true;
-            last = !exchange.keepAlive || !exchange.takesChunks || draining;
-            var _ = context.write(head());
+            last = !exchange.keepAlive || !exchange.takesChunks || draining || exchange.headOnly;
+            var written = context.write(head());
+            // The end of the connection cancels the route, whose elements nobody would read.
+            if (exchange.headOnly) {
+                var _ = written.addListener(ChannelFutureListener.CLOSE);
+            }
+            if (isTunnel()) context.pipeline().remove(HttpServerCodec.class);
         }
         for (byte[] chunk : chunks) {
-            var _ = context.write(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))
+            ByteBuf bytes = Unpooled.wrappedBuffer(chunk);
+            var _ = context.write(isTunnel() ? bytes : new DefaultHttpContent(bytes))
                     .addListener(_ -> sent(chunk.length));
         }
         if (now == State.OPEN) return false;
@@ -118,10 +127,19 @@ final class ChunkedAnswer implements Chunks {
         return true;
     }
 
+    private boolean isTunnel() {
+        return start.status() == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+    }
+
     private HttpResponse head() {
-        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        head.headers().set(CONTENT_TYPE, contentType).set(CACHE_CONTROL, HttpHeaderValues.NO_CACHE);
-        HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
+        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(start.status()));
+        for (Answer.Header header : start.headers()) head.headers().add(header.name(), header.value());
+        if (isTunnel()) {
+            head.headers().set(CONNECTION, "Upgrade").set(UPGRADE, HttpHeaderValues.WEBSOCKET);
+            return head;
+        }
+        head.headers().set(CONTENT_TYPE, start.contentType());
+        if (!HttpUtil.isContentLengthSet(head)) HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
         HttpUtil.setKeepAlive(head, !last);
         return head;
     }

@@ -6,6 +6,8 @@ import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_LENGTH;
 import static io.netty.handler.codec.http.HttpHeaderNames.CONTENT_TYPE;
 
 import io.mobula.serve.http.HttpListener.Shared;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -26,6 +28,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +72,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private boolean flushWanted;
 
+    /** Gets all bytes of the client once the connection has become a WebSocket. */
+    private @Nullable Tunnel tunnel;
+
     Connection(Shared shared) {
         this.shared = shared;
     }
@@ -98,6 +104,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         try {
             if (message instanceof HttpRequest request) begin(request);
             if (message instanceof HttpContent content) more(content);
+            if (message instanceof ByteBuf bytes && tunnel != null) {
+                tunnel.arrived(ByteBufUtil.getBytes(bytes));
+                throttle();
+            }
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -224,10 +234,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void dispatch(HttpRequest request, OpenExchange exchange, byte[] whole) {
         RequestTarget target = RequestTarget.parse(request.uri()).orElseThrow();
-        String method = exchange.headOnly ? "GET" : request.method().name();
+        String method = request.method().name();
         try {
-            shared.handler()
-                    .handle(new Request(method, target.path(), target.query(), request.headers(), whole), exchange);
+            shared.handler().handle(new Request(method, target, Map.of(), request.headers(), whole), exchange);
         } catch (RuntimeException e) {
             LOG.error("The HTTP handler failed for {} {}", method, target.path(), e);
             exchange.answer(Answer.error(500, "Internal error"));
@@ -235,8 +244,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Stops reading from a client that has too many unanswered requests or does not read its answers, and resumes later. */
-    private void throttle() {
-        boolean read = open.size() < shared.limits().maxPipelined()
+    void throttle() {
+        boolean read = (tunnel == null ? open.size() < shared.limits().maxPipelined() : !tunnel.isFull())
                 && context().channel().isWritable();
         if (context().channel().config().isAutoRead() != read)
             context().channel().config().setAutoRead(read);
@@ -262,6 +271,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             ChunkedAnswer streamed = first.streamed;
             if (first.answer == null && streamed == null) break;
             wrote = true;
+            if (tunnel == null) tunnel = first.tunnel;
             if (streamed == null) write(first);
             else if (!streamed.writeTo(context(), shared.draining().get())) break;
             else if (head == null && !skipping) sinceNanos = System.nanoTime();
@@ -291,7 +301,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(answer.status()),
                 exchange.headOnly ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(answer.body()));
-        response.headers().set(CONTENT_LENGTH, answer.body().length);
+        // For HEAD and with status 304, the length would describe a body that the route has not given.
+        if (answer.body().length > 0 || !(exchange.headOnly || answer.status() == 304))
+            response.headers().set(CONTENT_LENGTH, answer.body().length);
         if (answer.body().length > 0) response.headers().set(CONTENT_TYPE, answer.contentType());
         for (Answer.Header header : answer.headers()) response.headers().add(header.name(), header.value());
         boolean last = !exchange.keepAlive || shared.draining().get();
@@ -357,6 +369,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext ctx) {
 
         dropBody();
+        if (tunnel != null) tunnel.closed();
         for (OpenExchange exchange : open) exchange.gone();
         open.clear();
         ctx.fireChannelInactive();
