@@ -11,14 +11,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Kills a node of a cluster on this machine with {@code kill -9}. */
-final class NodeKiller {
+public final class NodeKiller {
     private NodeKiller() {}
 
     /**
      * Kills a node that does not keep the control log, so that only its own work is lost: one of these, or another one
      * if none of them can be killed. Kills nothing if no node is given.
      */
-    static Optional<KilledNode> killOneOf(Path cluster, Collection<String> nodes) {
+    public static Optional<KilledNode> killOneOf(Path cluster, Collection<String> nodes) {
         if (nodes.isEmpty()) return Optional.empty();
         return killFirst(cluster, nodes::contains).or(() -> killFirst(cluster, _ -> true));
     }
@@ -37,7 +37,7 @@ final class NodeKiller {
     }
 
     /** The file in which a cluster's supervisor lists the process ids of its nodes. */
-    static Path supervisor(Path folder) {
+    public static Path supervisor(Path folder) {
         return folder.resolve("supervisor.json");
     }
 

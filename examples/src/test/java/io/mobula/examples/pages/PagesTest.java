@@ -60,7 +60,7 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tune.md, Valley.java", "workflows.md, Letters.java"})
+    @CsvSource({"tune.md, Valley.java", "workflows.md, Letters.java", "keys.md, Carts.java"})
     void theFirstProgramOfAPagePrintsWhatThePageShows(String name, String file, @TempDir Path folder) throws Exception {
         Page page = Page.read("docs/" + name);
         try (var terminal = Terminal.withTestClasses(folder)) {

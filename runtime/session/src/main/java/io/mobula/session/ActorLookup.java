@@ -38,6 +38,7 @@ public record ActorLookup(MobulaSession session) {
      * accepted.
      */
     public static boolean isA(Class<?> type, String actors) {
+        if (type == Object.class) return true; // its loader has no class of a program
         if (actors.equals(type.getName()) || actors.equals(Object.class.getName())) return true;
         try {
             return type.isAssignableFrom(Class.forName(actors, false, type.getClassLoader()));
