@@ -1,7 +1,7 @@
 package io.mobula.build;
 
-import java.time.DayOfWeek;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +15,15 @@ enum Part {
     NETWORKS,
     DRILLS,
     LIBRARIES,
+    PIPELINES,
+    PIPELINE_DRILLS,
     CONSOLE,
     MODELS,
     DELIVERY;
 
-    /** From Monday to Sunday. */
-    static final List<Part> BY_WEEKDAY = List.of(RUNTIME, NETWORKS, DRILLS, LIBRARIES, CONSOLE, MODELS, DELIVERY);
+    /** Each has one day. */
+    static final List<Part> IN_TURN =
+            List.of(NETWORKS, LIBRARIES, PIPELINES, CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY);
 
     static Part named(String name) {
         return Stream.of(values())
@@ -39,12 +42,12 @@ enum Part {
     }
 
     static Part at(Instant time) {
-        DayOfWeek day = time.atOffset(ZoneOffset.UTC).getDayOfWeek();
-        return BY_WEEKDAY.get(day.getValue() - 1);
+        return IN_TURN.get(
+                Math.floorMod(LocalDate.ofInstant(time, ZoneOffset.UTC).toEpochDay(), IN_TURN.size()));
     }
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -34,8 +34,16 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
                 stages.run(NETWORK_STAGE, () -> NetworkTests.run(checkout));
             }
             case LIBRARIES ->
-                tagged("slow tests of the libraries", "slow & !drill & !upgrade", BELOW_CONSOLE, "-Puntested-runtime");
-            case DRILLS -> tagged("drills", "drill", BELOW_CONSOLE, "-Dtests.models=true");
+                tagged(
+                        "slow tests of the libraries",
+                        "slow & !pipeline & !drill & !upgrade",
+                        BELOW_CONSOLE,
+                        "-Puntested-runtime");
+            case PIPELINES ->
+                tagged("slow tests of pipelines", "slow & pipeline & !drill", BELOW_CONSOLE, "-Puntested-runtime");
+            case DRILLS -> tagged("drills", "drill & !pipeline", BELOW_CONSOLE, "-Dtests.models=true");
+            case PIPELINE_DRILLS ->
+                tagged("drills of pipelines", "drill & pipeline", BELOW_CONSOLE, "-Puntested-runtime");
             case CONSOLE -> {
                 tagged("control API and examples", "slow | drill", "-Puntested-runtime,untested-libraries");
                 browser();

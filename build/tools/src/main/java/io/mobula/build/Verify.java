@@ -17,17 +17,20 @@ final class Verify {
                   --full      Also check the format, run Error Prone and the other linters, build the site, and run the simulations
                               and the tests with clusters and processes. Run it before a commit.
                   --long      Like --full, with the slow tests and longer searches. Run it after a change to how nodes talk or recover.
-                  --part      Run only one part of the slowest tests. Without a name, the weekday of the last commit chooses it:
+                  --part      Run only one part of the slowest tests. Without a name, the day of the last commit chooses it:
                                 runtime    killed nodes, TLS, and three control nodes
                                 networks   long searches for races, and --network
-                                libraries  killed runs, sweeps and deployments, and very large values
-                                drills     killed clusters, and searches for wrong results
+                                libraries  killed sweeps, training runs and deployments
+                                pipelines  killed workflows, tables, and very large values
+                                drills     killed clusters under tasks, sweeps and deployments
+                                pipeline-drills
+                                           killed clusters under workflows and triggers, and searches for wrong results
                                 console    the control API, backups, the demo, the guides, and --browser
                                 models     --models and --python
                                 delivery   --delivery, --clients, the chart on Kubernetes' API server, mobula site --java, and
                                            accounts for projects. As root, it makes two accounts, and removes them afterwards
                               The part upgrade moves clusters to a later release under load. It needs the history of this repository.
-                  --drills    Run the parts upgrade, drills and console.
+                  --drills    Run the parts upgrade, drills, pipeline-drills and console.
                   --all       Run --full with the larger sizes of --long, and then every part, also after a failure. Run it
                               before a release.
                   --continue  Continue after a stage that failed, and also test the modules that use one with a failed test.
@@ -73,7 +76,9 @@ final class Verify {
             case "" -> checks.unitTests();
             case "--full", "--long" -> checks.all(List.of());
             case "--part" -> slow.run(names.isEmpty() ? partOfCommit(checkout) : Part.named(names.getFirst()));
-            case "--drills" -> List.of(Part.UPGRADE, Part.DRILLS, Part.CONSOLE).forEach(slow::run);
+            case "--drills" ->
+                List.of(Part.UPGRADE, Part.DRILLS, Part.PIPELINE_DRILLS, Part.CONSOLE)
+                        .forEach(slow::run);
             case "--all" -> {
                 checks.all(List.of("-DexcludedGroups=slow")); // The parts run those, one at a time.
                 for (Part part : Part.values()) slow.run(part);
@@ -90,8 +95,7 @@ final class Verify {
 
     private static Part partOfCommit(Checkout checkout) {
         Part part = Part.ofLastCommit(checkout);
-        IO.println("The weekday of this commit chooses the part " + part + ". From Monday to Sunday, the parts are "
-                + Part.BY_WEEKDAY + ".");
+        IO.println("The day of this commit chooses the part " + part + ". The parts take turns: " + Part.IN_TURN + ".");
         return part;
     }
 }

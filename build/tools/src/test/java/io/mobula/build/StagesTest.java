@@ -71,8 +71,8 @@ class StagesTest {
     }
 
     @Test
-    void theWeekdayInUtcChoosesThePart() {
-        assertEquals(Part.DELIVERY, Part.at(Instant.parse("2027-01-03T23:59:59Z")));
-        assertEquals(Part.RUNTIME, Part.at(Instant.parse("2027-01-04T00:00:00Z")));
+    void theDayInUtcChoosesThePart() {
+        assertEquals(Part.DELIVERY, Part.at(Instant.parse("2027-01-07T23:59:59Z")));
+        assertEquals(Part.NETWORKS, Part.at(Instant.parse("2027-01-08T00:00:00Z")));
     }
 }

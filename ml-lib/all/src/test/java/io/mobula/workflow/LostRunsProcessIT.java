@@ -41,6 +41,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 @EnabledOnOs({OS.LINUX, OS.MAC})
 @Timeout(300)
+@Tag("pipeline")
 class LostRunsProcessIT {
     record Point(@Choice({1, 2}) int x) {}
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
+@Tag("pipeline")
 class SecretsProcessIT {
     private static final String PATIENT = "control.node-timeout=20s";
 

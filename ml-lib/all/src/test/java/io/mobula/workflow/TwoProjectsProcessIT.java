@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two projects use the same files and code on one cluster. */
 @Tag("drill")
 @Tag("slow")
+@Tag("pipeline")
 class TwoProjectsProcessIT {
     private static final String PATIENT = "control.node-timeout=20s";
     private static final List<String> PROJECTS = List.of("sales", "default");

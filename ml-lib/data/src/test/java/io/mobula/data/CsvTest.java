@@ -25,6 +25,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("pipeline")
 class CsvTest extends FormatFixture {
     private String read(String text, Csv options) {
         return text(DataTable.csv(save("in.csv", text), options));

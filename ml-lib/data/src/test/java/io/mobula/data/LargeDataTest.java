@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Operators on ten times as much data as a task has memory. Half of all rows have the key 0. */
 @Timeout(600)
 @Tag("slow")
+@Tag("pipeline")
 class LargeDataTest extends TableFixture {
     private static final Bytes MEMORY = Bytes.mebi(32);
     private static final int TEXT_BYTES = 320;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of the main behaviour of tables on a cluster of processes, in place of their embedded node. */
 @Tag("slow")
+@Tag("pipeline")
 class TableContractProcessIT {
     private static TestCluster cluster;
     private static Mobula session;

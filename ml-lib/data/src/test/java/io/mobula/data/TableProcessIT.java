@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("drill")
 @Timeout(600)
 @Tag("slow")
+@Tag("pipeline")
 class TableProcessIT extends TableFixture {
     private static final String VICTIM = "node-2";
     private static final int ROWS = 60_000;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Only the nodes know the server and its keys, and only the registered workflow has the module. */
 @Tag("slow")
 @Timeout(600)
+@Tag("pipeline")
 class RefreshWithoutModuleProcessIT {
     private static final String WITH_MODULE = ".*(duckdb|arrow|ml-lib.data).*";
     private static final String WITHOUT_MODULE = ".*(duckdb|arrow|ml-lib.data|ml-lib.s3).*";

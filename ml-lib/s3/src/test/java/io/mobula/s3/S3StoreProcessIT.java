@@ -56,6 +56,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** The contract against a real server. Every client has a loopback endpoint, a region and fixed credentials. */
+@Tag("pipeline")
 public class S3StoreProcessIT extends ArtifactStoreContract {
     private static final String BUCKET = "artifacts";
     private static final String REGION = "us-east-1";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 /** Notifications that a control node sends. */
 @Tag("slow")
 @Timeout(300)
+@Tag("pipeline")
 class NotificationsProcessIT {
     private static final Signal<Boolean> APPROVE = Signal.of("approve", Boolean.class);
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 @Tag("slow")
 @Tag("drill")
+@Tag("pipeline")
 class TriggerKillsProcessIT {
     private static final long PERIOD_MILLIS = 2_000;
     private static final List<String> THREE_CONTROL_NODES = List.of("--control", "3");

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests triggers on a cluster of processes, where the server of the control API runs them. */
 @Tag("slow")
+@Tag("pipeline")
 class TriggersContractProcessIT extends TriggersContract {
     private static TestCluster cluster;
     private static Mobula session;

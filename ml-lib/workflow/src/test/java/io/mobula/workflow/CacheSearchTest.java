@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs each program of {@link CacheCorpus}, then with code that its step does not use, then with an edit that changes
  * its result. Each run has new classes. The seed chooses the numbers, the route to the code, and a jar or a folder.
  */
+@Tag("pipeline")
 class CacheSearchTest {
     private static final long SEED = Long.getLong("tests.seed", 1);
 

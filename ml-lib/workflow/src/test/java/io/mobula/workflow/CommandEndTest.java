@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The processes, the output and the files of a command that ends. */
+@Tag("pipeline")
 class CommandEndTest {
     private static final String ORPHAN = "(sleep 600 >/dev/null & echo $! >>\"$0/trace\"); ";
 

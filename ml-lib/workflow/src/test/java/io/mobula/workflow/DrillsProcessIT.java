@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kills and stops parts of a cluster under live runs. Each test prints the cost of its fault. */
 @Tag("slow")
 @Tag("drill")
+@Tag("pipeline")
 class DrillsProcessIT {
     private static final int NODES = 4;
     private static final int MANY_RUNS = 10_000;

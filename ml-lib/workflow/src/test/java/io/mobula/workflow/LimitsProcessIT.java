@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Very large input, full disks and a lost decider. */
 @Tag("slow")
+@Tag("pipeline")
 class LimitsProcessIT {
     private static final Signal<Integer> NUMBER = Signal.of("number", Integer.class);
     private static final int LARGE_BYTES = 100_000;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dtests.seed} sets the first seed.
  */
+@Tag("pipeline")
 class ReplaySearchTest {
     private static final int LIVES = 3;
     private static final int AT_ONCE = 8;

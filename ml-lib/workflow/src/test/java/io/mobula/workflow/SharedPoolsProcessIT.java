@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A pool that two builds of a program use on one cluster. */
 @Tag("slow")
+@Tag("pipeline")
 class SharedPoolsProcessIT {
     private static final Signal<String> ANSWER = Signal.of("answer", String.class);
 

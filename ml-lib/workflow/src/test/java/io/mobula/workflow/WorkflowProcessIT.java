@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Workflows on a cluster of processes, some of which are killed. */
+@Tag("pipeline")
 class WorkflowProcessIT extends WorkflowContract {
     private static final int NODES = 2;
     private static TestCluster cluster;

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The large sizes of {@link ValuesSearchTest}, in a JVM with a small heap and the locale C. */
+@Tag("pipeline")
 class LargeValuesProcessIT extends FileTests {
     private static final String SECRET = "canary-5432";
     private static final String TEXT = "Zürich 😀 'x'";

@@ -47,6 +47,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Sends generated values along generated chains of steps, with secrets set, and expects them unchanged. A longer search:
  * {@code -Dtests.values.seeds=500 -Dtests.values.first=1000}.
  */
+@Tag("pipeline")
 class ValuesSearchTest extends FileTests {
     private static final long FIRST = Long.getLong("tests.values.first", 0);
     private static final long SEEDS = Long.getLong("tests.values.seeds", 20);
