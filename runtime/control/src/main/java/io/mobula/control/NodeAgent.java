@@ -339,8 +339,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
     /** Sends the requests that were not sent yet. Does nothing until the node is registered. */
     private void sendFresh() {
         if (phase instanceof Phase.Alive || phase instanceof Phase.Leaving)
-            pending.fresh(known.view().nodes().size(), setup.nanos().getAsLong())
-                    .forEach(this::send);
+            pending.fresh(setup.nanos().getAsLong()).forEach(this::send);
     }
 
     private void send(PendingRequests.Pending one) {

@@ -29,12 +29,10 @@ final class PendingRequests {
     /** The same for requests to the directory. */
     static final int DIRECTORY_LIMIT = 50_000;
 
-    /** The windows of all nodes together, unless that leaves each less than {@link #MIN_WINDOW}. */
-    private static final int CLUSTER_WINDOW = 4_096;
-
+    /** The window at the start of a burst of requests, and while the leader is slow. */
     static final int MIN_WINDOW = 128;
 
-    /** A larger window lets more requests share a log entry. */
+    /** The window grows to this size while the leader answers promptly, so that more requests share a log entry. */
     static final int MAX_WINDOW = 1_024;
 
     /** Requests above this size count as long. */
@@ -54,6 +52,8 @@ final class PendingRequests {
 
     /** Requests to the directory that wait for room in the window. */
     private final ArrayDeque<Pending> held = new ArrayDeque<>();
+
+    private int window = MIN_WINDOW;
 
     /** Pending requests to the directory. */
     private int directed;
@@ -97,14 +97,18 @@ final class PendingRequests {
     /** Removes an answered request; empty if it had expired or was answered before. */
     Optional<Pending> answered(UUID request) {
         Pending one = pending.remove(request);
-        if (one != null) forget(one);
-        return Optional.ofNullable(one);
+        if (one == null) return Optional.empty();
+        Attempt last = sent.get(request);
+        if (isDirected(one) && last != null && last.repeats() == 0 && !held.isEmpty())
+            window = Math.min(window + 1, MAX_WINDOW);
+        forget(one);
+        return Optional.of(one);
     }
 
     private void forget(Pending one) {
         boolean wasSent = sent.remove(one.request()) != null;
         if (!isDirected(one)) return;
-        directed--;
+        if (--directed == 0) window = MIN_WINDOW;
         if (wasSent) countSent(one, -1);
     }
 
@@ -120,15 +124,10 @@ final class PendingRequests {
                         || DirectoryRequestQueue.bytes(request) > SHORT_BYTES);
     }
 
-    /**
-     * Returns the requests that were not sent yet, as far as the window allows, and records them as sent.
-     *
-     * @param nodes the number of nodes in the cluster, which all send to one leader
-     */
-    List<Pending> fresh(int nodes, long nowNanos) {
+    /** Returns the requests that were not sent yet, as far as the window allows, and records them as sent. */
+    List<Pending> fresh(long nowNanos) {
         var fresh = new ArrayList<Pending>(prompt);
         prompt.clear();
-        int window = Math.clamp(CLUSTER_WINDOW / Math.max(1, nodes), MIN_WINDOW, MAX_WINDOW);
         while (directedSent < window && !held.isEmpty()) {
             if (longSent >= MIN_WINDOW && isLong(held.element())) break;
             Pending one = held.remove();
@@ -146,11 +145,16 @@ final class PendingRequests {
      */
     List<Pending> unanswered(long firstWaitNanos, long nowNanos) {
         var again = new ArrayList<Pending>();
+        int directedAgain = 0;
         for (Pending one : pending.values()) {
             Attempt last = sent.get(one.request());
             if (last == null
                     || nowNanos - last.atNanos() < firstWaitNanos << Math.min(last.repeats() / 2, MOST_DOUBLINGS))
                 continue;
+            if (isDirected(one)) {
+                window = MIN_WINDOW;
+                if (++directedAgain > MIN_WINDOW) continue; // a later heartbeat repeats it
+            }
             sent.put(one.request(), new Attempt(nowNanos, last.repeats() + 1));
             again.add(one);
         }
@@ -159,6 +163,7 @@ final class PendingRequests {
 
     /** Returns all requests that were sent, to repeat them to a new leader, and records them as sent again. */
     List<Pending> all(long nowNanos) {
+        window = MIN_WINDOW;
         sent.replaceAll((_, _) -> new Attempt(nowNanos, 0));
         return pending.values().stream()
                 .filter(one -> sent.containsKey(one.request()))

@@ -14,8 +14,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PendingRequestsTest {
-    private static final int MANY_NODES = 100;
-
     private final PendingRequests pending = new PendingRequests("127.0.0.1:1");
 
     private static PendingRequests.Pending request(int number, ToLeader.Ask ask) {
@@ -35,22 +33,19 @@ class PendingRequestsTest {
     @Test
     void directoryRequestsAreLimitedAndDoNotDelayOtherRequests() {
         IntStream.range(0, PendingRequests.MIN_WINDOW + 2).forEach(number -> pending.add(directed(number)));
-        assertEquals(PendingRequests.MIN_WINDOW, pending.fresh(MANY_NODES, 0).size());
+        assertEquals(PendingRequests.MIN_WINDOW, pending.fresh(0).size());
         pending.add(request(1_000, new ToLeader.Ask.FindJob(ProcessId.driver(1))));
-        assertEquals(List.of(1_000L), numbers(pending.fresh(MANY_NODES, 0)));
+        assertEquals(List.of(1_000L), numbers(pending.fresh(0)));
 
         pending.answered(new UUID(0, 5));
-        assertEquals(
-                List.of((long) PendingRequests.MIN_WINDOW),
-                numbers(pending.fresh(MANY_NODES, 0)),
-                "in the order they came");
-        assertEquals(List.of(), pending.fresh(MANY_NODES, 0));
+        assertEquals(List.of(128L, 129L), numbers(pending.fresh(0)), "in the order they came");
+        assertEquals(List.of(), pending.fresh(0));
     }
 
     @Test
     void repeatsUnansweredRequests() {
         pending.add(directed(1));
-        pending.fresh(MANY_NODES, 0);
+        pending.fresh(0);
         assertEquals(List.of(), pending.unanswered(100, 99));
         assertEquals(List.of(1L), numbers(pending.unanswered(100, 100)));
         assertEquals(List.of(), pending.unanswered(100, 199));
@@ -61,7 +56,7 @@ class PendingRequestsTest {
     @Test
     void repetitionsBecomeRarerUntilThereIsANewLeader() {
         pending.add(directed(1));
-        pending.fresh(MANY_NODES, 0);
+        pending.fresh(0);
         assertEquals(
                 List.of(1, 2, 4, 6, 10, 14, 22, 30, 38),
                 IntStream.rangeClosed(1, 40)
@@ -75,28 +70,37 @@ class PendingRequestsTest {
     @Test
     void anExpiredRequestMakesRoomInTheWindow() {
         IntStream.range(0, PendingRequests.MIN_WINDOW).forEach(number -> pending.add(directed(number)));
-        pending.fresh(MANY_NODES, 0);
+        pending.fresh(0);
         var late = directed(1_000);
         pending.add(late);
         pending.expire(1_000);
         assertTrue(late.answer().isCompletedExceptionally());
         pending.add(directed(1_001));
-        assertEquals(List.of(1_001L), numbers(pending.fresh(MANY_NODES, 1_000)));
+        assertEquals(List.of(1_001L), numbers(pending.fresh(1_000)));
     }
 
     @Test
-    void aNodeOfASmallClusterHasALargerWindow() {
-        IntStream.range(0, 2 * PendingRequests.MAX_WINDOW).forEach(number -> pending.add(directed(number)));
-        assertEquals(PendingRequests.MAX_WINDOW, pending.fresh(1, 0).size());
+    void theWindowGrowsWithPromptAnswersAndShrinksAtTheFirstRepetition() {
+        IntStream.range(0, 10_000).forEach(number -> pending.add(directed(number)));
+        for (int expected : List.of(128, 256, 512, 1_024)) {
+            List<PendingRequests.Pending> sent = pending.fresh(0);
+            assertEquals(expected, sent.size());
+            sent.forEach(one -> pending.answered(one.request()));
+        }
+        assertEquals(PendingRequests.MAX_WINDOW, pending.fresh(0).size());
+
+        assertEquals(PendingRequests.MIN_WINDOW, pending.unanswered(100, 100).size());
+        pending.unanswered(100, 100).forEach(one -> pending.answered(one.request()));
+        assertEquals(List.of(), pending.fresh(100));
     }
 
     @Test
     void requestsWithLongAnswersKeepTheSmallWindow() {
         var fetch = new ToLeader.Ask.AskDirectory(new DirectoryRequest.FetchCreation(new ActorId(1, 1), 1));
         IntStream.range(0, PendingRequests.MAX_WINDOW).forEach(number -> pending.add(request(number, fetch)));
-        assertEquals(PendingRequests.MIN_WINDOW, pending.fresh(1, 0).size());
+        assertEquals(PendingRequests.MIN_WINDOW, pending.fresh(0).size());
         pending.answered(new UUID(0, 5));
-        assertEquals(1, pending.fresh(1, 0).size());
+        assertEquals(1, pending.fresh(0).size());
     }
 
     @Test
@@ -107,7 +111,7 @@ class PendingRequestsTest {
 
         var death = new ToLeader.Ask.EndDriver(ProcessId.driver(1), Cause.SESSION_LOST, "it is silent");
         assertTrue(pending.add(request(-1, death)));
-        assertEquals(death, pending.fresh(1, 0).getFirst().ask());
+        assertEquals(death, pending.fresh(0).getFirst().ask());
         pending.answered(new UUID(0, 0));
         assertTrue(pending.add(directed(count)));
     }

@@ -43,7 +43,7 @@ public final class ActorCalls {
                 CalledActor actor = actor(record.id());
                 if (!actor.learn(record)) return;
                 if (!(record.state() instanceof ActorRecord.Placed)) starting.remove(actor.id);
-                else if (starting.add(actor.id) && starting.size() > FEW_STARTING) actor.awaitStart(out);
+                else if (starting.add(actor.id) && isAmongManyStarting(actor)) actor.awaitStart(out);
                 settle(actor);
             }
             case CallEvent.Forgotten(ActorId id) -> {
@@ -70,7 +70,9 @@ public final class ActorCalls {
             }
             case CallEvent.Bounced(OwnedTask task) -> {
                 CalledActor actor = actor(lane(task).actor());
-                actor.bounced(lane(actor, task), out);
+                if (!actor.bounced(lane(actor, task))) return;
+                if (isAmongManyStarting(actor)) out.recheckAfterStart(actor.id);
+                else out.recheckLater(actor.id, actor.bounces());
             }
             case CallEvent.LifeEnded(OwnedTask task) -> {
                 CalledActor actor = actor(lane(task).actor());
@@ -85,6 +87,10 @@ public final class ActorCalls {
                 settle(actor);
             }
         }
+    }
+
+    private boolean isAmongManyStarting(CalledActor actor) {
+        return starting.size() > FEW_STARTING && starting.contains(actor.id);
     }
 
     private static Shape.ActorLane lane(OwnedTask task) {

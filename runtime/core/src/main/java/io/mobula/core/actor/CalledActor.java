@@ -63,13 +63,17 @@ final class CalledActor {
         forgotten = true;
     }
 
-    /** Handles a refused call. Refusals from an earlier location are ignored. */
-    void bounced(CallLane lane, CallEffects out) {
+    /** Handles a refused call, and returns whether a pause begins. Refusals from an earlier location are ignored. */
+    boolean bounced(CallLane lane) {
         Binding present = target;
-        if (doubted || present == null || !lane.isBoundTo(present)) return;
+        if (doubted || present == null || !lane.isBoundTo(present)) return false;
         doubted = true;
         bounces++;
-        out.recheckLater(id, bounces);
+        return true;
+    }
+
+    int bounces() {
+        return bounces;
     }
 
     /** Holds back the waiting calls, which would probably bounce, until the actor has started or a pause is over. */

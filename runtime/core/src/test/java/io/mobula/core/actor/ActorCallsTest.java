@@ -354,6 +354,8 @@ class ActorCallsTest {
         orders.clear();
         calls.handle(new CallEvent.RecheckDue(ACTOR));
         expect("bind reads 4 life 1 at node-1.1", "assign 1 to node-1.1");
+        bounced(1);
+        expect("recheck after start");
     }
 
     @Test
