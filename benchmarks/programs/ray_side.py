@@ -80,7 +80,7 @@ def actors():
             return self.value
 
     count, names = 20, 5  # each actor is a process
-    for name in "actor starts, new program", None, None, "actor starts, warm":
+    for name in "actor starts, cold", None, None, "actor starts, warm":
         time.sleep(2)  # lets processes finish starting or ending
         start = time.perf_counter()
         started = [Numbered.remote(i) for i in range(count)]

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** Measures how fast actors start on a new node: many at once, and one after the other by name. */
 final class ActorStarts {
-    static final String FIRST = "actor starts, new program";
+    static final String FIRST = "actor starts, cold";
     static final String WARM = "actor starts, warm";
     static final String NAMED = "actor starts by name";
 

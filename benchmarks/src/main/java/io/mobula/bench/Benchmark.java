@@ -57,7 +57,7 @@ record Benchmark(String name, Unit unit, String description) {
             rate("placement group create/removal", "group of one bundle, 100 at once"));
 
     static final List<Benchmark> ACTOR_STARTS = List.of(
-            rate(ActorStarts.FIRST, "actor started and called, 10,000 at once (Ray: 20)"),
+            rate(ActorStarts.FIRST, "actor started and called, 10,000 at once in a new program (Ray: 20)"),
             rate(ActorStarts.WARM, "the same in the program's fourth round"),
             new Benchmark(
                     ActorStarts.NAMED, Unit.MILLISECONDS, "`getOrStart` of a new name and a call, one at a time"));
