@@ -65,7 +65,9 @@ public final class ActorCalls {
             }
             case CallEvent.Bounced(OwnedTask task) -> {
                 CalledActor actor = actor(lane(task).actor());
-                actor.bounced(lane(actor, task), out);
+                if (!actor.bounced(lane(actor, task))) return;
+                if (isAmongManyStarting(actor)) out.recheckAfterStart(actor.id);
+                else out.recheckLater(actor.id, actor.bounces());
             }
             case CallEvent.LifeEnded(OwnedTask task) -> {
                 CalledActor actor = actor(lane(task).actor());
@@ -85,8 +87,12 @@ public final class ActorCalls {
     private void learn(CalledActor actor, ActorRecord record) {
         if (!actor.learn(record)) return;
         if (!(record.state() instanceof ActorRecord.Placed)) starting.remove(actor.id);
-        else if (starting.add(actor.id) && starting.size() > FEW_STARTING) actor.awaitStart(out);
+        else if (starting.add(actor.id) && isAmongManyStarting(actor)) actor.awaitStart(out);
         settle(actor);
+    }
+
+    private boolean isAmongManyStarting(CalledActor actor) {
+        return starting.size() > FEW_STARTING && starting.contains(actor.id);
     }
 
     private static Shape.ActorLane lane(OwnedTask task) {
