@@ -15,6 +15,7 @@ import io.mobula.process.OutgoingCalls;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ public final class ActorRoute {
     private final ActorSpec spec;
 
     private final List<Lane> lanes;
+    private final AtomicLong hops = new AtomicLong();
 
     /** Call {@link #follow} before the first call. */
     public ActorRoute(LocalProcess process, ActorSpec first, String name) {
@@ -69,8 +71,9 @@ public final class ActorRoute {
      * @param whenDead must see to it that this method or {@link #end} is called, and must not block
      */
     public void follow(ActorRecord actor, Runnable whenDead) {
+        long hop = hops.incrementAndGet();
         Consumer<ActorRecord> route = record -> {
-            if (!record.isDead()) process.core().calls().accept(new CallEvent.Routed(spec.id(), record));
+            if (!record.isDead()) process.core().calls().accept(new CallEvent.Routed(spec.id(), hop, record));
         };
         route.accept(actor);
         watch(process, actor, route, whenDead);

@@ -32,7 +32,10 @@ public final class ActorCalls {
     public void handle(CallEvent event) {
         switch (event) {
             case CallEvent.Learned(ActorRecord record) -> learn(actor(record.id()), record);
-            case CallEvent.Routed(ActorId route, ActorRecord record) -> learn(actor(route), record);
+            case CallEvent.Routed(ActorId route, long hop, ActorRecord record) -> {
+                CalledActor actor = actor(route);
+                if (actor.goOn(hop)) learn(actor, record);
+            }
             case CallEvent.Forgotten(ActorId id) -> {
                 CalledActor actor = actor(id);
                 actor.forget();

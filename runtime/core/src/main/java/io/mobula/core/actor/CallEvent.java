@@ -12,8 +12,12 @@ public sealed interface CallEvent {
     /** The directory has sent the state of an actor. Older states than the known one are ignored. */
     record Learned(ActorRecord actor) implements CallEvent {}
 
-    /** The calls to a route now go to this actor (CALL-8). Older states than the known one are ignored. */
-    record Routed(ActorId route, ActorRecord actor) implements CallEvent {}
+    /**
+     * The calls to a route now go to this actor (CALL-8). Earlier hops and older states than the known one are ignored.
+     *
+     * @param hop grows with each successor. Versions cannot tell, because an actor may change after its successor has started
+     */
+    record Routed(ActorId route, long hop, ActorRecord actor) implements CallEvent {}
 
     /** The directory does not know the actor, or has deleted its record. */
     record Forgotten(ActorId actor) implements CallEvent {}

@@ -30,6 +30,9 @@ final class CalledActor {
     /** The last life whose host has reported its end, which the directory may not know yet. */
     private @Nullable Binding ended;
 
+    /** Of a route, the hop that {@link #known} belongs to. */
+    private long hop;
+
     private int bounces;
     private boolean asked;
 
@@ -51,6 +54,14 @@ final class CalledActor {
         forgotten = false;
         target = target();
         doubted = false;
+        return true;
+    }
+
+    /** Makes a route forget the actors before this hop. Returns false if the route has ended, or is past the hop. */
+    boolean goOn(long to) {
+        if (to < hop || isOver()) return false;
+        if (to > hop) known = null;
+        hop = to;
         return true;
     }
 

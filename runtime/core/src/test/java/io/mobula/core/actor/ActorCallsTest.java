@@ -129,6 +129,13 @@ class ActorCallsTest {
         calls.handle(new CallEvent.Learned(record(++version, epoch, state)));
     }
 
+    /** Uses {@link #ACTOR} as a route, with another actor for each hop. */
+    private void routed(long hop, long version, int epoch, ProcessId host) {
+        var alive = new ActorRecord.Alive(host);
+        ActorSpec spec = record(version, epoch, alive).spec().as(new ActorId(2, hop), "");
+        calls.handle(new CallEvent.Routed(ACTOR, hop, new ActorRecord(spec, version, epoch, alive)));
+    }
+
     private static ActorRecord record(long version, int epoch, ActorRecord.State state) {
         var policy = new ActorSpec.Policy(3, 0, Integer.MAX_VALUE, false, 0);
         var lanes = List.of(new ActorSpec.Lane("", 1), new ActorSpec.Lane("reads", 2));
@@ -292,6 +299,62 @@ class ActorCallsTest {
         calls.handle(new CallEvent.Learned(old));
         queued(1);
         expect("bind reads 4 life 2 at node-2.1", "assign 1 to node-2.1");
+    }
+
+    @Test
+    void theCallsOfARouteGoToTheSuccessorInOrderWhenAllHaveReturned() {
+        routed(1, 1, 3, ONE);
+        queued(1, 2);
+        orders.clear();
+        calls.handle(new CallEvent.LifeEnded(call(2)));
+        back(2, RepeatState.REPEATABLE);
+        routed(2, 2, 1, TWO);
+        queued(3);
+        expect();
+        bounced(1);
+        expect(
+                "bind reads 4 life 1 at node-2.1",
+                "assign 1 to node-2.1",
+                "assign 2 to node-2.1",
+                "assign 3 to node-2.1");
+    }
+
+    @Test
+    void aSuccessorOnTheSameHostAndWithTheSameEpochIsBoundAnew() {
+        routed(1, 1, 1, ONE);
+        queued(1);
+        answered(1);
+        orders.clear();
+        routed(2, 2, 1, ONE);
+        queued(2);
+        expect("bind reads 4 life 1 at node-1.1", "assign 2 to node-1.1");
+    }
+
+    @Test
+    void aRouteReachesASuccessorThatStartedBeforeTheLastMoveOfItsPredecessor() {
+        routed(1, 9, 2, ONE);
+        routed(2, 5, 1, TWO);
+        queued(1);
+        expect("bind reads 4 life 1 at node-2.1", "assign 1 to node-2.1");
+    }
+
+    @Test
+    void lateNewsOfAPredecessorDoesNotLeadARouteBack() {
+        routed(1, 1, 1, ONE);
+        routed(2, 5, 1, TWO);
+        routed(1, 9, 2, ONE);
+        queued(1);
+        expect("bind reads 4 life 1 at node-2.1", "assign 1 to node-2.1");
+    }
+
+    @Test
+    void aRouteThatHasEndedStaysSo() {
+        routed(1, 1, 1, ONE);
+        version = 9;
+        learned(1, dead(ActorEnd.STOPPED));
+        routed(2, 20, 1, TWO);
+        queued(1);
+        expect("died 1 STOPPED");
     }
 
     @Test

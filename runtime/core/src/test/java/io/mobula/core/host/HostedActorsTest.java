@@ -61,6 +61,44 @@ class HostedActorsTest extends HostedActorsFixture {
     }
 
     @Test
+    void anActorThatAsksToMoveEndsWithItsRunningCalls() {
+        HostedActor actor = alive(1);
+        bind(CALLER, 1, 1, "");
+        call(CALLER, 1, 1, 2);
+        expect("start 1");
+        host.handle(new HostEvent.ActorMoves(actor));
+        call(CALLER, 1, 3);
+        expect("refuse 2 NOT_HERE", "refuse 3 NOT_HERE");
+        ends(1);
+        expect("result 1 value", "tell MOVED 1", "drop 1");
+    }
+
+    @Test
+    void anActorThatExitsCannotMoveInstead() {
+        HostedActor actor = alive(1);
+        bind(CALLER, 1, 1, "");
+        call(CALLER, 1, 1);
+        host.handle(new HostEvent.ActorExits(actor));
+        host.handle(new HostEvent.ActorMoves(actor));
+        orders.clear();
+        ends(1);
+        expect("result 1 value", "tell STOPPED 1", "drop 1");
+    }
+
+    @Test
+    void aMovingActorThatIsLostDoesNotWaitForItsCalls() {
+        HostedActor actor = alive(1);
+        bind(CALLER, 1, 1, "");
+        call(CALLER, 1, 1);
+        host.handle(new HostEvent.ActorMoves(actor));
+        orders.clear();
+        host.handle(new HostEvent.ActorLost(actor, "a call kept it from moving"));
+        expect("tell NODE_DIED 1");
+        ends(1);
+        expect("result 1 value", "drop 1");
+    }
+
+    @Test
     void anIdleRestartableActorEndsAtOnceWhenItsNodeIsDrained() {
         alive(1);
         host.handle(new HostEvent.DrainStarted());
