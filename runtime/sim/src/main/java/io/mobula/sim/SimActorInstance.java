@@ -2,6 +2,8 @@ package io.mobula.sim;
 
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ final class SimActorInstance {
     }
 
     private final Map<CallerLane, Long> lastTurns = new TreeMap<>();
+    /** The calls that have started in this life. */
+    private final List<HostedTask> calls = new ArrayList<>();
     /** The actor's state; null if the actor is not restorable. */
     final @Nullable SimRestorable restorable;
 
@@ -36,8 +40,17 @@ final class SimActorInstance {
     void started(HostedTask task, long turn) {
         if (!made || dropped)
             throw new IllegalStateException("CALL-1: " + task + " starts in an actor that is not there");
+        calls.add(task);
         Long last = lastTurns.put(new CallerLane(task.owner, task.push.shape()), turn);
         if (last != null && last >= turn)
             throw new IllegalStateException("CALL-7: " + task + " is turn " + turn + " and starts after turn " + last);
+    }
+
+    boolean hasStarted(SimResult call) {
+        return calls.stream().anyMatch(task -> task.owner.equals(call.owner()) && task.push.task() == call.ref.run());
+    }
+
+    void handBackCalls() {
+        for (HostedTask call : calls) if (call.run instanceof SimBody body) body.handBack();
     }
 }

@@ -73,8 +73,12 @@ final class SimBody {
     }
 
     private void run() {
-        if (task.actor != null && process.exits(task))
-            process.core().host().accept(new HostEvent.ActorExits(task.actor));
+        SimResult call = process.world.resultOf(task);
+        if (task.actor != null && call.exits) process.core().host().accept(new HostEvent.ActorExits(task.actor));
+        if (task.actor != null && call.moves) {
+            process.reached(SimProbes.MOVED_BY_CALL);
+            process.core().host().accept(new HostEvent.ActorMoves(task.actor));
+        }
         List<SimResult> forwarded = script.forwarded(process.arguments(task));
         for (Script child : script.children()) {
             TaskId id = task.push.id().child(children.size(), child.seed());
@@ -171,10 +175,20 @@ final class SimBody {
     void interrupt() {
         interrupted = true;
         if (emission != null) emission.stop();
+        if (task.actor != null && SimRoute.leadsTo(task.actor) && task.actor.isWithdrawn()) handBack();
         if (script.seed() % 3 == 0) return;
         process.later(50_000, "body of " + task + " is interrupted", () -> {
             if (!ended) end(new Outcome.Failed(new Failure.Cancelled()));
         });
+    }
+
+    /** Lets the caller repeat the call in the next life. */
+    void handBack() {
+        if (ended) return;
+        if (emission != null) emission.stop();
+        process.reached(SimProbes.HANDED_BACK);
+        process.world.resultOf(task).handedBack++;
+        end(new Outcome.Failed(new Failure.MayHaveRun(process.self(), "its life has ended")));
     }
 
     private Outcome result() {

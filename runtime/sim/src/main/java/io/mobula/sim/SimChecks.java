@@ -59,13 +59,39 @@ final class SimChecks {
         return (int) Math.min(dead, TaskOptions.MOST_EXCUSED);
     }
 
-    private static void callStarted(HostedTask task, SimResult result) {
+    void pushed(SimResult result, ProcessId host) {
+        result.hosts.add(host);
+        if (result.isRouted() && result.hasElements)
+            throw new IllegalStateException("CALL-8: " + result + " is sent again, although it has elements");
+    }
+
+    private void callStarted(HostedTask task, SimResult result) {
         if (result.starts > 1 + result.maxRetries)
             throw new IllegalStateException("CALL-6: " + result + " may run " + (1 + result.maxRetries)
                     + " times and was started " + result.starts + " times");
         if (task.actor == null || !(task.actor.shell instanceof SimActorInstance instance))
             throw new IllegalStateException("CALL-1: " + task + " starts without an actor");
         instance.started(task, result.turn);
+        if (!result.isRouted()) return;
+        for (SimResult earlier : processes.get(task.owner).tasks().results().values())
+            if (earlier.target.equals(result.target)
+                    && earlier.turn < result.turn
+                    && earlier.outcome() == null
+                    && !instance.hasStarted(earlier))
+                throw new IllegalStateException("CALL-8: " + result + " overtakes " + earlier + " in " + task.actor);
+    }
+
+    /** The end of a route's actor fails no call. */
+    private boolean mayFailOnRoute(SimResult result, Failure failure) {
+        long lostLives = result.handedBack
+                + result.hosts.stream().filter(control::isDead).count();
+        return switch (failure) {
+            case Failure.DeadlinePassed() -> result.deadlineNanos != Long.MAX_VALUE;
+            case Failure.ActorUnavailable _ -> lostLives > (result.hasElements ? 0 : result.maxRetries);
+            // A host reports the kill in place of an exception that it had not sent yet.
+            case Failure.Application _, Failure.ActorDied _ -> result.script.failures() > 0 && result.starts > 0;
+            default -> false;
+        };
     }
 
     void check(SimResult result, Outcome outcome) {
@@ -160,6 +186,10 @@ final class SimChecks {
     }
 
     private void checkFailure(SimResult result, Failure failure) {
+        if (result.isRouted()) {
+            if (mayFailOnRoute(result, failure)) return;
+            throw new IllegalStateException("CALL-8: " + result + " failed without reason: " + failure);
+        }
         boolean inherited = result.arguments.stream().anyMatch(argument -> argument.outcome() instanceof Outcome.Failed)
                 || dependsOnChildren(result);
         boolean allowed = inherited

@@ -26,6 +26,10 @@ public final class SimProbes {
     public static final String SEVERAL_HELD_AT_DEATH = "several answers waited for a snapshot when their process died";
     public static final String COVERED = "a snapshot covered several calls";
     public static final String SAVED_TOO_LATE = "a snapshot came when another life had begun";
+    public static final String SUCCESSOR_FOUND = "a route went on to the next actor";
+    public static final String ROUTED_LATE = "a record of a route's actor came after one of its successor";
+    public static final String HANDED_BACK = "a life gave a running call back to its caller";
+    public static final String MOVED_BY_CALL = "a call made its actor move";
     public static final String UPDATE_AFTER_GAP = "an update of the control log came before an earlier one";
     public static final String SETTLED_BEFORE_LATER_DEATH = "a death was settled before a later one";
     public static final String VIEW_IN_PARTS = "a view came in parts";

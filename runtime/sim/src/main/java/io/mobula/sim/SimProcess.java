@@ -171,8 +171,8 @@ final class SimProcess implements ProcessEffects {
         world.reached(probe);
     }
 
-    boolean exits(HostedTask task) {
-        return world.resultOf(task).exits;
+    SimRouteCaller route() {
+        return actors.route;
     }
 
     /** The results that a hosted task takes as arguments. */
@@ -228,7 +228,7 @@ final class SimProcess implements ProcessEffects {
         follow(to);
         if (message instanceof Message.Push push) {
             SimResult result = tasks.results().get(push.task());
-            if (result != null) result.hosts.add(to);
+            if (result != null) world.checks().pushed(result, to);
         }
         switch (message) {
             case Message.ResultAck ack when ack.verdict() == Verdict.STALE -> world.reached(SimProbes.STALE);

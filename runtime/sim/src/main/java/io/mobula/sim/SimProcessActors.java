@@ -28,6 +28,8 @@ final class SimProcessActors {
     /** The restorable actors that live in this process. */
     private final List<SimRestorable> restorables = new ArrayList<>();
 
+    final SimRouteCaller route;
+
     private final SimProcess process;
     private final SimWorld world;
     private final SplittableRandom random;
@@ -38,6 +40,7 @@ final class SimProcessActors {
         this.world = world;
         this.random = random;
         this.dead = dead;
+        this.route = new SimRouteCaller(process, world, random.split());
     }
 
     void makeActor(HostedActor actor) {
@@ -49,7 +52,7 @@ final class SimProcessActors {
         world.checks().gpus.began(process.self(), actor, actor.spec.demand(), actor.gpuNumbers());
         process.later(random.nextLong(100_000, 5_000_000), actor + " is made", () -> {
             if (world.control().ask(new FetchCreation(actor.spec.id(), actor.epoch)) instanceof Creation creation
-                    && random.nextInt(30) > 0) {
+                    && (SimRoute.leadsTo(actor) || random.nextInt(30) > 0)) {
                 if (restorable != null) {
                     restorable.restore(creation);
                     restorable.callersDied(this::isDead);
@@ -57,6 +60,7 @@ final class SimProcessActors {
                 }
                 instance.made = true;
                 process.core().host().accept(new HostEvent.ActorMade(actor));
+                if (SimRoute.leadsTo(actor)) world.route().watch(process, actor, instance);
             } else {
                 process.core()
                         .host()
@@ -77,6 +81,7 @@ final class SimProcessActors {
     }
 
     void lookUp(ActorId actor) {
+        if (actor.equals(SimRoute.ID)) throw new IllegalStateException("CALL-8: the directory is asked for a route");
         lookUp(actor, LOOK_UPS);
     }
 
@@ -105,6 +110,7 @@ final class SimProcessActors {
     }
 
     void directoryChanged(DirectoryChange change) {
+        change.actors().forEach(route::changed);
         List.copyOf(restorables).stream()
                 .filter(instance -> change.actors().stream().anyMatch(instance::endsWith))
                 .forEach(SimRestorable::over);

@@ -29,6 +29,12 @@ final class SimResult {
     boolean cancelled;
     /** Whether this call makes its actor exit. */
     boolean exits;
+    /** Whether this call makes its actor move. */
+    boolean moves;
+    /** Whether an element of this stream has reached its owner. */
+    boolean hasElements;
+    /** Number of lives that have given this call back while it ran. */
+    int handedBack;
     /** Whether the ref is in its owner's reference table. */
     boolean escaped;
     /** Number of holders of the ref: the user, and unfinished tasks that take it as an argument. */
@@ -91,6 +97,10 @@ final class SimResult {
 
     boolean isCall() {
         return target instanceof Shape.ActorLane;
+    }
+
+    boolean isRouted() {
+        return target instanceof Shape.ActorLane lane && lane.actor().equals(SimRoute.ID);
     }
 
     long expected() {

@@ -39,7 +39,7 @@ final class SimStreamConsumer {
                 task.deadlineNanos,
                 task.turn,
                 task.cell,
-                OwnedStream.Replay.CONTINUE,
+                ((SimResult) task.cell).isRouted() ? OwnedStream.Replay.NEVER : OwnedStream.Replay.CONTINUE,
                 new SimStreamConsumer(process, world, (Script) task.work));
     }
 
@@ -50,6 +50,7 @@ final class SimStreamConsumer {
         if (SimValue.of(outcome) != script.element(index))
             throw new IllegalStateException("STR-2: element " + index + " of " + stream + " is another's");
         next++;
+        ((SimResult) stream.cell).hasElements = true;
         RefKey element = stream.element(index);
         process.core().refs().accept(new RefEvent.Escaped(element));
         process.core().refs().accept(new RefEvent.Sealed(element, outcome));

@@ -137,6 +137,11 @@ final class SimTasks {
         return submit(script, arguments, route, deadlineNanos);
     }
 
+    SimResult callRoute(String lane, Script script, long deadlineNanos) {
+        Shape shape = shape(new Shape.ActorLane(SimRoute.ID, lane), Demand.NONE);
+        return submit(script, List.of(), new Route(shape, SimRoute.MAX_RETRIES, RetryRule.NONE), deadlineNanos);
+    }
+
     SimResult submitIn(BundleId bundle, Script script, int maxRetries) {
         Shape shape = shape(new Shape.InBundle(bundle), ONE_CPU.demand());
         return submit(script, List.of(), new Route(shape, maxRetries, rule()), Long.MAX_VALUE);

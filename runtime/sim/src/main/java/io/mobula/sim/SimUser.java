@@ -34,6 +34,7 @@ final class SimUser {
 
     void begin() {
         int count = random.nextInt(5, 60);
+        driver.later(random.nextLong(500_000_000), "define", this::define);
         for (int i = 0; i < count; i++) {
             driver.later(random.nextLong(3_000_000_000L), "submit", this::submit);
             if (random.nextInt(4) == 0) driver.later(random.nextLong(3_500_000_000L), "drop", this::drop);
@@ -46,6 +47,8 @@ final class SimUser {
             if (random.nextInt(12) == 0) driver.later(random.nextLong(2_000_000_000L), "chain", this::chain);
             if (random.nextInt(6) == 0) driver.later(random.nextLong(3_000_000_000L), "family", this::family);
             if (random.nextInt(40) == 0) driver.later(random.nextLong(3_000_000_000L), "burst", this::burst);
+            if (random.nextInt(12) == 0) driver.later(random.nextLong(3_500_000_000L), "define", this::define);
+            if (random.nextInt(3) == 0) driver.later(random.nextLong(3_900_000_000L), "route", this::callRoute);
         }
     }
 
@@ -74,9 +77,26 @@ final class SimUser {
             List<SimResult> taken = random.nextInt(3) == 0 ? arguments : List.of();
             SimResult result = driver.tasks().call(actor, lane, script(1), taken, deadline);
             result.exits = random.nextInt(60) == 0;
+            result.moves = actor.policy().maxRestarts() < 0 && random.nextInt(8) == 0;
             (random.nextInt(3) == 0 ? mine : kept).add(result); // dependent tasks fail if the call fails
             world.submitted(result);
         });
+    }
+
+    private void define() {
+        world.route().define(driver.self());
+    }
+
+    private void callRoute() {
+        if (!driver.route().open()) return;
+        for (int n = random.nextInt(1, 6); n > 0; n--) {
+            long deadline = random.nextInt(12) == 0
+                    ? world.timeline().now() + random.nextLong(1_000_000, 500_000_000)
+                    : Long.MAX_VALUE;
+            SimResult result = driver.tasks().callRoute(random.nextInt(4) == 0 ? "reads" : "", script(0), deadline);
+            kept.add(result);
+            world.submitted(result);
+        }
     }
 
     /** Makes many calls to a restorable actor, and often crashes its node meanwhile. */

@@ -54,6 +54,7 @@ public final class SimWorld {
     private final SimControl control;
     private final SplittableRandom random;
     private final SimActors actors;
+    private final SimRoute route;
     private final SimChecks checks;
     private final TreeMap<ProcessId, SimProcess> processes = new TreeMap<>();
     private final List<SimResult> submitted = new ArrayList<>();
@@ -71,6 +72,7 @@ public final class SimWorld {
         network = new SimNetwork(timeline, random.split(), this);
         control = new SimControl(this, random.split());
         actors = new SimActors(random.split());
+        route = new SimRoute(this, random.split());
         checks = new SimChecks(this, control, processes);
     }
 
@@ -98,6 +100,10 @@ public final class SimWorld {
 
     SimActors actors() {
         return actors;
+    }
+
+    SimRoute route() {
+        return route;
     }
 
     SimSnapshots snapshots() {
@@ -159,6 +165,7 @@ public final class SimWorld {
         timeline.after(REST_NANOS, "restorable actors have come to rest", () -> {
             processes.values().forEach(SimProcess::checkRestorables);
             actors.all().forEach(this::endActor);
+            route.endAll();
         });
         for (GroupSpec group : actors.allGroups())
             control.ask(new DirectoryRequest.RemoveGroup(group.id(), "the run is over"));
