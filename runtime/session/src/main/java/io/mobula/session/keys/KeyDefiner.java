@@ -14,6 +14,7 @@ import io.mobula.session.BlockingWaits;
 import io.mobula.session.MobulaSession;
 import io.mobula.store.proto.KeyDefinitionProto;
 import io.mobula.system.Threads;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +109,7 @@ final class KeyDefiner {
             started.forEach(ActorHandle::kill);
             return false;
         }
-        present.ifPresent(this::awaitEnd);
+        present.ifPresent(earlier -> endShards(earlier, ShardOpening.MAX_HANDOVER));
         return true;
     }
 
@@ -143,7 +144,7 @@ final class KeyDefiner {
             if (present.isEmpty()) return;
             checkNotInUse(present.get());
             if (!write(present.get().removal())) continue;
-            awaitEnd(present.get());
+            endShards(present.get(), Duration.ZERO);
             return;
         }
     }
@@ -153,12 +154,9 @@ final class KeyDefiner {
                 .isPresent();
     }
 
-    private void awaitEnd(Definition earlier) {
-        var _ = forEachShard(
-                earlier.shards(),
-                shard -> actors.whenEnded(earlier.shardName(shard))
-                        .thenApply(_ -> shard)
-                        .completeOnTimeout(shard, ShardOpening.MAX_HANDOVER.toMillis(), TimeUnit.MILLISECONDS));
+    /** Callers wait for the end of their shard, and one without a node cannot end by itself. */
+    private void endShards(Definition earlier, Duration patience) {
+        var _ = forEachShard(earlier.shards(), shard -> actors.end(earlier.shardName(shard), patience));
     }
 
     private <T> List<T> forEachShard(int shards, IntFunction<CompletableFuture<T>> begin) {

@@ -5,11 +5,14 @@ import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.ProjectNamespace;
+import io.mobula.core.message.ActorEnd;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.MobulaSession;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Finds the actors of shards in the directory. They have a namespace of their own in each project. */
 record ShardActors(LocalProcess process, ProjectName project) {
@@ -38,12 +41,28 @@ record ShardActors(LocalProcess process, ProjectName project) {
 
     /** Completes when no living actor has this name. */
     CompletableFuture<Void> whenEnded(String name) {
-        return find(name).thenCompose(found -> {
-            var ended = new CompletableFuture<Void>();
-            found.ifPresentOrElse(
-                    actor -> ActorRoute.watch(process, actor, _ -> {}, () -> ended.complete(null)),
-                    () -> ended.complete(null));
-            return ended;
-        });
+        return find(name)
+                .thenCompose(found -> found.map(this::whenEnded).orElse(CompletableFuture.completedFuture(null)));
+    }
+
+    private CompletableFuture<Void> whenEnded(ActorRecord actor) {
+        var ended = new CompletableFuture<Void>();
+        ActorRoute.watch(process, actor, _ -> {}, () -> ended.complete(null));
+        return ended;
+    }
+
+    /** Kills the actor with this name, unless it runs and ends by itself within this time. */
+    CompletableFuture<DirectoryReply> end(String name, Duration patience) {
+        return find(name)
+                .thenCompose(found -> found.map(actor -> end(actor, patience))
+                        .orElse(CompletableFuture.completedFuture(new DirectoryReply.Done())));
+    }
+
+    private CompletableFuture<DirectoryReply> end(ActorRecord actor, Duration patience) {
+        var kill = new DirectoryRequest.EndActor(actor.id(), ActorEnd.KILLED, "its definition is no longer in force");
+        long waitMillis = actor.state() instanceof ActorRecord.Waiting ? 0 : patience.toMillis();
+        return whenEnded(actor)
+                .completeOnTimeout(null, waitMillis, TimeUnit.MILLISECONDS)
+                .thenCompose(_ -> process.directory().askForLong(kill));
     }
 }
