@@ -211,6 +211,24 @@ interface KeysContract extends ContractBase {
     }
 
     @Test
+    default void aKeyStaysAwakeWhileItHasOpenCalls() throws InterruptedException {
+        ActorsByKey<Notes> notes = notes();
+        KeyHandle<Notes> receiver = notes.of("receiver");
+        KeyHandle<Notes> sender = notes.of("sender");
+        Gate gate = gate();
+        sender.run(n -> {
+                    n.pages.put("sent", List.of(System.identityHashCode(n)));
+                    receiver.send(_ -> gate.pass());
+                })
+                .get();
+        for (int look = 0; look < 2; look++) awaitSleep(notes.of("bystander"));
+        boolean isSameObject = sender.call(n -> n.pages.get("sent").contains(System.identityHashCode(n)))
+                .get();
+        gate.open();
+        assertTrue(isSameObject);
+    }
+
+    @Test
     default void oneOfTwoKeysThatWaitForEachOtherIsToldSo() {
         ActorsByKey<Notes> notes = notes();
         Gate gate = gate();

@@ -31,6 +31,7 @@ import io.mobula.system.LazyLogger;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -130,6 +131,7 @@ final class ActorInstance implements RunningTask.Actor {
             var running = RunningTask.ofMaking(this, runtime, host.node(), run);
             var storage = new SnapshotStorage(spec(), hosted.epoch, runtime);
             if (creation.snapshotNumber() > 0) restoration = new Restoration(creation, storage, running.session());
+            var alive = new CompletableFuture<Void>();
             running.in(() -> {
                 Object made = runtime.payloads().create(creation.creation(), running);
                 if (made instanceof Restorable<?> restorable) {
@@ -139,11 +141,13 @@ final class ActorInstance implements RunningTask.Actor {
                 }
                 if (maps != null) checkHasSnapshots();
                 if (made instanceof CallScheduler scheduler)
-                    scheduler.start(new CallScheduler.Life(hosted, host.node(), running.session(), host::isDead));
+                    scheduler.start(
+                            new CallScheduler.Life(hosted, host.node(), running.session(), host::isDead, alive));
                 object = made;
                 return made;
             });
             runtime.process().core().host().accept(new HostEvent.ActorMade(hosted));
+            alive.complete(null);
         } catch (Throwable thrown) {
             Throwable told = SecretMask.ofProcess()
                     .apply(OutOfMemory.described(
@@ -281,8 +285,7 @@ final class ActorInstance implements RunningTask.Actor {
         Object last = object;
         object = null;
         snapshots = null;
-        maps().ifPresent(ActorMaps::close);
-        maps = null;
+        maps().ifPresent(ActorMaps::close); // they stay set, because a snapshot without them would delete them
         if (!(last instanceof AutoCloseable closeable)) {
             dropped.run();
             return;

@@ -7,6 +7,7 @@ import io.mobula.core.message.Outcome;
 import io.mobula.executor.BodyRun;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,14 @@ public interface CallScheduler extends AutoCloseable {
      *
      * @param session the session of its factory
      * @param isDead whether a caller of an earlier life is known to have died
+     * @param made completes when the host has been told that the factory has returned. Until then it ignores a wish to end
      */
-    record Life(HostedActor hosted, String node, MobulaSession session, Predicate<ProcessId> isDead) {}
+    record Life(
+            HostedActor hosted,
+            String node,
+            MobulaSession session,
+            Predicate<ProcessId> isDead,
+            CompletionStage<Void> made) {}
 
     /** Called once, after the factory. */
     void start(Life life);

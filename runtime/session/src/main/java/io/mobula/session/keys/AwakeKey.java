@@ -74,6 +74,10 @@ final class AwakeKey {
         return nested;
     }
 
+    synchronized boolean hasOpenCalls() {
+        return nested != null && !nested.isEmpty();
+    }
+
     /** @param dueMillis empty removes the timer */
     synchronized void setTimer(String name, OptionalLong dueMillis) {
         if (timers == null) timers = new HashMap<>(2);

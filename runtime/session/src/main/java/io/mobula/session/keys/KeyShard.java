@@ -196,7 +196,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     /** Ends this life when its running calls are saved. The calls that have not started go back to their callers. */
     void leave(HostEvent how) {
         if (!leaving.compareAndSet(false, true)) return;
-        tell(how);
+        tellWhenMade(how);
         opening.complete(Optional.empty());
         queues.close().forEach(turn -> turn.answer(repeat()));
         var _ = process().timers().after(MAX_LEAVING.toNanos(), () -> abort("a call kept it from moving"));
@@ -205,7 +205,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     /** Ends this life at once. Nothing more is saved. */
     void abort(String why) {
         if (!stop()) return;
-        tell(new HostEvent.ActorLost(life().hosted(), why));
+        tellWhenMade(new HostEvent.ActorLost(life().hosted(), why));
         for (KeyTurn turn : unanswered) {
             turn.answer(repeat());
             turn.interrupt();
@@ -247,7 +247,8 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     private void sleep(List<KeyQueues.Slot> slots) {
         for (KeyQueues.Slot slot : slots) {
             Runnable sleep = () -> {
-                closeObject(slot);
+                // The object knows the level of its open calls, which keeps their order (KEY-6).
+                if (slot.awake == null || !slot.awake.hasOpenCalls()) closeObject(slot);
                 pass(slot);
             };
             if (slot.awake != null && slot.awake.isCloseable())
@@ -305,6 +306,10 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
 
     private LocalProcess process() {
         return life().session().runtime().process();
+    }
+
+    private void tellWhenMade(HostEvent event) {
+        var _ = life().made().thenRun(() -> tell(event));
     }
 
     private void tell(HostEvent event) {

@@ -88,7 +88,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         var task = RunningTask.ofCall(call, this, runtime, shard.node(), run);
         running = task;
         var changes = new Changes();
-        Outcome result;
+        Outcome result = null;
         Runnable applied = () -> {};
         try {
             result = task.in(this::perform);
@@ -96,6 +96,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
             else if (awake != null) applied = awake.addChanges(changes);
         } catch (Throwable notSaved) {
             changes = new Changes();
+            discard(result);
             result = failed(notSaved);
             sleep();
         }

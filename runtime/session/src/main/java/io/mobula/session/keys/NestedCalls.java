@@ -33,6 +33,10 @@ final class NestedCalls {
         });
     }
 
+    synchronized boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     synchronized Optional<ShardRequest.Wait> find(Cell call) {
         return Optional.ofNullable(open.get(call));
     }
