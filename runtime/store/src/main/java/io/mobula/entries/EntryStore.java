@@ -141,6 +141,7 @@ public final class EntryStore implements AutoCloseable {
         var next = new ArrayList<>(layers);
         next.add(next.indexOf(neighbours.getFirst()), by);
         next.removeAll(neighbours);
+        files.added(by);
         layers = List.copyOf(next);
         // A long merge of old files does not hold up that of newer ones.
         List<SortedFile> free = sortedFiles().stream()
@@ -156,7 +157,6 @@ public final class EntryStore implements AutoCloseable {
     private void merge(List<SortedFile> chosen) {
         try {
             replace(chosen, write(chosen));
-            files.replaced(chosen);
         } catch (RuntimeException failure) {
             if (!closed)
                 LOG.warn("Files with the state of an actor could not be merged. They stay as they are", failure);

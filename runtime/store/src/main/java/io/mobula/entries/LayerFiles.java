@@ -10,16 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** Saves layers as durable values, and sees to it that each exists until a log names it (MAP-3). Thread safety: any thread. */
 final class LayerFiles {
     private final DurableValues values;
 
-    /** The files that this object has saved, and that no log names yet. Only a claim protects them, for a limited time. */
-    private final Set<DurableValue> unnamed = ConcurrentHashMap.newKeySet();
+    /** The files that this object has saved, and that no log names yet. Only a claim protects them, for a limited time. They are in the order in which they became layers. */
+    private final List<DurableValue> unnamed = new CopyOnWriteArrayList<>();
 
     LayerFiles(DurableValues values) {
         this.values = values;
@@ -34,9 +33,7 @@ final class LayerFiles {
             Path file = Files.createTempFile("mobula-state-", ".tmp");
             try {
                 SortedFile.write(sorted.iterator(), file);
-                SortedFile saved = open(values.save(new Blob.InFile(file, Files.size(file))));
-                unnamed.add(saved.value());
-                return saved;
+                return open(values.save(new Blob.InFile(file, Files.size(file))));
             } finally {
                 Files.delete(file);
             }
@@ -46,6 +43,11 @@ final class LayerFiles {
                             + ". Free space there",
                     failure);
         }
+    }
+
+    /** Call it in one step with making the saved file a layer. */
+    void added(SortedFile file) {
+        unnamed.add(file.value());
     }
 
     /** Call it before a log names the file. A merge may have saved it hours ago, if nothing has changed since. */
@@ -58,17 +60,18 @@ final class LayerFiles {
         }
     }
 
-    /** Ends the claims of files that a log now names, so that each is deleted as soon as it is replaced. */
+    /**
+     * Ends the claims of files that a log now names, so that each is deleted as soon as it is replaced. It also ends those of
+     * the files before them, which a merge has replaced, so that no later image has them.
+     */
     void named(Collection<DurableValue> files) {
-        for (DurableValue file : files) if (unnamed.remove(file)) values.unclaim(file);
+        List<DurableValue> due = List.copyOf(unnamed).reversed().stream()
+                .dropWhile(file -> !files.contains(file))
+                .toList();
+        for (DurableValue file : due) if (unnamed.remove(file)) values.unclaim(file);
     }
 
     boolean areAllNamed(Collection<DurableValue> files) {
         return unnamed.isEmpty() || files.stream().noneMatch(unnamed::contains);
-    }
-
-    /** Forgets files that a merge has replaced. Their claims stay, because an image that is being saved may name them. */
-    void replaced(List<SortedFile> files) {
-        files.forEach(file -> unnamed.remove(file.value()));
     }
 }
