@@ -16,6 +16,8 @@ import io.mobula.code.Sha256;
 import io.mobula.code.ShippedCode;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
+import io.mobula.durable.DurableValues;
+import io.mobula.durable.PatientValues;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.ViewedJournal;
@@ -119,6 +121,11 @@ public final class ClusterRunStorage extends JobRunStorage {
     @Override
     public ProjectSecrets secrets() {
         return secrets;
+    }
+
+    @Override
+    public DurableValues files() {
+        return new ProjectValues(new PatientValues(services.store.durable()), services.journal, project());
     }
 
     public Services services() {

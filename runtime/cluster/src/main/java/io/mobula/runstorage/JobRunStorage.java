@@ -75,7 +75,7 @@ abstract class JobRunStorage implements StateStorage {
     }
 
     @Override
-    public final DurableValues files() {
+    public DurableValues files() {
         return values.files();
     }
 

@@ -1,7 +1,6 @@
 package io.mobula.session.host;
 
 import io.mobula.api.error.ObjectLostException;
-import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.code.Blob;
 import io.mobula.core.directory.ActorSpec;
@@ -12,6 +11,7 @@ import io.mobula.core.directory.SavedSnapshot;
 import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Opaque;
 import io.mobula.durable.DurableValues;
+import io.mobula.durable.PatientValues;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
@@ -32,9 +32,6 @@ import org.slf4j.Logger;
 final class SnapshotStorage {
     private static final Logger LOG = LazyLogger.of(SnapshotStorage.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
-
-    /** Leaves time for a dead node to leave the cluster's list, and for replaced snapshots to be deleted. */
-    private static final int MAX_WRITE_ATTEMPTS = 60;
 
     private static final int LOAD_ATTEMPTS_PER_WARNING = 60;
 
@@ -77,7 +74,8 @@ final class SnapshotStorage {
             }
             runtime.runStorage(runtime.project())
                     .checkRoomForActor(List.of(new SavedValue.File("", snapshot.bytes().length)));
-            DurableValue file = write(snapshot);
+            DurableValue file =
+                    new PatientValues(values()).save(new Blob.InSegment(MemorySegment.ofArray(snapshot.bytes())));
             var _ = log(number, new SavedSnapshot.InFile(file).with(mapFiles)).thenAccept(answer -> {
                 reply.complete(answer);
                 runtime.process().runner().start(_ -> values().unclaim(file));
@@ -96,17 +94,6 @@ final class SnapshotStorage {
                         .hasProtocol(SavedSnapshot.InFile.SINCE_PROTOCOL)
                         .join();
             } catch (CompletionException noLeader) {
-                Thread.sleep(PAUSE);
-            }
-        }
-    }
-
-    private DurableValue write(Opaque snapshot) throws InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                return values().save(new Blob.InSegment(MemorySegment.ofArray(snapshot.bytes())));
-            } catch (ObjectStoreFullException refused) {
-                if (attempt == MAX_WRITE_ATTEMPTS) throw refused;
                 Thread.sleep(PAUSE);
             }
         }
