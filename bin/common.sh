@@ -131,6 +131,7 @@ exec_cli() {
   [[ ${1:-} != ui ]] || flags=(-XX:+UseSerialGC -Xmx512m) # without a cluster, it is the server
   [[ ${1:-} != apply && ${1:-} != plan ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g) # it holds all files of a folder
   [[ ${1:-} != backup ]] || flags=(-XX:+UseSerialGC -Xmx2g) # a restore reads the index of the whole journal
+  [[ ${1:-} != keys ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g) # without a cluster, it reads the recent changes of all keys
   aot_flags command
   case ${1:--} in
     cluster | backup | node | autoscale | sim | ui | token | audit | -*) list_jars ;;

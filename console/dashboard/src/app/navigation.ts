@@ -2,6 +2,7 @@ import { account, audit, projects, secrets, tokens } from '../pages/access/areas
 import { assets } from '../pages/assets/areas';
 import { nodes } from '../pages/cluster/areas';
 import { actors, groups, jobs, objects, tasks } from '../pages/jobs/areas';
+import { keys } from '../pages/keys/areas';
 import { events, logs } from '../pages/logs/areas';
 import { notifications } from '../pages/notifications/areas';
 import { overview } from '../pages/overview/OverviewPage';
@@ -18,7 +19,7 @@ import type { AreaGroup } from './area';
 export const navigation: AreaGroup[] = [
   { areas: [overview, workflows, runs, triggers, assets, pools, notifications] },
   { heading: 'Machine learning', areas: [sweeps, training, serving] },
-  { heading: 'Programs', areas: [jobs, tasks, actors, objects, groups] },
+  { heading: 'Programs', areas: [jobs, tasks, actors, keys, objects, groups] },
   { heading: 'Cluster', areas: [nodes, logs, events] },
   { heading: 'Access', areas: [projects, tokens, secrets, audit, account] },
 ];

@@ -11,7 +11,7 @@ import { Table, type TableProps } from './Table';
 
 interface ListPage<T> {
   items: T[];
-  total: number;
+  total?: number;
   nextCursor?: string;
 }
 
@@ -138,12 +138,12 @@ interface PagerProps {
 }
 
 export function Pager({ page: { items, total, nextCursor }, skipped, onBack, onNext }: PagerProps) {
-  if (!onBack && !nextCursor && total <= items.length) return null;
+  if (!onBack && !nextCursor && (total ?? 0) <= items.length) return null;
   return (
     <div className="table-footer row">
       <span className="grow">
         {items.length > 0 &&
-          `${formatCount(skipped + 1)}–${formatCount(skipped + items.length)} of ${formatCount(total)}`}
+          `${formatCount(skipped + 1)}–${formatCount(skipped + items.length)}${total === undefined ? '' : ` of ${formatCount(total)}`}`}
       </span>
       <button type="button" className="button small" disabled={!onBack} onClick={onBack}>
         <Icon name="left" size={12} /> Previous

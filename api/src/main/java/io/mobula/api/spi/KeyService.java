@@ -33,6 +33,8 @@ public interface KeyService {
 
     ObjectRef<Void> delete(Target target);
 
+    KeyAdmin admin(Mobula session);
+
     /** Creates the object of a shard, in the factory of its actor. */
     ShardRequest.Shard shard(ShardRequest.Start start);
 }

@@ -57,6 +57,9 @@ public sealed interface ShardRequest {
     /** Asks for a page of keys, as a {@code List<String>}. */
     record ListKeys(String prefix, String after) implements ShardRequest {}
 
+    /** Asks for an {@code Optional<KeyAdmin.Key>}. */
+    record Inspect(String key) implements ShardRequest {}
+
     /** Asks what holds up a call at its key. The answer is a {@link Wait}, or null if the call does not wait for a key. */
     record FindWait(Wait of) implements ShardRequest {}
 

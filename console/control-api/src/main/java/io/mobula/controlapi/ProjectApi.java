@@ -10,6 +10,7 @@ import io.mobula.controlapi.cluster.NodeOperations;
 import io.mobula.controlapi.cluster.WorkOperations;
 import io.mobula.controlapi.definitions.DefinitionOperations;
 import io.mobula.controlapi.history.HistoryOperations;
+import io.mobula.controlapi.keys.KeyOperations;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.controlapi.operation.Handler;
 import io.mobula.controlapi.operation.Operations;
@@ -53,6 +54,7 @@ record ProjectApi(Backend backend, ClusterReads cluster, RunOperations runs, Map
                         new SweepOperations(backend),
                         new TrainingOperations(backend),
                         new ServingOperations(backend),
+                        new KeyOperations(backend),
                         new SecretOperations(backend))));
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.cli;
 
-import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorsReport;
 import io.mobula.cli.job.ActorsReport.Which;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Option;
             "Exit codes: 0 success, 1 the cluster did not answer, 2 wrong usage."
         })
 final class ActorsCommand extends ProjectTargetedCommand {
-    @Option(names = "--all", description = "Also list dead actors.")
+    @Option(names = "--all", description = "Also list dead actors, and the shards that run actors by key.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -34,14 +33,9 @@ final class ActorsCommand extends ProjectTargetedCommand {
     @Override
     public Integer call() {
         List<Actor> actors = services.actors().get().actors(cluster.target());
-        if (json) {
-            var shown = actors.stream()
-                    .filter(actor -> all || actor.state() != ActorSource.State.DEAD)
-                    .toList();
-            printJson(shown);
-        } else {
-            ActorsReport.print(actors, all ? Which.ALL : Which.LIVING, console);
-        }
+        Which which = all ? Which.ALL : Which.LIVING;
+        if (json) printJson(actors.stream().filter(which::has).toList());
+        else ActorsReport.print(actors, which, console);
         return Main.OK;
     }
 }

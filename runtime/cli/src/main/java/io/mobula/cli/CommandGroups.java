@@ -25,6 +25,7 @@ final class CommandGroups {
                     "jobs",
                     "stop",
                     "actors",
+                    "keys",
                     "list",
                     "explain",
                     "events",

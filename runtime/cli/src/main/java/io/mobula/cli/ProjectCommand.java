@@ -191,7 +191,7 @@ final class ProjectCommand extends Subcommand implements Runnable {
         @Option(
                 names = "--force",
                 description =
-                        "Also delete its runs, workflows, triggers, assets and secrets, and end its deployments and actors.")
+                        "Also delete its runs, workflows, triggers, assets, secrets and actors by key, and end its deployments and actors.")
         private boolean force;
 
         @Override

@@ -44,6 +44,7 @@ final class RootCommand implements Runnable {
             LogsCommand.class,
             StopCommand.class,
             ActorsCommand.class,
+            KeysCommand.class,
             ListCommand.class,
             ExplainCommand.class,
             EventsCommand.class,

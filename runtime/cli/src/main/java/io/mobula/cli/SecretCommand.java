@@ -1,6 +1,5 @@
 package io.mobula.cli;
 
-import io.mobula.api.Mobula;
 import io.mobula.api.Secrets;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
@@ -19,11 +18,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
 @Command(
@@ -47,47 +43,16 @@ final class SecretCommand extends Subcommand implements Runnable {
         throw misused("Add a command: set, list, remove or rekey.");
     }
 
-    /** The options that choose between a cluster and embedded programs. */
-    static final class StoreOption {
-        @Mixin
-        private ProjectTargetOption cluster;
-
-        @Option(names = "--local", description = "Use the secrets of embedded programs, even if a cluster runs.")
-        private boolean local;
-
-        @Spec(Spec.Target.MIXEE)
-        private CommandSpec spec;
-
-        /** Known after {@link #use}, because the token may choose it. */
-        private ProjectName usedProject = ProjectName.DEFAULT;
-
-        private boolean isLocal() {
-            return local || !cluster.hasCluster();
-        }
-
-        /** Names the chosen secrets, for messages. */
-        String owner() {
-            String place = isLocal()
-                    ? "the embedded programs of " + cluster.folder().dir()
-                    : "the cluster at " + cluster.target();
-            return usedProject.isDefault() ? place : "project " + usedProject + " of " + place;
-        }
-
-        void recordChange(ChangeRecorder changes, String operation, String subject) {
-            if (!isLocal()) changes.record(cluster.target(), operation, subject);
-        }
-
+    static final class SecretsOption extends StoreOption {
         void use(Consumer<SecretStore> action) {
-            connect(storage -> {
-                usedProject = storage.project();
-                action.accept(storage.secrets());
-            });
+            connect(mobula -> action.accept(RunStorage.of(mobula).secrets()));
         }
 
         /** Uses the secrets of the chosen project, or else those of each. The action also gets the beginning of their names in messages. */
         void useAll(BiConsumer<String, SecretStore> action) {
-            connect(storage -> {
-                List<ProjectName> projects = cluster.project()
+            connect(mobula -> {
+                RunStorage storage = RunStorage.of(mobula);
+                List<ProjectName> projects = chosenProject()
                         .map(List::of)
                         .orElseGet(() -> storage.projects().list().stream()
                                 .map(Project::name)
@@ -97,14 +62,6 @@ final class SecretCommand extends Subcommand implements Runnable {
                             project.isDefault() ? "" : project + "/",
                             RunStorage.of(storage.viewOf(project)).secrets());
             });
-        }
-
-        private void connect(Consumer<RunStorage> action) {
-            try (Mobula mobula = Mobula.connect(isLocal() ? cluster.embedded() : cluster.connectOptions())) {
-                action.accept(RunStorage.of(mobula));
-            } catch (IllegalArgumentException refused) {
-                throw new ParameterException(spec.commandLine(), refused.getMessage() + ".", refused);
-            }
         }
     }
 
@@ -118,7 +75,7 @@ final class SecretCommand extends Subcommand implements Runnable {
             })
     static final class Set extends Subcommand implements Runnable {
         @Mixin
-        private StoreOption store;
+        private SecretsOption store;
 
         @Parameters(index = "0", paramLabel = "NAME", description = "Letters, digits, '.', '_' and '-'.")
         private String name;
@@ -149,7 +106,7 @@ final class SecretCommand extends Subcommand implements Runnable {
                 DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
         @Mixin
-        private StoreOption store;
+        private SecretsOption store;
 
         @Option(names = "--json", description = "Print JSON instead of a table.")
         private boolean json;
@@ -179,7 +136,7 @@ final class SecretCommand extends Subcommand implements Runnable {
     @Command(name = "remove", description = "Remove a secret. Programs that have read it keep its value.")
     static final class Remove extends Subcommand implements Runnable {
         @Mixin
-        private StoreOption store;
+        private SecretsOption store;
 
         @Parameters(paramLabel = "NAME", description = "Name of the secret.")
         private String name;
@@ -201,7 +158,7 @@ final class SecretCommand extends Subcommand implements Runnable {
             description = "Encrypt the secrets of all projects again, after the cluster's token was replaced.")
     static final class Rekey extends Subcommand implements Runnable {
         @Mixin
-        private StoreOption store;
+        private SecretsOption store;
 
         @Parameters(
                 paramLabel = "FILE",
@@ -221,7 +178,7 @@ final class SecretCommand extends Subcommand implements Runnable {
             if (!left.isEmpty())
                 throw new CommandFailed("%s does not have the key of %s. Try another file, or set them again."
                         .formatted(file, String.join(", ", left)));
-            console.line("All secrets for %s have the current key.".formatted(store.owner()));
+            console.line("All secrets for %s have the current key.".formatted(store.place()));
         }
     }
 }

@@ -81,12 +81,14 @@ abstract class JobRunStorage implements StateStorage {
 
     @Override
     public final byte[] encodeState(Object state) {
-        return values.encodeState(state, fieldLists::write);
+        return sealed.saveInline(values.encodeState(state, fieldLists::write));
     }
 
     @Override
     public final @Nullable Object loadState(SavedValue saved, MobulaSession session) {
-        return values.loadState(saved, session);
+        SealedValues.Opened opened = sealed.open(saved);
+        opened.addSecretsToProcess();
+        return values.loadState(opened.value(), session);
     }
 
     @Override

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,6 +86,25 @@ public final class SealedValues {
         return secrets.isEmpty() ? plain : seal(new Envelope(plain, storedNames, List.copyOf(secrets)));
     }
 
+    /** Like {@link #save}, for the bytes of a value without files. The result has no files either, whatever its size. */
+    public byte[] saveInline(byte[] plain) {
+        SecretMask mask = SecretMask.ofProcess();
+        if (mask.isEmpty()) return plain;
+        Set<String> secrets = mask.valuesIn(plain);
+        if (secrets.isEmpty()) return plain;
+        var cipher = new ValueCipher(keys.get().valueKey());
+        var envelope = new Envelope(new SavedValue(plain, List.of()), Map.of(), List.copyOf(secrets));
+        return withHead(cipher, cipher.encrypt(envelope.toBytes()));
+    }
+
+    private static byte[] withHead(ValueCipher cipher, byte[] inline) {
+        return ByteBuffer.allocate(HEAD_BYTES + inline.length)
+                .put(START)
+                .putLong(cipher.keyId())
+                .put(inline)
+                .array();
+    }
+
     private SavedValue seal(Envelope envelope) {
         ValueCipher cipher = new ValueCipher(keys.get().valueKey());
         byte[] inline = cipher.encrypt(envelope.toBytes());
@@ -93,9 +114,7 @@ public final class SealedValues {
             files.add(new SavedValue.File(file.sha256(), file.sizeBytes()));
             inline = new byte[0];
         }
-        ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES + inline.length);
-        return new SavedValue(
-                bytes.put(START).putLong(cipher.keyId()).put(inline).array(), files);
+        return new SavedValue(withHead(cipher, inline), files);
     }
 
     /** Opens any saved value, sealed or not. Throws {@link ValueException} if its key is missing. */

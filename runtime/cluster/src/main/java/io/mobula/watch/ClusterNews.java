@@ -1,6 +1,7 @@
 package io.mobula.watch;
 
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ShardRequest;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
@@ -174,6 +175,7 @@ public final class ClusterNews {
     }
 
     private static String title(ActorSpec spec) {
+        if (spec.type().equals(ShardRequest.Shard.class.getName())) return "key shard " + spec.name();
         String type = spec.type()
                 .substring(Math.max(spec.type().lastIndexOf('.'), spec.type().lastIndexOf('$')) + 1);
         return "actor " + type + (spec.name().isEmpty() ? "" : " " + spec.name());

@@ -30,6 +30,7 @@ abstract class MobulaContract
                 ActorHandlesContract,
                 ActorOptionsContract,
                 KeysContract,
+                KeyAdminContract,
                 GroupsContract,
                 RunStorageContract,
                 QuotaContract {

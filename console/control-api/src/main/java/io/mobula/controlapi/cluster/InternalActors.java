@@ -1,5 +1,6 @@
 package io.mobula.controlapi.cluster;
 
+import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.watch.WatchSource.Event;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 final class InternalActors {
     /** A type and, for those that have one, the name. Both are compared, because a program may use the same type name. */
     private static final Pattern TYPE_AND_NAME = Pattern.compile(
-            "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |TrialHost trials-.+|Starter starter .+");
+            "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |TrialHost trials-.+|Starter starter .+|key shard .+");
 
     private InternalActors() {}
 
@@ -21,8 +22,9 @@ final class InternalActors {
     }
 
     static boolean contains(Actor actor) {
-        return TYPE_AND_NAME
-                .matcher(actor.type() + " " + actor.name().orElse(""))
-                .matches();
+        return ActorSource.isShard(actor)
+                || TYPE_AND_NAME
+                        .matcher(actor.type() + " " + actor.name().orElse(""))
+                        .matches();
     }
 }

@@ -48,7 +48,7 @@ record Problem(String title, int status, String code, String detail) {
         if (failure instanceof ConnectionException) return 503;
         return switch (failure.code()) {
             case JOB_FILE_INVALID, JOB_MAIN_MISSING, RESOURCES_INVALID, SELECTOR_INVALID, CLASS_TOO_NEW -> 400;
-            case JOB_UNKNOWN -> 404;
+            case JOB_UNKNOWN, KEYS_NOT_DEFINED -> 404;
             case JOB_REFUSED, CONTROL_REFUSED, ACTOR_NAME_TAKEN, PLACEMENT_INFEASIBLE -> 409;
             case VALUE_TOO_LARGE, CODE_TOO_LARGE -> 413;
             case SESSION_CLOSED,

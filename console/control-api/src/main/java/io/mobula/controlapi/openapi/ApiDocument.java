@@ -29,6 +29,7 @@ public final class ApiDocument {
             "triggers",
             "sweeps",
             "serving",
+            "keys",
             "secrets",
             "history",
             "ray");

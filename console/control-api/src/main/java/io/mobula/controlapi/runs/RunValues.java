@@ -11,6 +11,7 @@ import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Texts;
+import io.mobula.controlapi.operation.ValuePreview;
 import io.mobula.credential.Role;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.RunCommand;
@@ -24,10 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.util.DefaultIndenter;
-import tools.jackson.core.util.DefaultPrettyPrinter;
-import tools.jackson.core.util.Separators;
-import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Shows inputs and results. Only texts and byte arrays are ever decoded; all other values are read as outlines. */
@@ -46,26 +43,17 @@ record RunValues(RunReader reader) {
     private static final String LIST = "java.util.List";
     private static final String BINARY = "application/octet-stream";
 
-    private static final ObjectWriter PRETTY = JsonMapper.shared()
-            .writer()
-            .with(new DefaultPrettyPrinter(
-                            Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
-                    .withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE));
-
-    record Preview(String type, long sizeBytes, boolean complete, String json) {}
-
     /** @param jsonType the type to which the run converts the value, if that is JSON text */
     private record Found(Value value, String name, Optional<String> jsonType) {}
 
-    Preview preview(ApiRequest request) {
+    ValuePreview preview(ApiRequest request) {
         Found found = find(request);
         ValueOutline outline = outline(found.value(), PREVIEW, MOST_PREVIEWED_BYTES);
-        boolean isJson = found.jsonType().isPresent() && outline.isComplete();
-        return new Preview(
-                found.jsonType().orElse(outline.type()),
-                found.value().sizeBytes(),
-                outline.isComplete(),
-                isJson ? String.valueOf(outline.data()) : PRETTY.writeValueAsString(outline.data()));
+        String type = found.jsonType().orElse(outline.type());
+        long sizeBytes = found.value().sizeBytes();
+        return found.jsonType().isPresent() && outline.isComplete()
+                ? new ValuePreview(type, sizeBytes, true, String.valueOf(outline.data()))
+                : ValuePreview.of(new ValueOutline(type, outline.data(), outline.isComplete()), sizeBytes);
     }
 
     Reply download(ApiRequest request) {

@@ -1,5 +1,6 @@
 package io.mobula.cli.job;
 
+import io.mobula.api.spi.ShardRequest;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,11 @@ public interface ActorSource {
             int restarts,
             String job,
             Optional<String> cause) {}
+
+    /** Whether the actor runs a part of some actors by key. */
+    static boolean isShard(Actor actor) {
+        return ShardRequest.Shard.class.getName().endsWith("." + actor.type());
+    }
 
     enum State {
         WAITING,

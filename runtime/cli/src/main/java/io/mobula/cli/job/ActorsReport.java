@@ -13,29 +13,38 @@ import java.util.List;
 public final class ActorsReport {
     /** Which actors are shown. */
     public enum Which {
+        /** The living actors that programs have started. */
         LIVING,
-        ALL
+        ALL;
+
+        public boolean has(Actor actor) {
+            return this == ALL || (actor.state() != State.DEAD && !ActorSource.isShard(actor));
+        }
     }
 
     private ActorsReport() {}
 
     public static void print(List<Actor> actors, Which which, Console console) {
-        List<Actor> shown = actors.stream()
-                .filter(actor -> which == Which.ALL || actor.state() != State.DEAD)
-                .toList();
+        List<Actor> shown = actors.stream().filter(which::has).toList();
+        long shards = actors.stream()
+                .filter(actor -> ActorSource.isShard(actor) && actor.state() != State.DEAD)
+                .count();
+        long dead = actors.stream()
+                .filter(actor -> !which.has(actor) && !ActorSource.isShard(actor))
+                .count();
         console.line("");
-        if (shown.isEmpty()) {
-            console.line(which == Which.ALL ? "  No actors." : "  No actors are alive.");
-        } else {
-            table(shown).print(console);
-        }
-        int dead = actors.size() - shown.size();
-        if (dead > 0) {
-            console.line("");
+        if (!shown.isEmpty()) table(shown).print(console);
+        else if (which == Which.ALL) console.line("  No actors.");
+        else console.line(shards > 0 ? "  Only actors by key are alive." : "  No actors are alive.");
+        if (shards > 0 || dead > 0) console.line("");
+        if (shards > 0)
+            console.line(console.styled(
+                    Style.FAINT,
+                    "  Actors by key run in " + Counts.of(shards, "shard") + ". To see them, run: mobula keys list"));
+        if (dead > 0)
             console.line(console.styled(
                     Style.FAINT,
                     "  " + Counts.of(dead, "actor") + " died earlier. To see them, run: mobula actors --all"));
-        }
         console.line("");
     }
 

@@ -16,6 +16,7 @@ public final class InternalCalls {
             + "|controller\\.(?:addresses|changed|listeners|\\(lambda in (?:follow|details)\\))");
     private static final Pattern REPLICA_CALLS =
             Pattern.compile("replica .+#\\d+\\.(?:isProcessEnding|report|counts|drain|lives)");
+    private static final Pattern SHARD_STARTS = Pattern.compile("\\S+/\\S+@\\p{XDigit}{8}#\\d+\\.on");
 
     /** Compared before the patterns, because every actor call is checked when it ends. */
     private static final String[] BEGINNINGS = {
@@ -29,6 +30,8 @@ public final class InternalCalls {
         // Requests are lambdas, whose names end with a bracket.
         if (name.startsWith("replica "))
             return !name.endsWith(")") && REPLICA_CALLS.matcher(name).matches();
+        if (name.endsWith(".askShard")) return true;
+        if (name.endsWith(".on") && SHARD_STARTS.matcher(name).matches()) return true;
         for (String beginning : BEGINNINGS)
             if (name.startsWith(beginning)) return CALLS.matcher(name).matches();
         return false;

@@ -2,6 +2,7 @@ package io.mobula.session.keys;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.store.proto.KeyDefinitionProto;
@@ -50,6 +51,12 @@ record Definition(GroupName group, long streamVersion, KeyDefinitionProto fields
 
     Transaction.Expect isInForce() {
         return new Transaction.Expect(group.definitionStream(), streamVersion);
+    }
+
+    /** Embedded programs share the state on disk, but cannot call each other's actors. */
+    boolean isInOtherProgram(RunStorage storage) {
+        String program = fields.getProgram();
+        return storage.isEmbedded() && !program.equals(storage.program()) && storage.isOpen(program);
     }
 
     String version() {

@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.PrintableText;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.zip.CRC32C;
 
@@ -13,16 +14,26 @@ record GroupName(String namespace, String name) {
 
     private static final String SHARDS = "key-shards/";
 
+    static GroupName ofDefinition(String stream) {
+        String[] path = stream.substring(DEFINITIONS.length()).split("/", 2);
+        return new GroupName(URLDecoder.decode(path[0], UTF_8), URLDecoder.decode(path[1], UTF_8));
+    }
+
+    /** The beginning of the streams of all shards. */
+    String shardStreams() {
+        return SHARDS + path() + "/";
+    }
+
     String definitionStream() {
         return DEFINITIONS + path();
     }
 
     String ownerStream(int shard) {
-        return SHARDS + path() + "/" + shard + "/owner";
+        return shardStreams() + shard + "/owner";
     }
 
     String entriesStream(int shard) {
-        return SHARDS + path() + "/" + shard + "/entries";
+        return shardStreams() + shard + "/entries";
     }
 
     /** The directory spreads actors whose names differ only after this prefix. */

@@ -74,10 +74,8 @@ final class KeyDefiner {
         }
     }
 
-    /** Embedded programs share the state on disk, but cannot call each other's actors. */
-    private void checkNotInUse(Definition present) {
-        String program = present.fields().getProgram();
-        if (storage.isEmbedded() && !program.equals(storage.program()) && storage.isOpen(program))
+    void checkNotInUse(Definition present) {
+        if (present.isInOtherProgram(storage))
             throw new IllegalStateException(
                     "Another embedded program uses the %s. End it, choose another name, or connect both programs to a cluster"
                             .formatted(group));

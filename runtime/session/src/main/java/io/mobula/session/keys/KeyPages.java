@@ -11,6 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -26,30 +27,36 @@ final class KeyPages extends Spliterators.AbstractSpliterator<String> {
         }
     }
 
-    private final MobulaSession session;
-    private final KeyClient client;
-    private final String prefix;
+    /** Asks a shard for its keys after the given one. The result waits for the answer. */
+    interface Source {
+        Supplier<List<String>> ask(int shard, String after);
+    }
+
+    private final Source source;
     private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::order, Entry.ORDER));
 
-    private KeyPages(MobulaSession session, GroupName group, String prefix) {
+    private KeyPages(Source source) {
         super(Long.MAX_VALUE, Spliterator.ORDERED);
-        this.session = session;
-        this.client = KeyClient.of(session, group);
-        this.prefix = prefix;
+        this.source = source;
     }
 
     static Stream<String> sorted(MobulaSession session, GroupName group, String prefix) {
-        var pages = new KeyPages(session, group, prefix);
-        List<CellRef<List<String>>> first = IntStream.range(0, pages.client.shards())
-                .mapToObj(shard -> pages.ask(shard, ""))
+        KeyClient client = KeyClient.of(session, group);
+        return sorted(client.shards(), "", (shard, after) -> {
+            CellRef<List<String>> page =
+                    Questions.ask(session, client.route(shard), new ShardRequest.ListKeys(prefix, after));
+            return page::get;
+        });
+    }
+
+    static Stream<String> sorted(int shards, String after, Source source) {
+        var pages = new KeyPages(source);
+        List<Supplier<List<String>>> first = IntStream.range(0, shards)
+                .mapToObj(shard -> source.ask(shard, after))
                 .toList();
         for (int shard = 0; shard < first.size(); shard++)
             pages.add(first.get(shard).get(), 0, shard);
         return StreamSupport.stream(pages, false);
-    }
-
-    private CellRef<List<String>> ask(int shard, String after) {
-        return Questions.ask(session, client.route(shard), new ShardRequest.ListKeys(prefix, after));
     }
 
     private void add(List<String> page, int index, int shard) {
@@ -61,7 +68,7 @@ final class KeyPages extends Spliterators.AbstractSpliterator<String> {
     public boolean tryAdvance(Consumer<? super String> action) {
         Head head = heads.poll();
         if (head == null) return false;
-        if (head.index + 1 == PAGE_KEYS) add(ask(head.shard, head.key()).get(), 0, head.shard);
+        if (head.index + 1 == PAGE_KEYS) add(source.ask(head.shard, head.key()).get(), 0, head.shard);
         else add(head.page, head.index + 1, head.shard);
         action.accept(head.key());
         return true;

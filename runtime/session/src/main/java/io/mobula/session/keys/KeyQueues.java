@@ -78,6 +78,11 @@ final class KeyQueues {
         return slot.waiting != null && slot.waiting.remove(turn);
     }
 
+    /** Whether the key is awake or has a call. Asking does not count as a use. */
+    synchronized boolean has(String key) {
+        return slots.containsKey(key);
+    }
+
     /** The call that has the turn of this key. */
     synchronized Optional<KeyTurn> running(String key) {
         return Optional.ofNullable(slots.get(key)).map(slot -> slot.running);

@@ -137,6 +137,9 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
             // The commit shows that this life still owns the keys.
             turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
             if (hasEnded()) turn.answer(repeat());
+        } else if (request instanceof ShardRequest.Inspect(String key)) {
+            turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
+            if (hasEnded()) turn.answer(repeat());
         } else {
             enter(turn, call, run);
         }

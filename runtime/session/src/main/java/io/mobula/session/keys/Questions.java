@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.ActorAction;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.session.ActorRoute;
@@ -18,6 +19,28 @@ final class Questions {
     static <R extends @Nullable Object> CellRef<R> send(
             MobulaSession from, ActorRoute route, int lane, ShardRequest request) {
         Body body = Body.of(new ShardRequest.Envelope(request));
-        return route.submit(new ActorRoute.Call(from, lane, body, body, Long.MAX_VALUE));
+        return route.submit(new ActorRoute.Call(from, lane, body, nameOf(request), Long.MAX_VALUE));
+    }
+
+    private static Body nameOf(ShardRequest request) {
+        return switch (request) {
+            case ShardRequest.Fire _ -> Names.TIMER;
+            case ShardRequest.Delete _ -> Names.DELETION;
+            default -> Names.QUESTION;
+        };
+    }
+
+    /** Lists of tasks name a call after its method. These methods never run. */
+    private interface Names {
+        Body TIMER = Body.of((ActorAction<Names>) Names::onTimer);
+        Body DELETION = Body.of((ActorAction<Names>) Names::delete);
+        Body QUESTION = Body.of((ActorAction<Names>) Names::askShard);
+
+        void onTimer();
+
+        void delete();
+
+        /** {@code InternalCalls} knows this name. */
+        void askShard();
     }
 }

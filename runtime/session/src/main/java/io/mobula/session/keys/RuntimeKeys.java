@@ -5,11 +5,13 @@ import io.mobula.api.ActorStream;
 import io.mobula.api.Fn;
 import io.mobula.api.KeyHandle;
 import io.mobula.api.KeyOptions;
+import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.spi.Bodies;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.session.ActorRoute;
@@ -69,6 +71,11 @@ public final class RuntimeKeys implements KeyService {
     }
 
     @Override
+    public KeyAdmin admin(Mobula session) {
+        return new RuntimeKeyAdmin(session(session));
+    }
+
+    @Override
     public ShardRequest.Shard shard(ShardRequest.Start start) {
         return new KeyShard(start);
     }
@@ -78,8 +85,12 @@ public final class RuntimeKeys implements KeyService {
     }
 
     private static MobulaSession session(Group group) {
-        if (group.session() instanceof MobulaSession session) return session.here();
-        throw new IllegalArgumentException(group.session() + " is not a session of this runtime");
+        return session(group.session());
+    }
+
+    private static MobulaSession session(Mobula given) {
+        if (given instanceof MobulaSession session) return session.here();
+        throw new IllegalArgumentException(given + " is not a session of this runtime");
     }
 
     /** Sends one request to a key, at the level of the calling thread. */

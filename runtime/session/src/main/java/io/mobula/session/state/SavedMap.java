@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     private static final long serialVersionUID = 1L;
-    private static final char MAP = 'M';
+    static final char MAP = 'M';
     private static final char ENTRY = 'E';
-    private static final char SIZE = 'S';
+    static final char SIZE = 'S';
 
     /** A value that was put, read or removed. */
     private static final class Used<V> {

@@ -17,7 +17,8 @@ public interface StateStorage extends RunStorage {
     DurableValues files();
 
     /**
-     * Encodes a value so that later versions of its classes can read it.
+     * Encodes a value so that later versions of its classes can read it. A value that contains a secret is encrypted,
+     * as in {@link #saveSealed}.
      *
      * <p>Failure: {@code ValueException} if the value cannot travel, or contains refs or handles of actors that are not
      * detached.

@@ -1,0 +1,87 @@
+package io.mobula.controlapi.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.mobula.api.ActorsByKey;
+import io.mobula.api.Restorable;
+import io.mobula.controlapi.ApiFixture;
+import io.mobula.credential.Role;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+class KeyOperationsTest {
+    private static final String NAME = "?name=eu%2Fcarts";
+    private static final List<String> KEYS = List.of(" a/../b?c&d#e+%20 ", "<b>\n\0", "k".repeat(1_024), "田中");
+
+    static final class Counter implements Restorable<Long> {
+        long count;
+
+        @Override
+        public Long snapshot() {
+            return count;
+        }
+
+        @Override
+        public void restore(Long saved) {
+            count = saved;
+        }
+    }
+
+    private static String pathOf(String key) {
+        return "/api/v1/key" + NAME + "&key=" + URLEncoder.encode(key, UTF_8);
+    }
+
+    @Test
+    void viewersReadKeysAndRunnersDeleteThem(@TempDir Path folder) {
+        try (var api = ApiFixture.embedded(folder)) {
+            ActorsByKey<Counter> counters =
+                    api.session().byKey(Counter.class, "eu/carts").define(_ -> new Counter());
+            for (String key : KEYS)
+                counters.of(key).run(counter -> counter.count = Long.MAX_VALUE).get();
+            ApiFixture.Client viewer = api.as(Role.VIEWER);
+            assertEquals(
+                    "RUNNING",
+                    viewer.get("/api/v1/actors-by-key")
+                            .ok()
+                            .at("/items/0/state")
+                            .asString());
+
+            var listed = new ArrayList<String>();
+            for (String cursor = ""; ; ) {
+                JsonNode page =
+                        viewer.get("/api/v1/keys" + NAME + "&limit=1" + cursor).ok();
+                listed.add(page.at("/items/0").asString());
+                if (!page.has("nextCursor")) break;
+                cursor = "&cursor=" + URLEncoder.encode(page.get("nextCursor").asString(), UTF_8);
+            }
+            assertEquals(KEYS, listed);
+            for (String key : KEYS)
+                assertEquals(
+                        Long.toString(Long.MAX_VALUE),
+                        viewer.get(pathOf(key)).ok().at("/snapshot/json").asString());
+            assertEquals("404 NOT_FOUND", viewer.get(pathOf("nobody")).problem());
+            assertEquals("400 BAD_REQUEST", viewer.get(pathOf("田".repeat(400))).problem());
+            assertEquals(403, viewer.delete(pathOf("田中")).status());
+            assertEquals(403, viewer.delete("/api/v1/actors-by-key" + NAME).status());
+            assertEquals(KEYS, counters.keys().toList());
+
+            ApiFixture.Client runner = api.as(Role.RUNNER);
+            assertEquals(204, runner.delete(pathOf("田中")).status());
+            JsonNode entry = api.get("/api/v1/audit").ok().at("/items/0");
+            assertEquals("deleteKey", entry.get("operation").asString());
+            assertEquals("eu/carts: 田中", entry.get("subject").asString());
+            assertFalse(counters.keys().toList().contains("田中"));
+
+            assertEquals(204, runner.delete("/api/v1/actors-by-key" + NAME).status());
+            assertEquals(
+                    "404 KEYS_NOT_DEFINED", viewer.get("/api/v1/keys" + NAME).problem());
+        }
+    }
+}

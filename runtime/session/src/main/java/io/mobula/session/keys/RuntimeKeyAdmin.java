@@ -1,0 +1,176 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.KeyHandles;
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.directory.ActorRecord;
+import io.mobula.entries.Entry;
+import io.mobula.entries.EntryStore;
+import io.mobula.session.BlockingWaits;
+import io.mobula.session.CellRef;
+import io.mobula.session.MobulaSession;
+import io.mobula.session.state.StateStorage;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks a shard if its actor lives, and otherwise reads its entries from the journal. */
+record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
+    /** Longer than a shard may take to move, or to get a new version. */
+    private static final Duration MAX_WAIT = ShardOpening.MAX_HANDOVER.multipliedBy(2);
+
+    @Override
+    public List<Name> names() {
+        return storage().journal().listAll(GroupName.DEFINITIONS).stream()
+                .map(stream -> GroupName.ofDefinition(stream.name()))
+                .map(group -> new Name(group.namespace(), group.name()))
+                .sorted(Comparator.comparing(Name::name).thenComparing(Name::namespace))
+                .toList();
+    }
+
+    @Override
+    public Optional<Summary> summary(Name name) {
+        return Definition.find(storage().journal(), group(name)).map(this::summary);
+    }
+
+    private Summary summary(Definition definition) {
+        List<ActorRecord> actors =
+                shards(definition).stream().flatMap(Optional::stream).toList();
+        List<String> nodes = actors.stream()
+                .filter(RuntimeKeyAdmin::isAlive)
+                .flatMap(actor -> actor.host().stream())
+                .map(session.runtime().view()::nameOf)
+                .toList();
+        Optional<String> remark = actors.stream()
+                .flatMap(actor ->
+                        actor.state() instanceof ActorRecord.Waiting waits ? Stream.of(waits.why()) : Stream.empty())
+                .findFirst();
+        CodeState state = CodeState.RUNNING;
+        if (definition.isInOtherProgram(storage())) remark = Optional.of("in another embedded program");
+        else if (actors.size() < definition.shards()) state = CodeState.STOPPED;
+        else if (nodes.size() < definition.shards()) state = CodeState.WAITING;
+        GroupName group = definition.group();
+        return new Summary(
+                group.namespace(),
+                group.name(),
+                definition.fields().getType(),
+                state,
+                remark,
+                nodes.stream().distinct().sorted().toList(),
+                storage().journal().listAll(group.shardStreams()).stream()
+                        .mapToLong(Journal.Stream::sizeBytes)
+                        .sum(),
+                definition.fields().getSleepAfterMillis(),
+                List.copyOf(definition.fields().getSelectorsList()));
+    }
+
+    @Override
+    public Stream<String> keys(Name name, String prefix, Optional<String> after) {
+        var _ = KeyHandles.checked("The prefix", prefix);
+        Definition definition = definition(name);
+        // A shard begins its page at this key, which therefore must not come before the prefix.
+        String from = after.map(key -> KeyHandles.checked("The key", key))
+                .filter(key -> Entry.ORDER.compare(KeyEntries.state(key), KeyEntries.state(prefix)) >= 0)
+                .orElse("");
+        List<Optional<ActorRecord>> actors = shards(definition);
+        var stored = new HashMap<Integer, EntryStore>();
+        return KeyPages.sorted(definition.shards(), from, (shard, last) -> {
+            var page = new ShardRequest.ListKeys(prefix, last);
+            if (actors.get(shard).filter(RuntimeKeyAdmin::isAlive).isPresent())
+                return this.<List<String>>send(definition, shard, ShardActors.QUESTIONS, page)::get;
+            return () -> KeyEntries.keys(
+                    stored.computeIfAbsent(shard, _ -> stored(definition, shard).read()), page);
+        });
+    }
+
+    @Override
+    public Optional<Key> inspect(Name name, String key) {
+        Definition definition = definition(name);
+        int shard = shardOf(definition, key);
+        if (shard(definition, shard).filter(RuntimeKeyAdmin::isAlive).isPresent())
+            return this.<Optional<Key>>send(definition, shard, ShardActors.QUESTIONS, new ShardRequest.Inspect(key))
+                    .get();
+        KeyState state = definition.isInOtherProgram(storage()) ? KeyState.UNKNOWN : KeyState.ASLEEP;
+        return KeyInspection.of(storage(), stored(definition, shard).read(), key, state, Optional.empty());
+    }
+
+    @Override
+    public boolean delete(Name name, String key) {
+        while (inspect(name, key).isPresent()) {
+            Definition definition = definition(name);
+            new KeyDefiner(session, definition.group()).checkNotInUse(definition);
+            int shard = shardOf(definition, key);
+            if (shard(definition, shard).isPresent()) {
+                var _ = send(definition, shard, ShardActors.PROGRAM_LEVEL, new ShardRequest.Delete(key))
+                        .get();
+                return true;
+            }
+            if (stored(definition, shard).delete(key)) return true;
+        }
+        return false;
+    }
+
+    @Override
+    public void remove(Name name) {
+        new KeyDefiner(session, definition(name).group()).remove();
+    }
+
+    private <R extends @Nullable Object> CellRef<R> send(
+            Definition definition, int shard, int lane, ShardRequest request) {
+        return Questions.send(
+                (MobulaSession) session.withDeadline(MAX_WAIT),
+                KeyClient.of(session, definition.group()).route(shard),
+                lane,
+                request);
+    }
+
+    private List<Optional<ActorRecord>> shards(Definition definition) {
+        return IntStream.range(0, definition.shards())
+                .mapToObj(shard -> ShardActors.of(session).find(definition.shardName(shard)))
+                .toList()
+                .stream()
+                .map(found -> BlockingWaits.forFuture(found, "Finding the " + definition.group()))
+                .toList();
+    }
+
+    private Optional<ActorRecord> shard(Definition definition, int shard) {
+        return BlockingWaits.forFuture(
+                ShardActors.of(session).find(definition.shardName(shard)), "Finding the " + definition.group());
+    }
+
+    private static boolean isAlive(ActorRecord actor) {
+        return actor.state() instanceof ActorRecord.Alive;
+    }
+
+    private static int shardOf(Definition definition, String key) {
+        return GroupName.shardOf(KeyHandles.checked("The key", key), definition.shards());
+    }
+
+    private StoredShard stored(Definition definition, int shard) {
+        return new StoredShard(storage(), definition, shard);
+    }
+
+    private Definition definition(Name name) {
+        return Definition.find(storage().journal(), group(name))
+                .orElseThrow(() -> new ActorDiedException(
+                        ErrorCode.KEYS_NOT_DEFINED,
+                        "There are no %s. `mobula keys list` shows the names".formatted(group(name)),
+                        null));
+    }
+
+    private static GroupName group(Name name) {
+        return new GroupName(name.namespace(), KeyHandles.checked("The name of actors by key", name.name()));
+    }
+
+    private StateStorage storage() {
+        return (StateStorage) session.runtime().runStorage(session.project());
+    }
+}

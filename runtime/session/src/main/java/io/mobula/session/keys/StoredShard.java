@@ -1,0 +1,59 @@
+package io.mobula.session.keys;
+
+import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Transaction;
+import io.mobula.entries.EntryLog;
+import io.mobula.entries.EntryStore;
+import io.mobula.session.BlockingWaits;
+import io.mobula.session.state.StateStorage;
+import java.util.Arrays;
+import java.util.OptionalLong;
+
+/** The entries of a shard whose actor cannot be asked, read from the journal. */
+record StoredShard(StateStorage storage, Definition definition, int index) {
+    /** The entries of one commit. The owner may commit further changes meanwhile. */
+    EntryStore read() {
+        while (true) {
+            byte[] files = files();
+            EntryStore store = log(definition.isInForce()).store();
+            store.close();
+            // The records continue the files that the header names, so both must be of one image.
+            if (Arrays.equals(files, files())) return store;
+        }
+    }
+
+    private byte[] files() {
+        return storage.journal()
+                .find(definition.group().entriesStream(index))
+                .map(Journal.Stream::header)
+                .orElse(new byte[0]);
+    }
+
+    /**
+     * Deletes a key as the shard's owner, so that a life that only seems to have ended saves nothing more (KEY-1).
+     *
+     * @return false if another owner or definition has come between, and nothing is deleted
+     */
+    boolean delete(String key) {
+        Journal journal = storage.journal();
+        String stream = definition.group().ownerStream(index);
+        var owner = journal.find(stream);
+        if (owner.isEmpty()) return false;
+        OptionalLong token = BlockingWaits.forFuture(
+                journal.write(new Transaction()
+                        .add(definition.isInForce())
+                        .expect(stream, owner.get().version())
+                        .setHeader(stream, owner.get().header())),
+                "Deleting " + definition.group().describe(key));
+        if (token.isEmpty()) return false;
+        EntryLog log = log(new Transaction.Expect(stream, token.getAsLong()));
+        try (EntryStore store = log.store()) {
+            log.apply(KeyEntries.removal(store, key));
+            return log.beginCommit().getAsBoolean();
+        }
+    }
+
+    private EntryLog log(Transaction.Expect ownership) {
+        return new EntryLog(storage.journal(), definition.group().entriesStream(index), ownership, storage.files());
+    }
+}
