@@ -157,8 +157,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         for (RouteDraft route : routes) serving.check(route.body());
         Stream<Facts.Path> entries =
                 Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
-        List<Facts.Path> paths = Stream.concat(httpPaths(), entries)
-                .toList();
+        List<Facts.Path> paths = Stream.concat(httpPaths(), entries).toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();

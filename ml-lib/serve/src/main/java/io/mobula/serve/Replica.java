@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import java.util.concurrent.CancellationException;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -36,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -187,7 +187,11 @@ final class Replica implements AutoCloseable {
             out.emit(unknownRoute("for a server"));
             return;
         }
-        RunningServer.Ending ending = metered(RunningCalls.Kind.STREAM, 1, end -> end.hasFailed() ? 1 : 0, () -> server.forward(how, request, socket, out));
+        RunningServer.Ending ending = metered(
+                RunningCalls.Kind.STREAM,
+                1,
+                end -> end.hasFailed() ? 1 : 0,
+                () -> server.forward(how, request, socket, out));
         endStream(ending.last(), out);
     }
 

@@ -1,8 +1,8 @@
 package io.mobula.serve;
 
-import io.mobula.serve.routing.KeySource;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.routing.KeySource;
 import io.mobula.serve.server.ServerPlan;
 import io.mobula.workflow.container.Image;
 import java.util.ArrayList;

@@ -24,8 +24,7 @@ class OpenAiFormatsTest {
     }
 
     private static String chat(String system, String user, String later) {
-        String messages = "{'role': 'system', 'content': '%s'}, {'content': '%s', 'role': 'user'}%s";
-        return key("'messages': [" + messages.formatted(system, user, later) + "]")
+        return key("'messages': [{'role': 'system', 'content': '%s'}, {'content': '%s', 'role': 'user'}%s]".formatted(system, user, later))
                 .orElseThrow();
     }
 
