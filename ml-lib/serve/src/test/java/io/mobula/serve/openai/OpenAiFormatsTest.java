@@ -24,7 +24,8 @@ class OpenAiFormatsTest {
     }
 
     private static String chat(String system, String user, String later) {
-        return key("'messages': [{'role': 'system', 'content': '%s'}, {'content': '%s', 'role': 'user'}%s]".formatted(system, user, later))
+        return key("'messages': [{'role': 'system', 'content': '%s'}, {'content': '%s', 'role': 'user'}%s]"
+                        .formatted(system, user, later))
                 .orElseThrow();
     }
 
