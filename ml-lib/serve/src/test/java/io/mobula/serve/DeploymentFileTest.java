@@ -48,7 +48,7 @@ class DeploymentFileTest {
                 rollback-on-errors: {share: 0.1, watch: 1h}
                 max-queued: 64
                 get: {/mark: mark}
-                route: {"PUT /names/{id}": one}
+                route: {"PUT /names/{n}": one}
                 route-stream: {PUT /letters: letters}
                 respond-async: 1h
             """;

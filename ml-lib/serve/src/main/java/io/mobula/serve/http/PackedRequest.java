@@ -47,8 +47,11 @@ public final class PackedRequest {
     }
 
     public static WebRequest unpack(byte[] packed) {
-        int start = Integer.BYTES + ByteBuffer.wrap(packed).getInt();
-        return head(packed).withBody(Arrays.copyOfRange(packed, start, packed.length));
+        return head(packed).withBody(Arrays.copyOfRange(packed, bodyStart(packed), packed.length));
+    }
+
+    public static int bodyStart(byte[] packed) {
+        return Integer.BYTES + ByteBuffer.wrap(packed).getInt();
     }
 
     /** The request without its body. */

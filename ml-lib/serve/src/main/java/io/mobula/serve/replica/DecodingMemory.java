@@ -55,13 +55,15 @@ public final class DecodingMemory {
      */
     public static long decodedBytes(String key, byte[] input, int length) {
         if (length <= SMALL_BYTES) return 0;
-        String type = switch (RouteKey.parse(key).kind()) {
+        RouteKey.Kind kind = RouteKey.parse(key).kind();
+        String type = switch (kind) {
             case JSON, QUERY -> "application/json";
             case MEDIA -> TypedBody.type(input);
             case TYPED, WHOLE ->
                 PackedRequest.head(input).header("Content-Type").orElse("application/json");
         };
-        return HeaderValue.parse(type).isJson() ? decodedBytes(input, length) : 2L * length;
+        if (!HeaderValue.parse(type).isJson()) return 2L * length;
+        return decodedBytes(input, kind.isPacked() ? PackedRequest.bodyStart(input) : 0, length);
     }
 
     /**
@@ -70,11 +72,14 @@ public final class DecodingMemory {
      * @param length the length of the JSON, which begins at the start of the array
      */
     public static long decodedBytes(byte[] json, int length) {
-        if (length <= SMALL_BYTES) return 0;
+        return length <= SMALL_BYTES ? 0 : decodedBytes(json, 0, length);
+    }
+
+    private static long decodedBytes(byte[] json, int start, int end) {
         long characters = 0;
         long values = 0;
         boolean inString = false;
-        for (int i = 0; i < length; i++) {
+        for (int i = start; i < end; i++) {
             byte c = json[i];
             if (inString) {
                 characters++;

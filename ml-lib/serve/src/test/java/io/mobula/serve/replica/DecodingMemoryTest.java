@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.serve.http.PackedRequest;
+import io.mobula.serve.http.Request;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +26,14 @@ class DecodingMemoryTest {
         assertEquals(24L * (MIB + 1), decoded(numbers));
         assertEquals(4L * (MIB + 3), decoded("\"" + "x".repeat(MIB) + ",\\\"\""));
         assertEquals(0, decoded("[1,2,3]"), "small ones do not count");
+    }
+
+    @Test
+    void aQuotationMarkInAHeaderDoesNotMakeTheBodyAText() {
+        byte[] numbers = ("[" + "1,".repeat(MIB) + "1]").getBytes(StandardCharsets.UTF_8);
+        var request = new Request("PUT", "/a", "", new DefaultHttpHeaders().add("X-A", "\""), numbers);
+        byte[] packed = PackedRequest.pack(request, _ -> true);
+        assertEquals(24L * (MIB + 1), DecodingMemory.decodedBytes("whole PUT /a", packed, packed.length));
     }
 
     @Test
