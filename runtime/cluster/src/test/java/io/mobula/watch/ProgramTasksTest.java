@@ -19,6 +19,8 @@ class ProgramTasksTest {
             "controller.(lambda in follow)",
             "ingress 127.0.0.1:0.registered",
             "ReportInbox.(lambda in exchange)",
+            "carts.askShard",
+            "default/carts@028066cb#20.on",
             "train digits 1a2b attempt 1 mailbox.take");
     private static final List<String> OF_PROGRAMS = List.of(
             "nightly/fit/train",

@@ -144,7 +144,7 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
                 scope.openChildren));
     }
 
-    void checkOpen() {
+    public void checkOpen() {
         scope.closing().checkOpen();
     }
 

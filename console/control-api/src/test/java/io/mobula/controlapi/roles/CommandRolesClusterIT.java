@@ -3,10 +3,13 @@ package io.mobula.controlapi.roles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
@@ -244,6 +247,19 @@ class CommandRolesClusterIT {
         for (String list : List.of("runs list", "secret list", "status", "jobs")) {
             String output = teams.run(token, list).ok();
             assertFalse(output.contains(HIDDEN) || output.contains("sales"), output);
+        }
+    }
+
+    @Test
+    void aViewerIsRefusedActorsByKeyAtOnce() throws Exception {
+        String token = teams.token("looks", "ads=viewer");
+        for (String command : List.of("keys list", "keys delete carts ada", "keys remove carts --force"))
+            assertTrue(teams.run(token, command).isDenied(), command);
+        try (Mobula viewer = Mobula.connect(teams.as(token))) {
+            var key = viewer.byKey(Object.class, "carts").of("ada");
+            assertEquals(
+                    ErrorCode.ACCESS_DENIED,
+                    assertThrows(MobulaException.class, key::delete).code());
         }
     }
 

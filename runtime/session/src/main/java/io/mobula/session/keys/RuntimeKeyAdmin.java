@@ -27,6 +27,10 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
     /** Longer than a shard may take to move, or to get a new version. */
     private static final Duration MAX_WAIT = ShardOpening.MAX_HANDOVER.multipliedBy(2);
 
+    RuntimeKeyAdmin {
+        session.checkOpen();
+    }
+
     @Override
     public List<Name> names() {
         return storage().journal().listAll(GroupName.DEFINITIONS).stream()

@@ -20,7 +20,9 @@ record ShardActors(LocalProcess process, ProjectName project) {
     static final int TASK_LEVEL = 2;
     static final int MAX_LEVEL = 9;
 
+    /** Failure: {@code ACCESS_DENIED} for a viewer, whose requests the directory would never answer. */
     static ShardActors of(MobulaSession session) {
+        session.checkOpen();
         return new ShardActors(session.runtime().process(), session.project());
     }
 

@@ -1,4 +1,4 @@
-package io.mobula.cli;
+package io.mobula.session;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +11,8 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
 import io.mobula.api.Secret;
+import io.mobula.cli.Main;
+import io.mobula.cli.Services;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ActorsReport;
 import io.mobula.cli.text.Console;
