@@ -6,7 +6,7 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
-import io.mobula.store.proto.EntryLogHeader;
+import io.mobula.entries.proto.EntryLogHeader;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import io.mobula.attach.proto.ToNodeProto;
 import io.mobula.call.proto.HelloProto;
 import io.mobula.control.proto.ControlEntryProto;
+import io.mobula.entries.proto.EntryLogHeader;
 import io.mobula.release.ThisRelease;
 import io.mobula.store.proto.BulkHeader;
 import io.mobula.wire.proto.FrameProto;
@@ -101,6 +102,7 @@ class ProtocolFieldsTest {
                 HelloProto.getDescriptor(),
                 FrameProto.getDescriptor(),
                 BulkHeader.getDescriptor(),
+                EntryLogHeader.getDescriptor(),
                 ControlEntryProto.getDescriptor(),
                 ToNodeProto.getDescriptor())) addWithImports(root.getFile(), files);
         return files;

@@ -5,7 +5,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
-import io.mobula.store.proto.KeyDefinitionProto;
+import io.mobula.entries.proto.KeyDefinitionProto;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
