@@ -1,27 +1,13 @@
 package io.mobula.workflow.file;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.workflow.AssetStatus;
-import io.mobula.workflow.Assets;
-import io.mobula.workflow.RefreshStatus;
-import io.mobula.workflow.file.GeneratedPipeline.Step;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Random;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Edits one thing at a time in generated pipelines. {@code -Dtests.seeds=N} tries more of them. */
-@Timeout(600)
-class AssetEditsPropertyTest extends FileTests {
+/** {@code -Dtests.seeds=N} tries more pipelines. */
+class AssetEditsPropertyTest extends AssetEditsContract {
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Long.getLong("tests.seeds", 2));
     }
@@ -29,63 +15,8 @@ class AssetEditsPropertyTest extends FileTests {
     @ParameterizedTest
     @MethodSource("seeds")
     void aRefreshMakesExactlyTheDataThatAnEditChanges(long seed) throws Exception {
-        var random = new Random(seed * 7_919);
-        var pipeline = new GeneratedPipeline(random, folder);
-        var edits = new ArrayList<>(pipeline.values.keySet());
-        edits.addAll(List.of("delete", "overwrite"));
-        Collections.shuffle(edits, random);
-        edits.addFirst("nothing");
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")))) {
-            Assets assets = Assets.on(mobula);
-            for (String edit : edits) {
-                edit(pipeline, edit, random);
-                String story = "seed " + seed + ", edit of " + edit + "\n" + pipeline.yaml();
-                List<String> wrong = wrongAssets(pipeline);
-                Printed applied = command(() -> mobula, "apply", write("w.yaml", pipeline.yaml()));
-                assertEquals(0, applied.exitCode(), applied.err() + story);
-                if (!List.of("nothing", "delete", "overwrite", "source").contains(edit))
-                    assertEquals(wrong, announced(applied), story);
-                write("ran", "");
-
-                RefreshStatus status = assets.refresh("generated");
-
-                assertEquals(RefreshStatus.State.SUCCEEDED, status.state(), status + story);
-                assertEquals(List.of(), wrongAssets(pipeline), story);
-                assertEquals(
-                        wrong,
-                        Files.readAllLines(folder.resolve("ran")).stream()
-                                .sorted()
-                                .toList(),
-                        story);
-                for (AssetStatus asset : assets.list()) assertEquals(List.of(), asset.reasons(), story);
-            }
+            checkEdits(mobula, seed);
         }
-    }
-
-    private void edit(GeneratedPipeline pipeline, String edit, Random random) throws IOException {
-        List<Step> located = pipeline.steps.stream()
-                .filter(step -> step.kind() == GeneratedPipeline.Kind.LOCATED)
-                .toList();
-        Step step = located.get(random.nextInt(located.size()));
-        if (edit.equals("delete")) Files.delete(pipeline.file(step));
-        if (edit.equals("overwrite")) Files.writeString(pipeline.file(step), "by hand");
-        pipeline.values.computeIfPresent(edit, (_, value) -> value + 1);
-        write("source.txt", pipeline.value("source"));
-    }
-
-    private static List<String> wrongAssets(GeneratedPipeline pipeline) throws IOException {
-        var wrong = new ArrayList<String>();
-        for (Step step : pipeline.withAssets())
-            if (!Files.exists(pipeline.file(step))
-                    || !Files.readString(pipeline.file(step)).equals(pipeline.data(step))) wrong.add(step.name());
-        return wrong;
-    }
-
-    private static List<String> announced(Printed applied) {
-        return applied.out()
-                .lines()
-                .filter(line -> line.contains("becomes stale"))
-                .map(line -> line.strip().split(" ", -1)[2])
-                .toList();
     }
 }

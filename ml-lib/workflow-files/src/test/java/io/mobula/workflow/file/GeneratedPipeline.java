@@ -32,7 +32,8 @@ final class GeneratedPipeline {
     GeneratedPipeline(Random random, Path folder) {
         this.folder = folder;
         for (String key : List.of("var", "default", "overridden default", "schedule", "source")) values.put(key, 1);
-        for (String key : List.of("unused var", "description", "file timeout", "step timeout", "side steps"))
+        for (String key :
+                List.of("unused var", "description", "file timeout", "step timeout", "side steps", "trigger name"))
             values.put(key, 0);
         for (int i = 0; i < 5; i++) {
             Kind kind = i == 4 ? Kind.LOCATED : Kind.values()[random.nextInt(Kind.values().length)];
@@ -77,13 +78,14 @@ final class GeneratedPipeline {
                 inputs:
                   plain: {type: integer, default: %s, description: Edit %1$s}
                   scheduled: {type: integer, default: -%s}
-                triggers: {yearly: {cron: '0 3 1 1 *', start-paused: true, input: {scheduled: %s}}}
+                triggers: {yearly%s: {cron: '0 3 1 1 *', start-paused: true, input: {scheduled: %s}}}
                 """.formatted(
                         value("description"),
                         value("var"),
                         value("unused var"),
                         value("default"),
                         value("overridden default"),
+                        value("trigger name"),
                         value("schedule")));
         if (!value("file timeout").equals("0")) text.append("timeout: " + value("file timeout") + "h\n");
         text.append("catalog:\n  assets:\n    source: source.txt\n");
