@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -215,7 +216,7 @@ public final class RunningTask implements TaskContext {
         return Optional.ofNullable(awaited);
     }
 
-    /** Whether the body of an actor has returned. */
+    /** Whether the body of an actor has returned, and the stage that it may have returned is complete. */
     public boolean hasEnded() {
         return ended;
     }
@@ -268,11 +269,15 @@ public final class RunningTask implements TaskContext {
     public <R> R in(ScopedValue.CallableOp<R, Throwable> body) throws Throwable {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(runtime.payloads().loader());
+        Optional<CompletionStage<?>> stage = Optional.empty();
         try {
             JobTracer tracer = runtime.tracerIfOn();
-            return tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
+            R result = tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
+            if (actor != null && result instanceof CompletionStage<?> returned) stage = Optional.of(returned);
+            return result;
         } finally {
-            if (actor != null) ended = true;
+            if (stage.isPresent()) stage.get().whenComplete((_, _) -> ended = true);
+            else if (actor != null) ended = true;
             thread.setContextClassLoader(before);
         }
     }

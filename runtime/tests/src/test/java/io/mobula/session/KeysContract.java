@@ -42,6 +42,7 @@ interface KeysContract extends ContractBase {
         final String key;
         final Map<String, List<Integer>> pages = ActorContext.current().savedMap("pages");
         final List<String> words = new ArrayList<>();
+        final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
         Optional<Gate> closing = Optional.empty();
         boolean broken;
 
@@ -327,6 +328,30 @@ interface KeysContract extends ContractBase {
                 List.copyOf(expected.entrySet()),
                 List.copyOf(actor.call(n -> n.pages).get().entrySet()));
         assertEquals(expected.size(), actor.call(n -> n.pages.size()).get());
+    }
+
+    @Test
+    default void aValueBelongsToTheMapUntilTheStageOfItsCallIsComplete() {
+        ActorHandle<Notes> actor = mobula().start(() -> new Notes("plain"));
+        ObjectRef<Boolean> changed = actor.callAsync(n -> {
+            List<Integer> page = n.pages.computeIfAbsent("late", _ -> new ArrayList<>());
+            return n.resumed.thenApply(_ -> page.add(1));
+        });
+        actor.call(n -> n.add("takes a snapshot")).get();
+        actor.call(n -> n.resumed.complete(true)).get();
+        assertTrue(changed.get());
+        assertEquals(List.of(1), actor.call(n -> n.pages.get("late")).get());
+    }
+
+    @Test
+    default void threadsLoseNoMergeOfASavedMap() {
+        ActorHandle<Notes> actor = mobula().start(() -> new Notes("plain"));
+        ObjectRef<Integer> sum = actor.call(_ -> {
+            Map<String, Integer> counts = ActorContext.current().savedMap("counts");
+            IntStream.range(0, 50_000).parallel().forEach(_ -> counts.merge("word", 1, Integer::sum));
+            return counts.get("word");
+        });
+        assertEquals(50_000, sum.get());
     }
 
     private static void change(Map<String, List<Integer>> map, long seed) {

@@ -121,7 +121,11 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         if (!KeyEntries.findTimer(open.store(), key(), timer.timer()).equals(Optional.of(timer))) return value(null);
         // A timer that the factory sets under this name is the one that fires now.
         wake().setTimer(timer.timer(), OptionalLong.empty());
-        return invoke((ActorAction<TimerListener>) listener -> listener.onTimer(timer.timer()));
+        Outcome fired = invoke((ActorAction<TimerListener>) listener -> listener.onTimer(timer.timer()));
+        // The process that sent the request has died. The timer must stay set, so that this shard fires it again.
+        if (fired instanceof Outcome.Failed && Objects.requireNonNull(body).isInterrupted())
+            throw new InterruptedException();
+        return fired;
     }
 
     @SuppressWarnings("unchecked") // a wrong class fails in the body

@@ -16,7 +16,7 @@ final class NestedCalls {
      * While calls are open their level stays, because only calls of one level keep their order (KEY-6).
      */
     synchronized int level(int ofRunningCall) {
-        if (open.isEmpty()) level = Math.min(ofRunningCall + 1, ShardActors.MAX_LEVEL);
+        if (open.isEmpty()) level = Math.clamp(ofRunningCall + 1L, ShardActors.TASK_LEVEL + 1, ShardActors.MAX_LEVEL);
         return level;
     }
 

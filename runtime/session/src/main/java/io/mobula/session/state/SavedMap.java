@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,51 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     @Override
     public synchronized @Nullable V remove(@Nullable Object key) {
         return key instanceof String text ? set(nameOf(text), null) : null;
+    }
+
+    // The defaults of the following methods read and write in two steps, between which another thread could write.
+
+    @Override
+    public synchronized @Nullable V putIfAbsent(String key, V value) {
+        return super.putIfAbsent(key, value);
+    }
+
+    @Override
+    public synchronized boolean remove(@Nullable Object key, @Nullable Object value) {
+        return super.remove(key, value);
+    }
+
+    @Override
+    public synchronized @Nullable V replace(String key, V value) {
+        return super.replace(key, value);
+    }
+
+    @Override
+    public synchronized boolean replace(String key, V oldValue, V newValue) {
+        return super.replace(key, oldValue, newValue);
+    }
+
+    @Override
+    public synchronized V computeIfAbsent(String key, Function<? super String, ? extends V> function) {
+        return super.computeIfAbsent(key, function);
+    }
+
+    @Override
+    public synchronized @Nullable V computeIfPresent(
+            String key, BiFunction<? super String, ? super V, ? extends @Nullable V> function) {
+        return super.computeIfPresent(key, function);
+    }
+
+    @Override
+    public synchronized @Nullable V compute(
+            String key, BiFunction<? super String, ? super @Nullable V, ? extends @Nullable V> function) {
+        return super.compute(key, function);
+    }
+
+    @Override
+    public synchronized @Nullable V merge(
+            String key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
+        return super.merge(key, value, function);
     }
 
     private @Nullable V set(byte[] entry, @Nullable V value) {
