@@ -17,7 +17,9 @@ class Notes:
         """Returns one note."""
         return Note(id, tag[:top])
 
-    def put(self, id: int, note, request: mobula.WebRequest):
+    def put(self, id: int, note, request: mobula.WebRequest, dry=False):
+        if dry:
+            return "dry"
         headers = {"Location": request.raw_path, "Set-Cookie": ["a=1", "b=2"]}
         return mobula.WebResponse(201, [id, note, request.header("X-USER")], headers=headers)
 

@@ -35,11 +35,12 @@ class Binding:
             if each.kind is each.POSITIONAL_ONLY or (each in unfilled and each.default is each.empty):
                 raise TypeError(
                     f"A request cannot fill the parameter {each.name} of {name}: it must be a keyword, and be named"
-                    " in the path, be a WebRequest, or be the one parameter for the body"
+                    " in the path, be a WebRequest, be the one parameter for the body, or have a default"
                 )
-        skipped = [*self._requests, *([] if source == "QUERY" else [each.name for each in others])]
+        skipped = [*self._requests, *([self._body.name] if self._body else [])]
         self.fields = Query(name, method, skipped)
-        self._reads_query = source == "QUERY" and bool(others or not self._requests or self.fields.takes_others)
+        wants_query = bool(others or not self._requests or self.fields.takes_others)
+        self._reads_query = wants_query if source == "QUERY" else bool(unfilled)
         self._body_type = annotation(method, self._body) if self._body else None
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
 import io.mobula.api.Task;
 import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.run.RolloutNames;
@@ -55,7 +56,7 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
 
     @Override
     public Answer run(Steps w, SubmittedRequest request) {
-        CodeTask step = w.task("answer").cpus(0);
+        CodeTask step = w.task("answer").cpus(0).retry(Retry.none());
         return (request.atMostOnce() ? step.atMostOnce() : step).run(new Call(request));
     }
 

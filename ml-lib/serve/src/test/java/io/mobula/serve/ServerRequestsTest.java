@@ -81,6 +81,14 @@ class ServerRequestsTest extends SharedServeFixture {
     }
 
     @Test
+    void anAnswerWithoutAMediaTypeGetsNone() throws Exception {
+        HttpResponse<String> answer =
+                http.send(at("/echo").POST(BodyPublishers.ofString("<p>")).build(), BodyHandlers.ofString());
+        assertEquals("<p>", answer.body());
+        assertEquals(List.of(), answer.headers().allValues("Content-Type"));
+    }
+
+    @Test
     void thePrefixAndTheTokenEndAtTheListener() throws Exception {
         assertHas("401 ", ask("GET /my/shop/items", ""));
         String answer = ask("GET /my/%73hop/items?a", "", "Authorization", "Bearer " + TOKEN);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,11 +31,15 @@ class SubmittedRequestsTest extends SharedServeFixture {
     private static final Semaphore BEGUN = new Semaphore(0);
     private static final Semaphore GATE = new Semaphore(0);
     private static final Semaphore INTERRUPTED = new Semaphore(0);
+    private static final AtomicInteger FAILURES = new AtomicInteger();
 
     static final class Slow {
         WebResponse work(String what) {
             if (what.equals("bad")) throw new BadRequest("bad input");
-            if (what.equals("fail")) throw new IllegalStateException("broken");
+            if (what.equals("fail")) {
+                FAILURES.incrementAndGet();
+                throw new IllegalStateException("broken");
+            }
             if (what.equals("wait")) {
                 BEGUN.release();
                 try {
@@ -117,6 +122,7 @@ class SubmittedRequestsTest extends SharedServeFixture {
         Receipt failed = submit("POST /slow", "\"fail\"");
         assertHas("500 {\"error\":\"IllegalStateException: broken (error id", fetch(failed));
         assertEquals(RunStatus.State.FAILED, failed.run.status().state());
+        assertEquals(1, FAILURES.get());
         Receipt refused = submit("POST /slow", "\"bad\"");
         assertEquals("400 {\"error\":\"bad input\"}", fetch(refused));
         assertEquals(RunStatus.State.SUCCEEDED, refused.run.status().state());

@@ -91,6 +91,7 @@ class WholeRequestsTest extends SharedServeFixture {
                 .routeStream("/stream/{status}/{steps...}", WebRequest.class, Site::stream)
                 .routeStream("/endless", WebRequest.class, Site::endless)
                 .route("PATCH /items/{id}", Item.class, (_, item) -> item)
+                .route("DELETE /items/{id}", Item.class, (_, item) -> item)
                 .get(
                         "/items/{id}",
                         Item.class,
@@ -143,6 +144,7 @@ class WholeRequestsTest extends SharedServeFixture {
             PATCH /items/7          | { }                    | 200 {"id":7,"name":null}
             PATCH /items/7          | ''                     | 200 {"id":7,"name":null}
             PATCH /items/7          | {"id":8}               | 400 {"error":"The path gives \\"id\\" a value, and the request gives it another one"}
+            DELETE /items/7         | {"name":"ray"}         | 400 {"error":"This route reads no body. Send the parameters of a DELETE in the query"}
             GET /items/7?name=ray   | '' | 200 {"id":7,"name":"ray"}
             GET /items/7            | '' | 400 {"error":"Parameter \\"name\\" is missing"}
             POST /batch/3           | {"name":"b"}           | 202 {"id":3,"name":"b"}

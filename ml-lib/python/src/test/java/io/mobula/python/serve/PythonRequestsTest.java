@@ -67,7 +67,9 @@ class PythonRequestsTest extends ServingFixture {
             GET /notes/7?other=1            | ''      | 400 {"error":"Parameter \\"other\\" is unknown
             PUT /notes/7?other=1            | {"a":1} | 201 [7,{"a":1},"ada"]
             PUT /notes/7                    | {"a":   | 400 {"error":"
+            PUT /notes/7?dry=true           | {"id":7} | 200 "dry"
             DELETE /notes/7                 | ''      | 204
+            DELETE /notes/7                 | {"a":1} | 400 {"error":"This route reads no body
             PATCH /app/%E6%97%A5/a%2Fb?x=%C3%A4&x= | [1] | 200 ["PATCH","日/a/b",{"x":["ä",""]},[1],null]
             PATCH /app/a                    | NaN     | 400 {"error":"The body is not JSON
             POST /batch/1                   | 5       | 201 5

@@ -9,6 +9,10 @@ import java.util.Optional;
 @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
 public record Answer(int status, String contentType, List<Header> headers, byte[] body) {
     private static final String JSON = "application/json";
+
+    /** The media type of an answer that names none. */
+    public static final String NO_TYPE = "";
+
     public static final int RETRY_AFTER_SECONDS = 1;
     private static final byte[] EMPTY = {};
 

@@ -138,7 +138,7 @@ final class ChunkedAnswer implements Chunks {
             head.headers().set(CONNECTION, "Upgrade").set(UPGRADE, HttpHeaderValues.WEBSOCKET);
             return head;
         }
-        head.headers().set(CONTENT_TYPE, start.contentType());
+        if (!start.contentType().equals(Answer.NO_TYPE)) head.headers().set(CONTENT_TYPE, start.contentType());
         if (!HttpUtil.isContentLengthSet(head)) HttpUtil.setTransferEncodingChunked(head, exchange.takesChunks);
         HttpUtil.setKeepAlive(head, !last);
         return head;

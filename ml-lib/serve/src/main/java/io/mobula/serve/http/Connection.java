@@ -304,7 +304,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         // For HEAD and with status 304, the length would describe a body that the route has not given.
         if (answer.body().length > 0 || !(exchange.headOnly || answer.status() == 304))
             response.headers().set(CONTENT_LENGTH, answer.body().length);
-        if (answer.body().length > 0) response.headers().set(CONTENT_TYPE, answer.contentType());
+        if (answer.body().length > 0 && !answer.contentType().equals(Answer.NO_TYPE))
+            response.headers().set(CONTENT_TYPE, answer.contentType());
         for (Answer.Header header : answer.headers()) response.headers().add(header.name(), header.value());
         boolean last = !exchange.keepAlive || shared.draining().get();
         if (last) response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);

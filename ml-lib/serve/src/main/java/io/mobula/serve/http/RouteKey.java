@@ -3,6 +3,7 @@ package io.mobula.serve.http;
 import io.mobula.serve.Form;
 import io.mobula.serve.Media;
 import io.mobula.serve.WebRequest;
+import io.mobula.serve.infer.BadRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -151,6 +152,12 @@ public record RouteKey(Kind kind, String method, String path) {
 
     public static boolean readsQuery(String method) {
         return WITHOUT_BODY.contains(method);
+    }
+
+    /** For a route that does not get the whole request. Without the filter in its body, a {@code DELETE} could delete too much. */
+    public static void refuseUnreadBody(WebRequest request) {
+        if (request.method().equals("DELETE") && request.body().length > 0)
+            throw new BadRequest("This route reads no body. Send the parameters of a DELETE in the query");
     }
 
     public boolean takes(String requestMethod) {

@@ -59,6 +59,7 @@ final class TypedInput implements RouteInput {
     @Override
     public Object read(byte[] packed) {
         WebRequest request = unpack(packed);
+        RouteKey.refuseUnreadBody(request);
         if (readsQuery) return query.read(request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
         return json.read(PathFields.addedToBody(request));
     }

@@ -1,7 +1,6 @@
 package io.mobula.serve.server;
 
 import io.mobula.api.Emitter;
-import io.mobula.serve.Media;
 import io.mobula.serve.WebRequest;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Headers;
@@ -104,7 +103,7 @@ final class ForwardedRequest {
         int status = answer.status().code();
         if (status == 101 && how != Forwarding.WEBSOCKET)
             throw new ProtocolException("it has switched to another protocol without being asked");
-        String type = answer.headers().get(HttpHeaderNames.CONTENT_TYPE, Media.UNKNOWN);
+        String type = answer.headers().get(HttpHeaderNames.CONTENT_TYPE, Answer.NO_TYPE);
         boolean hasEvents = ServerRelay.hasEvents(type);
         Optional<TokenCounter> counter =
                 how == Forwarding.OPENAI ? Optional.of(new TokenCounter(hasEvents)) : Optional.empty();
