@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.error.ActorException;
+import io.mobula.api.error.SessionException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.BatchGroup;
@@ -221,6 +222,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
             case TaskTimedOutException e -> Answer.error(504, e.detail());
             case TaskFailedException e -> Failures.of(name(), e.getCause() == null ? e : e.getCause());
             case ActorException e -> Answer.unavailable(e.detail());
+            case SessionException _ -> Answer.unavailable("The listener is ending. Send the request again");
             case CancellationException _ -> Answer.error(499, "The client has closed the connection");
             case Throwable other -> Failures.of(name(), other);
         };

@@ -1,6 +1,8 @@
 package io.mobula.serve.replica;
 
 import io.mobula.api.error.CodedException;
+import io.mobula.api.error.TaskCancelledException;
+import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
@@ -8,6 +10,7 @@ import io.mobula.api.spi.Stacks;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
+import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -48,6 +51,9 @@ public final class Failures {
             Thread.currentThread().interrupt();
             return Answer.error(503, route + " was interrupted"); // the replica ends, or the request was cancelled
         }
+        boolean endedWait = e instanceof TaskCancelledException || e instanceof WaitInterruptedException;
+        if (endedWait && RunningActor.cancellation().getAsBoolean())
+            return Answer.error(503, route + " was interrupted");
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
         Throwable printable = PrintableError.of(e);
         log(route, id, Stacks.trim(printable));
