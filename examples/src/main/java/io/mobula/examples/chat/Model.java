@@ -6,6 +6,6 @@ import java.util.List;
 record Model(int version) {
     String answer(List<Conversation.Turn> before, String question) {
         String first = before.isEmpty() ? question : before.getFirst().question();
-        return "Model %d has read %d turns, and remembers \"%s\"".formatted(version, before.size(), first);
+        return "Model %d answers turn %d, and remembers \"%s\"".formatted(version, before.size() + 1, first);
     }
 }

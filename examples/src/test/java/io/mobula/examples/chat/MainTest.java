@@ -23,7 +23,7 @@ class MainTest {
         List<String> lines = bytes.toString(StandardCharsets.UTF_8).lines().toList();
         assertEquals(
                 List.of(
-                        "  chat:   Model 2 has read 3 turns, and remembers \"I am user-1\"",
+                        "  chat:   Model 2 answers turn 4, and remembers \"I am user-1\"",
                         "All 160 turns are saved, each once and in its order."),
                 lines.subList(lines.size() - 2, lines.size()));
     }

@@ -114,6 +114,14 @@ class DemoProcessIT {
     }
 
     @Test
+    void conversationsSurviveAKilledNodeAndANewModel() throws Exception {
+        String said = run("demo", "--chat");
+        assertTrue(said.contains("is killed with kill -9"), said);
+        assertTrue(said.contains("All 160 turns are saved, each once and in its order."), said);
+        assertNothingIsLeft();
+    }
+
+    @Test
     void aKilledDriverInterruptsNoStepOnACluster() throws Exception {
         JsonNode summary = withKilledDriver();
         for (String step : List.of("load", "tune", "train", "check", "serve"))
