@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What passes between a client and the server of a replica. */
+/** The requests and answers between a client and the server of a replica. */
 class ServerRequestsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef0123";
 

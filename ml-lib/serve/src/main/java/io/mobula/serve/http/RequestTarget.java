@@ -30,7 +30,8 @@ public record RequestTarget(String path, String rawPath, String query) {
         return decode(raw, SLASH).map(path -> new RequestTarget(path, inAscii(raw), query));
     }
 
-    private static String inAscii(String raw) {
+    /** Adds percent signs to a text that has one character for each byte. */
+    public static String inAscii(String raw) {
         var ascii = new StringBuilder(raw.length());
         for (int i = 0; i < raw.length(); i++) {
             char c = raw.charAt(i);

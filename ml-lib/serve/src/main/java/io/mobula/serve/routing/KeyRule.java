@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What a router does with the keys of one deployment's requests.
+ * The rule by which a router finds and uses the keys of one deployment's requests.
  *
  * @param source empty if HTTP requests have no key
  * @param objectPerKey whether each key has its own object, so that each request needs a key and its replica must learn it

@@ -4,6 +4,7 @@ import io.mobula.api.Emitter;
 import io.mobula.serve.WebRequest;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Headers;
+import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.StreamHead;
 import io.mobula.serve.openai.TokenCounter;
 import io.mobula.serve.openai.TokenMeter;
@@ -21,7 +22,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -70,10 +70,11 @@ final class ForwardedRequest {
 
     private FullHttpRequest encoded() {
         String query = request.rawQuery();
+        // Netty would encode the bytes beyond ASCII a second time.
         var encoded = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1,
                 HttpMethod.valueOf(request.method()),
-                inAscii(query.isEmpty() ? request.rawPath() : request.rawPath() + "?" + query),
+                RequestTarget.inAscii(query.isEmpty() ? request.rawPath() : request.rawPath() + "?" + query),
                 Unpooled.wrappedBuffer(request.body()));
         HttpHeaders headers = encoded.headers();
         request.headers().forEach(headers::add);
@@ -85,17 +86,6 @@ final class ForwardedRequest {
             headers.set(HttpHeaderNames.CONNECTION, "Upgrade").set(HttpHeaderNames.UPGRADE, HttpHeaderValues.WEBSOCKET);
         if (how == Forwarding.OPENAI) headers.remove(HttpHeaderNames.ACCEPT_ENCODING); // the tokens must be readable
         return encoded;
-    }
-
-    /** The target has one character for each byte of the client. Netty would encode those beyond ASCII a second time. */
-    private static String inAscii(String target) {
-        var ascii = new StringBuilder(target.length());
-        for (int i = 0; i < target.length(); i++) {
-            char c = target.charAt(i);
-            if (c > ' ' && c < 0x7F) ascii.append(c);
-            else ascii.append('%').append(HexFormat.of().withUpperCase().toHexDigits((byte) c));
-        }
-        return ascii.toString();
     }
 
     RunningServer.Ending passAnswerOn(ServerConnection connection) throws IOException {
@@ -143,7 +133,7 @@ final class ForwardedRequest {
         tokens.generated(newTokens, nowNanos);
     }
 
-    /** Who sets the header {@code Content-Length}. */
+    /** The source of the header {@code Content-Length}. */
     private enum Length {
         OF_SERVER,
         OF_LISTENER
