@@ -1,5 +1,7 @@
 package io.mobula.process;
 
+import io.mobula.core.control.ControlEvent;
+import java.util.List;
 import io.mobula.core.actor.CallEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
@@ -124,8 +126,14 @@ public final class DirectoryAccess {
     /** Takes a record from an answer, and sees to it that later ones follow. */
     public void learn(ActorRecord actor) {
         if (!actor.isDead()) follow(actor.spec().job());
-        actors.learn(actor);
-        core.learned(actor);
+        learn(List.of(actor), () -> core.learned(actor));
+    }
+
+    /** The registry shows a death only when the core has it. So a call that is made after seeing the death fails. */
+    private void learn(List<ActorRecord> records, Runnable tellCore) {
+        for (ActorRecord actor : records) if (!actor.isDead()) actors.learn(actor);
+        tellCore.run();
+        for (ActorRecord actor : records) if (actor.isDead()) actors.learn(actor);
     }
 
     public void learn(GroupRecord group) {
@@ -152,9 +160,9 @@ public final class DirectoryAccess {
         });
     }
 
-    /** Called before the core gets the changes. */
-    void changed(DirectoryChange change) {
-        change.groups().forEach(groups::learn);
-        change.actors().forEach(actors::learn);
+    /** Gives the changes to the registries and to the core. */
+    void changed(ControlEvent.Directed event) {
+        event.change().groups().forEach(groups::learn);
+        learn(event.change().actors(), () -> core.handleControlEvent(event));
     }
 }

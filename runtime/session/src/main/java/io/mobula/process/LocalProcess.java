@@ -114,8 +114,8 @@ public final class LocalProcess implements AutoCloseable {
 
     /** Handles an event from the control log. */
     public void handleControlEvent(ControlEvent event) {
-        if (event instanceof ControlEvent.Directed(DirectoryChange change)) directory.changed(change);
-        core.handleControlEvent(event);
+        if (event instanceof ControlEvent.Directed directed) directory.changed(directed);
+        else core.handleControlEvent(event);
         switch (event) {
             case ControlEvent.Directed(DirectoryChange change) -> {
                 for (ActorRecord actor : change.actors()) if (actor.isDead()) effects.hosted.actorDied(actor.id());

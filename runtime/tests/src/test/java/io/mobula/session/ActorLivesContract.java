@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import java.util.concurrent.CompletableFuture;
 import static io.mobula.session.ContractBase.failure;
 import static io.mobula.session.TestActors.uniqueName;
 import static io.mobula.session.TestActors.untilGone;
@@ -300,5 +301,16 @@ interface ActorLivesContract extends ContractBase {
         session.close();
         assertThrows(MobulaException.class, running::get);
         gate.open();
+    }
+
+    @Test
+    default void aCallFailsAsSoonAsTheDeathOfItsActorIsVisible() throws Exception {
+        ActorHandle<Counter> actor = mobula().start(Counter::new);
+        assertEquals(0L, actor.call(Counter::value).get());
+        var ref = (ActorRef<Counter>) actor;
+        var late = new CompletableFuture<ObjectRef<Long>>();
+        ref.runtime().process().actors().callsTo(ref.spec().id()).whenDead(() -> late.complete(actor.call(Counter::value)));
+        actor.kill();
+        assertTrue(failure(ActorDiedException.class, ErrorCode.ACTOR_DIED, late.get()).getMessage().contains("has not run"));
     }
 }
