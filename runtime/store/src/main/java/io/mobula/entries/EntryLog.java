@@ -22,11 +22,11 @@ import java.util.function.Supplier;
  * unfinished at a time, and none may follow one that has failed.
  */
 public final class EntryLog {
-    /** A commit or an image with more changes than this writes a file. A transaction has room for several times as much. */
-    static final int MAX_RECENT_BYTES = 512 << 10;
+    /** An image with more recent changes than this writes a file. Otherwise each later image would copy them again. */
+    private static final int MAX_RECENT_BYTES = 128 << 10;
 
-    /** Bounds the records that the next owner must read. */
-    static final int MAX_LOGGED_BYTES = 2 * MAX_RECENT_BYTES;
+    /** Bounds the records that the next owner must read. A transaction has room for several times as much. */
+    static final int MAX_LOGGED_BYTES = 1 << 20;
 
     /** The journal's disk space for a record, beside its contents. */
     private static final int RECORD_BYTES = 100;
