@@ -4,7 +4,7 @@ package io.mobula.api;
 public interface TimerListener {
     /**
      * Called when a timer is due. It runs like a call of the key, and wakes the key if it sleeps. If it throws, the failure
-     * is logged, and the timer does not fire again.
+     * is logged and its changes are undone. The timer then fires again, after pauses that grow to 10 minutes.
      */
     void onTimer(String name) throws Exception;
 }

@@ -49,7 +49,7 @@ public sealed interface ShardRequest {
      */
     record Call(String key, int level, Serializable body) implements InTurn {}
 
-    record Delete(String key) implements InTurn {}
+    record Delete(String key, int level) implements InTurn {}
 
     /** Runs a timer, if it is still set for this time. */
     record Fire(String key, String timer, long dueMillis) implements InTurn {}

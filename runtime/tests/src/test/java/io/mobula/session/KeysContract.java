@@ -1,5 +1,7 @@
 package io.mobula.session;
 
+import java.util.Set;
+import java.util.function.ToIntFunction;
 import static io.mobula.session.ContractBase.failure;
 import static io.mobula.session.ContractBase.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Actors by key. Most tests share one definition, and each has keys of its own. */
 interface KeysContract extends ContractBase {
-    /** Its state is a list of words. */
+    /** Its state is a list of words. A timer that is named after the folder of a gate fails once. */
     final class Notes implements Restorable<List<String>>, TimerListener, AutoCloseable {
         final String key;
         final Map<String, List<Integer>> pages = ActorContext.current().savedMap("pages");
@@ -71,6 +73,10 @@ interface KeysContract extends ContractBase {
         public void onTimer(String name) {
             if (name.equals("expire")) ActorContext.current().exit();
             else words.add("timer " + name);
+            if (!name.startsWith("/")) return;
+            var attempts = new Gate(name);
+            attempts.tell("fired");
+            if (attempts.told().size() == 1) throw new IllegalStateException("a passing failure");
         }
 
         @Override
@@ -196,6 +202,52 @@ interface KeysContract extends ContractBase {
         assertEquals(List.of("timer moved"), words(key));
         key.run(_ -> ActorContext.current().setTimer("expire", Duration.ZERO));
         until("the key is deleted", () -> notes.keys("timers").findAny().isEmpty());
+    }
+
+    @Test
+    default void aTimerThatFailsIsUndoneAndFiresAgain() {
+        KeyHandle<Notes> key = notes().of("failing timer");
+        Gate gate = gate();
+        key.run(_ -> ActorContext.current().setTimer(gate.folder(), Duration.ZERO)).get();
+        until("the timer fires again", () -> gate.told().size() == 2);
+        assertEquals(List.of("timer " + gate.folder()), words(key));
+    }
+
+    @Test
+    default void anInterruptedCallIsUndone() throws InterruptedException {
+        KeyHandle<Notes> key = notes().of("interrupted");
+        Gate gate = gate();
+        ObjectRef<Void> call = key.run(n -> {
+            n.add("question");
+            gate.pass("asked");
+            n.add("answer");
+        });
+        gate.until("asked");
+        call.cancel();
+        assertEquals(List.of(), words(key));
+    }
+
+    @Test
+    default void aNewVersionNeitherRepeatsNorLosesCallsBetweenKeys() {
+        ActorsByKey<Notes> notes = mobula().byKey(Notes.class, "nested").define(_ -> new Notes("first"));
+        var calls = new ArrayList<ObjectRef<Void>>();
+        var defined = CompletableFuture.runAsync(() -> notes.define(_ -> new Notes("second")));
+        for (int i = 0; i < 200 || !defined.isDone(); i++) {
+            int number = i % 50;
+            calls.add(notes.of("outer " + number).run(_ -> {
+                notes.of("inner " + number).run(n -> n.add("awaited")).get();
+                notes.of("inner " + number).send(n -> n.add("sent"));
+            }));
+            if (i >= 100) calls.get(i - 100).get();
+        }
+        defined.join();
+        mobula().getAll(calls);
+        ToIntFunction<String> count = word -> notes.keys("inner")
+                .mapToInt(key -> Collections.frequency(words(notes.of(key)), word))
+                .sum();
+        assertEquals(calls.size(), count.applyAsInt("awaited"));
+        until("all sent calls have run", () -> count.applyAsInt("sent") == calls.size());
+        notes.remove();
     }
 
     @Test
@@ -341,6 +393,46 @@ interface KeysContract extends ContractBase {
         actor.call(n -> n.resumed.complete(true)).get();
         assertTrue(changed.get());
         assertEquals(List.of(1), actor.call(n -> n.pages.get("late")).get());
+    }
+
+    /** Its snapshot is whatever a call has chosen. */
+    class Basket implements Restorable<Object> {
+        final Map<String, List<String>> lists = ActorContext.current().savedMap("lists");
+        final List<String> items = lists.computeIfAbsent("items", _ -> new ArrayList<>());
+        Object state = Set.of(7);
+
+        @Override
+        public Object snapshot() {
+            return state;
+        }
+
+        @Override
+        public void restore(Object saved) {
+            state = saved;
+        }
+    }
+
+    final class BasketOfLongs extends Basket {
+        @Override
+        public Set<Long> snapshot() {
+            return Set.of(7L);
+        }
+    }
+
+    @Test
+    default void aValueInAFieldStaysInItsMapAndAnUnfitSnapshotIsRefused() {
+        ActorsByKey<Basket> baskets = mobula().byKey(Basket.class, "baskets").define(_ -> new Basket());
+        KeyHandle<Basket> key = baskets.of("ada");
+        for (String item : List.of("tea", "rice", "salt")) key.call(b -> b.items.add(item)).get();
+        var withMap = assertThrows(MobulaException.class, key.run(b -> b.state = b.lists)::get);
+        assertTrue(withMap.getMessage().contains("contains the saved map 'lists'"), withMap.getMessage());
+        // The refusal has dropped the object, so these items come from the store.
+        assertEquals(List.of("tea", "rice", "salt"), key.call(b -> b.items).get());
+
+        baskets.define(_ -> new BasketOfLongs());
+        var unfit = assertThrows(MobulaException.class, key.call(b -> b.items)::get);
+        assertTrue(unfit.getMessage().contains("cannot read the saved state of key 'ada'"), unfit.getMessage());
+        baskets.remove();
     }
 
     @Test

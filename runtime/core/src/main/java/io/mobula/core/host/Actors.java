@@ -136,7 +136,7 @@ final class Actors {
      */
     void moveAway() {
         for (HostedActor actor : List.copyOf(actors.values())) {
-            if (!actor.isMovable()) continue;
+            if (!actor.isMovable() || actor.movesItself) continue;
             switch (actor.state) {
                 case CLAIMING -> {
                     actor.pool.leave(actor);

@@ -71,6 +71,9 @@ public final class HostedActor implements LongTermHolder {
     /** True if the actor ends here in order to restart on another node. */
     boolean moves;
 
+    /** True if a drain waits for the actor's {@link HostEvent.ActorMoves}. */
+    volatile boolean movesItself;
+
     private Demand devices = Demand.NONE;
     /** Number of things that may still use the devices: the object until it is closed, and bodies that outlive the actor. */
     int deviceUsers;
@@ -132,6 +135,11 @@ public final class HostedActor implements LongTermHolder {
     /** Whether the actor should lend its CPU: at least one body waits and none computes. An idle actor keeps its CPU so that it can answer at once. */
     boolean waits() {
         return blocked > 0 && bodies == blocked + returned;
+    }
+
+    /** Lets the actor accept calls on a draining host, until it asks to move. Its factory may call this. */
+    public void leaveDrainsToActor() {
+        movesItself = true;
     }
 
     /** Whether the actor may restart on another node. */

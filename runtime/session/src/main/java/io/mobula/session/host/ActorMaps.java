@@ -33,9 +33,9 @@ final class ActorMaps {
     }
 
     /** Call it only while no call of the actor runs. It may write a file. */
-    Image image() {
+    Image image(Object actor) {
         var changes = new Changes();
-        Runnable applied = maps.addChanges(changes);
+        Runnable applied = maps.addChanges(actor, changes);
         store.apply(changes);
         applied.run();
         return store.beginImage(MAX_RECENT_BYTES).get();

@@ -1,5 +1,6 @@
 package io.mobula.session.host;
 
+import io.mobula.session.state.SavedMaps;
 import io.mobula.api.Restorable;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
@@ -219,8 +220,8 @@ final class Snapshots {
             }
             long salt = ThreadLocalRandom.current().nextLong();
             Object state = actor.snapshot();
-            Optional<Image> maps = life.maps().map(ActorMaps::image);
-            Opaque snapshot = runtime.payloads().save(Restoration.parts(state, answers, salt, maps));
+            Optional<Image> maps = life.maps().map(all -> all.image(actor));
+            Opaque snapshot = SavedMaps.encodeSnapshot(() -> runtime.payloads().save(Restoration.parts(state, answers, salt, maps)));
             synchronized (this) {
                 newestMapFiles = maps.map(Image::files).orElse(List.of());
                 saved.taken(snapshot);

@@ -1,5 +1,7 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.error.CodeException;
+import io.mobula.wire.value.ItemTypes;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
 import io.mobula.api.spi.KeyHandles;
@@ -55,9 +57,21 @@ final class AwakeKey {
         object = restorable;
         byte[] state = open.store().get(KeyEntries.state(key));
         saved = state;
-        if (state == null) return;
-        Object loaded = storage().loadState(new SavedValue(state, List.of()), shard.session());
-        ((Restorable<Object>) restorable).restore(Objects.requireNonNull(loaded));
+        if (state != null) ((Restorable<Object>) restorable).restore(load(state));
+    }
+
+    private Object load(byte[] state) throws NoSuchMethodException {
+        try {
+            Object loaded = Objects.requireNonNull(storage().loadState(new SavedValue(state, List.of()), shard.session()));
+            ItemTypes.checkSnapshot(object(), loaded);
+            return loaded;
+        } catch (CodeException changed) {
+            throw new CodeException(
+                    changed.code(),
+                    "This version cannot read the saved state of %s. The state is kept: define the earlier version again, or give its classes their earlier names and types. %s"
+                            .formatted(shard.describe(key), changed.detail()),
+                    changed);
+        }
     }
 
     Restorable<?> object() {
@@ -70,7 +84,7 @@ final class AwakeKey {
     }
 
     synchronized NestedCalls nestedCalls() {
-        if (nested == null) nested = new NestedCalls();
+        if (nested == null) nested = new NestedCalls(shard.queues());
         return nested;
     }
 
@@ -90,10 +104,12 @@ final class AwakeKey {
      */
     synchronized Runnable addChanges(Changes changes) {
         Object snapshot = Objects.requireNonNull(object().snapshot(), "snapshot() returned null");
-        byte[] state = storage().encodeState(snapshot);
-        if (!Arrays.equals(state, saved)) changes.put(KeyEntries.state(key), state);
+        byte[] state = maps == null ? storage().encodeState(snapshot) : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot));
+        if (!Arrays.equals(state, saved)) {
+changes.put(KeyEntries.state(key), state);
         saved = state;
-        Runnable mapsApplied = maps == null ? () -> {} : maps.addChanges(changes);
+}
+        Runnable mapsApplied = maps == null ? () -> {} : maps.addChanges(object(), changes);
         if (timers == null) return mapsApplied;
         var set = new ArrayList<ShardRequest.Fire>();
         timers.forEach((name, due) -> addTimer(name, due, changes).ifPresent(set::add));

@@ -1,5 +1,8 @@
 package io.mobula.session.keys;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import io.mobula.api.spi.ShardRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +40,13 @@ final class KeyQueues {
     /** The key that was used longest ago is first. */
     private final LinkedHashMap<String, Slot> slots = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final LevelGate gate = new LevelGate();
+
+    /** The calls that a leaving shard will not start. An answer would make their callers wait with all levels. */
+    private final Set<KeyTurn> heldBack = new LinkedHashSet<>();
+
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private int nestedCalls;
     private boolean closed;
 
     /** The ways in which a call can enter. */
@@ -48,6 +58,7 @@ final class KeyQueues {
 
     synchronized Entered enter(KeyTurn turn) {
         if (closed) return Entered.REFUSED;
+        if (holdBack(turn)) return Entered.WAITS;
         Slot slot = slots.computeIfAbsent(turn.key(), Slot::new);
         turn.enter(slot);
         if (slot.busy) {
@@ -56,14 +67,52 @@ final class KeyQueues {
             return Entered.WAITS;
         }
         slot.busy = true;
-        slot.running = turn;
+        setRunning(slot, turn);
         return Entered.HAS_TURN;
+    }
+
+    private boolean holdBack(KeyTurn turn) {
+        return !gate.admits(turn.level()) && heldBack.add(turn);
+    }
+
+    private void setRunning(Slot slot, @Nullable KeyTurn next) {
+        if (next != null) gate.use(ShardActors.levelBelow(next.level()));
+        if (slot.running != null) release(ShardActors.levelBelow(slot.running.level()));
+        slot.running = next;
+    }
+
+    private void release(int level) {
+        gate.release(level);
+        if (gate.isClosed()) finished.complete(null);
+    }
+
+    synchronized void nestedCallOpened(int level) {
+        nestedCalls++;
+        gate.use(level);
+    }
+
+    synchronized void nestedCallEnded(int level) {
+        nestedCalls--;
+        release(level);
+    }
+
+    /** The number of open calls from these keys to others. */
+    synchronized int nestedCalls() {
+        return nestedCalls;
+    }
+
+    /** Holds back new calls. The result completes under this lock, when the running calls and their nested calls have ended. */
+    synchronized CompletableFuture<Void> finish() {
+        gate.beginToClose();
+        if (gate.isClosed()) finished.complete(null);
+        return finished;
     }
 
     /** Ends the present turn, and returns the call that has the next. */
     synchronized Optional<KeyTurn> pass(Slot slot) {
         KeyTurn next = slot.waiting == null ? null : slot.waiting.poll();
-        slot.running = next;
+        while (next != null && holdBack(next)) next = slot.waiting.poll();
+        setRunning(slot, next);
         if (next != null) return Optional.of(next);
         slot.busy = false;
         slot.waiting = null;
@@ -74,7 +123,9 @@ final class KeyQueues {
 
     /** Takes a call out of its queue. Returns false if it has got its turn. */
     synchronized boolean withdraw(KeyTurn turn) {
-        Slot slot = turn.slot();
+        if (heldBack.remove(turn)) return true;
+        Slot slot = turn.enteredSlot();
+        if (slot == null) return false;
         return slot.waiting != null && slot.waiting.remove(turn);
     }
 
@@ -120,7 +171,8 @@ final class KeyQueues {
     /** Gives out no further turn, and returns the calls that wait for one. */
     synchronized List<KeyTurn> close() {
         closed = true;
-        var waiting = new ArrayList<KeyTurn>();
+        var waiting = new ArrayList<>(heldBack);
+        heldBack.clear();
         for (Slot slot : slots.values()) {
             if (slot.waiting != null) waiting.addAll(slot.waiting);
             slot.waiting = null;

@@ -69,6 +69,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     @Override
     public void start(Life begun) {
         life = begun;
+        begun.hosted().leaveDrainsToActor();
         host = ShardHost.join(this);
         Threads.virtual("mobula-shard-open").start(this::open);
     }
@@ -196,13 +197,29 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
         return ended.get();
     }
 
-    /** Ends this life when its running calls are saved. The calls that have not started go back to their callers. */
+    /** Ends this life when its running calls are saved, and their calls to other keys have ended. The calls that have not started go back to their callers. */
     void leave(HostEvent how) {
         if (!leaving.compareAndSet(false, true)) return;
-        tellWhenMade(how);
         opening.complete(Optional.empty());
-        queues.close().forEach(turn -> turn.answer(repeat()));
-        var _ = process().timers().after(MAX_LEAVING.toNanos(), () -> abort("a call kept it from moving"));
+        Runnable end = () -> {
+            tellWhenMade(how);
+            queues.close().forEach(turn -> turn.answer(repeat()));
+        };
+        var _ = queues.finish().thenRunAsync(end, Threads.virtual("mobula-shard-end")::start);
+        var _ = process().timers().after(MAX_LEAVING.toNanos(), () -> leaveLate(how));
+    }
+
+    private void leaveLate(HostEvent how) {
+        if (ended.get()) return;
+        int nestedCalls = queues.nestedCalls();
+        if (nestedCalls > 0)
+            LOG.warn(
+                    "{} leaves after {} s, although calls from its keys to other keys are still open: {}. Each may be lost or made again",
+                    name(),
+                    MAX_LEAVING.toSeconds(),
+                    nestedCalls);
+        tellWhenMade(how);
+        abort("a call kept it from moving");
     }
 
     /** Ends this life at once. Nothing more is saved. */

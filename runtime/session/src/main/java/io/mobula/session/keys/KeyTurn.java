@@ -66,11 +66,20 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     }
 
     int level() {
-        return request instanceof ShardRequest.Call called ? called.level() : ShardActors.TASK_LEVEL;
+        return switch (Objects.requireNonNull(request)) {
+            case ShardRequest.Call called -> called.level();
+            case ShardRequest.Delete deletion -> deletion.level();
+            default -> ShardActors.TASK_LEVEL;
+        };
     }
 
     void enter(KeyQueues.Slot ofKey) {
         slot = ofKey;
+    }
+
+    /** Null if the turn was held back at its arrival. */
+    KeyQueues.@Nullable Slot enteredSlot() {
+        return slot;
     }
 
     KeyQueues.Slot slot() {
@@ -117,15 +126,13 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         };
     }
 
+    /** After an exception nothing is saved, so the timer stays set and fires again (KEY-5). */
     private Outcome fire(ShardRequest.Fire timer) throws Exception {
         if (!KeyEntries.findTimer(open.store(), key(), timer.timer()).equals(Optional.of(timer))) return value(null);
         // A timer that the factory sets under this name is the one that fires now.
         wake().setTimer(timer.timer(), OptionalLong.empty());
-        Outcome fired = invoke((ActorAction<TimerListener>) listener -> listener.onTimer(timer.timer()));
-        // The process that sent the request has died. The timer must stay set, so that this shard fires it again.
-        if (fired instanceof Outcome.Failed && Objects.requireNonNull(body).isInterrupted())
-            throw new InterruptedException();
-        return fired;
+        ((TimerListener) wake().object()).onTimer(timer.timer());
+        return value(null);
     }
 
     @SuppressWarnings("unchecked") // a wrong class fails in the body
@@ -137,6 +144,8 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
             ((ActorAction<Object>) function).on(object);
             return value(null);
         } catch (Throwable thrown) {
+            // An interrupt can stop the body at any wait, so its changes may be half done.
+            if (Objects.requireNonNull(body).isInterrupted()) throw thrown;
             return failed(thrown);
         }
     }

@@ -9,18 +9,24 @@ import java.util.Optional;
 /** The open calls of one key to other keys. Thread safety: any thread. */
 final class NestedCalls {
     private final Map<Cell, ShardRequest.Wait> open = new HashMap<>(2);
+    private final KeyQueues queues;
     private int level;
+
+    NestedCalls(KeyQueues queues) {
+        this.queues = queues;
+    }
 
     /**
      * The level for the next call: one deeper than the running call, so that it never waits behind calls that wait for it.
      * While calls are open their level stays, because only calls of one level keep their order (KEY-6).
      */
     synchronized int level(int ofRunningCall) {
-        if (open.isEmpty()) level = Math.clamp(ofRunningCall + 1L, ShardActors.TASK_LEVEL + 1, ShardActors.MAX_LEVEL);
+        if (open.isEmpty()) level = ShardActors.levelBelow(ofRunningCall);
         return level;
     }
 
-    void opened(Cell call, GroupName group, String key) {
+    void opened(Cell call, int ofCall, GroupName group, String key) {
+        queues.nestedCallOpened(ofCall);
         synchronized (this) {
             open.put(
                     call,
@@ -30,6 +36,7 @@ final class NestedCalls {
             synchronized (this) {
                 open.remove(call);
             }
+            queues.nestedCallEnded(ofCall);
         });
     }
 

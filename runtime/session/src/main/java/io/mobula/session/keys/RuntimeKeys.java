@@ -67,7 +67,8 @@ public final class RuntimeKeys implements KeyService {
     @Override
     public ObjectRef<Void> delete(Target target) {
         ActorCall<KeyHandle<?>, ?> named = KeyHandle::delete;
-        return new OutgoingCall(target).submit(new ShardRequest.Delete(target.key()), Body.of(named));
+        var call = new OutgoingCall(target);
+        return call.submit(new ShardRequest.Delete(target.key(), call.level), Body.of(named));
     }
 
     @Override
@@ -129,7 +130,7 @@ public final class RuntimeKeys implements KeyService {
         }
 
         <R extends @Nullable Object> CellRef<R> opened(CellRef<R> call) {
-            if (nested != null) nested.opened(call.cell, group, target.key());
+            if (nested != null) nested.opened(call.cell, level, group, target.key());
             return call;
         }
     }

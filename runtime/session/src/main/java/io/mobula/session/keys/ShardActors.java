@@ -23,6 +23,11 @@ record ShardActors(LocalProcess process, ProjectName project) {
     static final int TASK_LEVEL = 2;
     static final int MAX_LEVEL = 9;
 
+    /** The level of the calls that a key makes while it runs a call of this level. */
+    static int levelBelow(int level) {
+        return Math.clamp(level + 1L, TASK_LEVEL + 1, MAX_LEVEL);
+    }
+
     /** Failure: {@code ACCESS_DENIED} for a viewer, whose requests the directory would never answer. */
     static ShardActors of(MobulaSession session) {
         session.checkOpen();

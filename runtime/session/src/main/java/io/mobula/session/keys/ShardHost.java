@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import java.util.Comparator;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.SavedValue;
@@ -183,7 +184,7 @@ final class ShardHost {
         Optional<KeyShard> movable = shards.stream()
                 .filter(shard ->
                         shard.unanswered().stream().allMatch(turn -> now - turn.arrivedNanos() < SHORT_CALL_NANOS))
-                .findAny();
+                .min(Comparator.comparingInt(shard -> shard.queues().nestedCalls()));
         if (movable.isEmpty() || shards.stream().anyMatch(KeyShard::isLeaving)) return;
         ActorSpec spec = movable.get().life().hosted().spec;
         ClusterView view = session.runtime().view();

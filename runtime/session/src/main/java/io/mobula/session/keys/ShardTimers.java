@@ -25,8 +25,10 @@ final class ShardTimers {
     private static final Logger LOG = LazyLogger.of(ShardTimers.class);
     private static final int MAX_OPEN = 256;
 
-    /** A timer stays set if its key could not wake or be saved. */
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** A timer that has failed pauses for as long as it is overdue, within these bounds. So its pauses double. */
+    private static final long MIN_RETRY_MILLIS = 1_000;
+
+    private static final long MAX_RETRY_MILLIS = 600_000;
 
     /** The clock may be set forward, or the machine may sleep. */
     private static final long MAX_PAUSE_MILLIS = 1_000;
@@ -34,6 +36,9 @@ final class ShardTimers {
     private final KeyShard shard;
     private final EntryStore store;
     private final Set<ShardRequest.Fire> sent = new HashSet<>();
+
+    /** The timers that have failed, and are sent again after a pause. They hold up no other timer. */
+    private final Set<ShardRequest.Fire> failed = new HashSet<>();
 
     /** All timers before this name were sent. */
     private byte[] from = KeyEntries.DUE_TIMERS;
@@ -82,7 +87,7 @@ final class ShardTimers {
                 continue;
             }
             from = EntryNames.after(from);
-            if (sent.add(timer)) return Optional.of(timer);
+            if (!failed.contains(timer) && sent.add(timer)) return Optional.of(timer);
         }
         running = false;
         return Optional.empty();
@@ -101,10 +106,22 @@ final class ShardTimers {
 
     private synchronized void ended(ShardRequest.Fire timer, @Nullable Throwable failure) {
         sent.remove(timer);
+        failed.remove(timer);
         notifyAll();
         if (failure == null || closed) return;
-        LOG.warn("Timer '{}' of {} failed", PrintableText.of(timer.timer()), shard.describe(timer.key()), failure);
-        var _ = shard.session().runtime().process().timers().after(RETRY_NANOS, () -> added(timer));
+        failed.add(timer);
+        long pauseMillis = Math.clamp(System.currentTimeMillis() - timer.dueMillis(), MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
+        LOG.warn(
+                "Timer '{}' of {} failed. It fires again in {} s",
+                PrintableText.of(timer.timer()),
+                shard.describe(timer.key()),
+                pauseMillis / 1_000,
+                failure);
+        var _ = shard.session().runtime().process().timers().after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> sendAgain(timer));
+    }
+
+    private synchronized void sendAgain(ShardRequest.Fire timer) {
+        if (!closed) Threads.virtual("mobula-key-timers").start(() -> send(timer));
     }
 
     synchronized void close() {

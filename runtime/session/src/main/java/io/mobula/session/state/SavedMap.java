@@ -1,5 +1,7 @@
 package io.mobula.session.state;
 
+import java.util.Spliterators;
+import java.util.Spliterator;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SavedValue;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link io.mobula.api.ActorContext#savedMap}. The values that calls use stay in the heap until those calls have
- * ended and the values are saved. All others are read from the store.
+ * ended and the values are saved, or as long as the actor has them in its fields. All others are read from the store.
  */
 final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -186,7 +188,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     }
 
     /** See {@link SavedMaps#addChanges}. */
-    synchronized Runnable addChanges(Changes changes) {
+    synchronized Runnable addChanges(Object actor, Changes changes) {
         var encoded = new ArrayList<Runnable>();
         used.forEach((entry, each) -> {
             each.calls.removeIf(RunningTask::hasEnded);
@@ -194,7 +196,8 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
             byte[] bytes = value == null ? null : storage.encodeState(value);
             if (bytes == null && each.saved != null) changes.remove(entry);
             if (bytes != null && !Arrays.equals(bytes, each.saved)) changes.put(entry, bytes);
-            encoded.add(() -> applied(entry, each, value, bytes));
+            boolean isInField = value != null && !isConstant(value) && ActorFields.hold(actor, value);
+            encoded.add(isInField ? () -> each.saved = bytes : () -> applied(entry, each, value, bytes));
         });
         long newSize = size;
         byte[] sizeName = EntryNames.leaf(branch, SIZE, "");
@@ -282,6 +285,10 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
 
     /** A copy travels in place of the map, for example as the result of a call. */
     private Object writeReplace() {
+        if (SavedMaps.isEncodingSnapshot())
+            throw new IllegalStateException(
+                    "The snapshot contains the saved map '%s', which is saved by itself. Leave it out of snapshot()"
+                            .formatted(PrintableText.of(name)));
         return new LinkedHashMap<>(this);
     }
 
@@ -300,6 +307,11 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
         @Override
         public int size() {
             return map.size();
+        }
+
+        @Override
+        public Spliterator<T> spliterator() {
+            return Spliterators.spliterator(this, Spliterator.ORDERED | Spliterator.DISTINCT);
         }
 
         Object writeReplace() {

@@ -1,5 +1,6 @@
 package io.mobula.session.state;
 
+import java.util.function.Supplier;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
@@ -9,6 +10,8 @@ import java.util.Map;
 
 /** The saved maps of one actor or key. Thread safety: any thread. */
 public final class SavedMaps {
+    private static final ScopedValue<Boolean> ENCODING_SNAPSHOT = ScopedValue.newInstance();
+
     private final EntryStore store;
     private final byte[] owner;
     private final MobulaSession session;
@@ -35,9 +38,18 @@ public final class SavedMaps {
      *
      * <p>Failure: {@code ValueException} if a value cannot be saved. The maps then still have their changes.
      */
-    public synchronized Runnable addChanges(Changes changes) {
-        var applied = maps.values().stream().map(map -> map.addChanges(changes)).toList();
+    public synchronized Runnable addChanges(Object actor, Changes changes) {
+        var applied = maps.values().stream().map(map -> map.addChanges(actor, changes)).toList();
         return () -> applied.forEach(Runnable::run);
+    }
+
+    /** Runs the encoding of a snapshot. It fails at a saved map, of which {@code restore} would get only a copy. */
+    public static <T> T encodeSnapshot(Supplier<T> encoding) {
+        return ScopedValue.where(ENCODING_SNAPSHOT, true).call(encoding::get);
+    }
+
+    static boolean isEncodingSnapshot() {
+        return ENCODING_SNAPSHOT.isBound();
     }
 
     /** Makes the maps refuse all use, because their changes would no longer be saved. */

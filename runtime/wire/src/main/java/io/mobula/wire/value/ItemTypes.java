@@ -1,5 +1,6 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.Restorable;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * Refuses a stored object whose collections have items of another type than its class declares by now. The stored bytes
  * do not show a change from {@code Set<Integer>} to {@code Set<Long>}, after which no lookup would find anything.
  */
-final class ItemTypes {
+public final class ItemTypes {
     private ItemTypes() {}
 
     static void check(FieldsForm form, Object object) {
@@ -25,6 +26,15 @@ final class ItemTypes {
                                 .formatted(field.name(), field.genericType().getTypeName()),
                         "Restore the type, and add a field with another name for the new one. If the class is unchanged, correct the unchecked cast that fills the field");
         }
+    }
+
+    /** Checks a snapshot that is itself a collection, against the type that the actor's {@code snapshot()} declares. */
+    public static void checkSnapshot(Restorable<?> actor, Object snapshot) throws NoSuchMethodException {
+        if (!(snapshot instanceof Collection || snapshot instanceof Map || snapshot instanceof Optional)) return;
+        Type declared = actor.getClass().getMethod("snapshot").getGenericReturnType();
+        if (!fits(snapshot, declared))
+            throw EarlierForm.refusal(
+                    actor.getClass(), "its snapshot does not fit the type " + declared.getTypeName(), "Restore the type");
     }
 
     private static boolean isContainer(Class<?> type) {
