@@ -73,6 +73,8 @@ class WorkflowGlobals:
 
     def expected_by(self, task: str) -> list[Expected]:
         """The values that the task's worker must have."""
+        if not self._at_start and not self._imports.written:
+            return []  # reading the source of the task is slow
         if task not in self._suspects:
             code, imports = _walks(self._project, task)
             by_import = self._imports.written - imports.written
