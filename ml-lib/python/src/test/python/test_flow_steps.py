@@ -1,5 +1,8 @@
 """The function of a workflow, and the steps for which it asks Java."""
 
+import random
+import sys
+
 import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
@@ -208,3 +211,16 @@ def test_a_step_of_a_file_runs_in_its_own_folder(java, project, kind):
         }
     )
     assert java.call("mobula._worker.step:run", "steps:read", "copy", {"name": "a.txt"}) == "own"
+
+
+def test_workers_agree_on_a_cached_split_from_a_generator_that_the_import_seeds(java, project):
+    code = """
+        import functools, random
+        GENERATOR = random.Random(0)
+        @functools.cache
+        def split(): return GENERATOR.sample(range(100), 5)
+    """
+    project({"rows.py": code})
+    for _ in range(2):
+        assert java.call("mobula._worker.flow:task", "rows:split", [[], {}]) == random.Random(0).sample(range(100), 5)
+        del sys.modules["rows"]  # another worker imports it anew

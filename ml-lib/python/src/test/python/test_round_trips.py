@@ -1,5 +1,7 @@
 """From Python to Python, a value equals its round trip through pickle. `on_cluster.py` checks this with real Java."""
 
+import collections
+import http
 import json
 import math
 import threading
@@ -33,6 +35,23 @@ def mapping(w):
     w.map("all", items, hold, argument)
 
 
+@mobula.workflow
+def giving(w):
+    return give()
+
+
+class Price(float):
+    pass
+
+
+class Name(str):
+    pass
+
+
+class Rows(list):
+    pass
+
+
 @pytest.fixture
 def java(java):
     java.keeps_pickles = True
@@ -47,6 +66,11 @@ def result_of_task(java, value):
 def result_of_step(java, value, form="exact"):
     HELD[:] = [value]
     return java.call(f"{__name__}:give", form=form)
+
+
+def result_of_workflow(java, value):
+    HELD[:] = [value]
+    return java.call("mobula._worker.flow:run", f"{__name__}:giving", "giving-1", None)
 
 
 def arrived(java, *arguments):
@@ -115,6 +139,23 @@ def test_a_plain_list_stays_readable_and_is_the_list_that_an_object_holds(java):
     assert whole["log"]["curve"] is whole["fit"]["model"].content
     [changed] = arrived(java, result | {"log": {"curve": [7]}})
     assert changed["log"]["curve"] == [7]
+
+
+@pytest.mark.parametrize(
+    "part", [Price(1), http.HTTPStatus.OK, Name("a"), Rows([1]), collections.Counter("a"), np.float32(1), np.int64(1)]
+)
+def test_the_result_of_a_workflow_keeps_subclasses_of_plain_types(java, part):
+    for value in (part, [part], {"a": part}, {"a": {"b": part}}, {Name("a"): part}):
+        [copy] = arrived(java, result_of_workflow(java, value))
+        assert described(copy) == described(round_trip(value))
+
+
+def test_numpys_floats_and_texts_in_the_result_of_a_workflow_are_data_unless_a_tuple_holds_them(java):
+    parts = [np.float64(0.1), np.str_("a")]
+    result = result_of_workflow(java, {"data": parts, "exact": tuple(parts)})
+
+    assert repr(result["data"]) == "[0.1, 'a']"
+    assert list(map(type, arrived(java, result["exact"])[0])) == [np.float64, np.str_]
 
 
 def test_a_task_keeps_two_surrogates_that_json_would_join(java):
