@@ -97,3 +97,14 @@ def test_too_many_files_are_refused_and_not_cut(project, monkeypatch):
     assert names(project({"a": "", "b": ""})) == ["a", "b"]
     with pytest.raises(mobula.MobulaError, match="more than 2 files"):
         names(project({"c": "", "d": ""}))
+
+
+def test_an_upload_has_the_suffixes_of_each_ignored_folder_that_can_be_read_whole(project, monkeypatch):
+    monkeypatch.setattr(archive, "_MAX_FILES", 3)
+    names = ["a/x.CSV", "a/in.d/y.json", "bare/x", "c.log", "linked/x.csv", *(f"many/{n}.csv" for n in range(4))]
+    folder = project({".gitignore": "*/\n*.log"} | dict.fromkeys(names, ""))
+    (folder / "linked/other").symlink_to(folder / "a")
+
+    with archive.pack(folder, {}) as file:
+        entries = zipfile.ZipFile(file).read(".mobula/upload/ignored").decode().split("\0")
+    assert entries == ["a//csv/d/json", "bare//", "c.log", "linked/", "many/"]

@@ -11,7 +11,8 @@ import pytest
 def run(project):
     def run(code):
         imports = "import glob, os, shutil\nfrom pathlib import Path\nimport lib.tools\n"
-        files = {".mobula-ignored": "data/\0lib/a.csv", "lib/tools.py": "", "texts/a.txt": "", "job.py": imports + code}
+        ignored = "/data/*.py\0data/\0lib/a.csv"
+        files = {".mobula-ignored": ignored, "lib/tools.py": "", "texts/a.txt": "", "job.py": imports + code}
         start = "import os; from mobula._worker import ignored; ignored.guard(os.getcwd()); import job"
         variables = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
         return subprocess.run(
@@ -27,6 +28,8 @@ def run(project):
         ("list(Path('data').glob('*.csv'))", "data/"),
         ("list((Path(__file__).parent / 'data/2024').rglob('*'))", "data/"),
         ("glob.glob('d*/*.csv')", "data/"),
+        ("list(Path().rglob('*.csv'))", "data/"),
+        ("list(Path().rglob('*.py*'))", "data/"),
         ("list(os.walk('data'))", "data/"),
         ("os.makedirs('data', exist_ok=True); glob.glob('data/*.csv')", "data/"),
         ("Path('data').mkdir(exist_ok=True); list(Path('data').iterdir())", "data/"),
@@ -48,6 +51,8 @@ def test_a_search_for_an_ignored_path_fails_with_the_remedy(run, code, path):
     "code",
     [
         "assert glob.glob('lib/*.py') and list(Path('lib').glob('*.py')) and list(Path('lib').rglob('*.py'))",
+        "assert len(list(Path().rglob('*.py'))) == len(glob.glob('**/*.py', recursive=True)) == 2",
+        "os.mkdir('data'); assert len(list(Path(__file__).parent.rglob('t*.py'))) == 1",
         "assert os.listdir('texts') and not glob.glob('texts/*.csv')",
         "os.makedirs('data'); Path('data/new').write_text('1'); assert os.listdir('data') == ['new']",
         "shutil.rmtree('data', ignore_errors=True); os.mkdir('data'); assert not os.listdir('data')",

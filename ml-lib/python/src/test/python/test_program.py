@@ -227,7 +227,7 @@ def test_an_upload_describes_the_files_and_requirements_that_stay_behind(start, 
     start()
 
     files = server.to("/definitions")[-1].files()
-    assert (files[".mobula/upload/ignored"], files[".mobula/upload/requirements.txt"]) == (b"data/", b"numpy")
+    assert (files[".mobula/upload/ignored"], files[".mobula/upload/requirements.txt"]) == (b"data//csv", b"numpy")
     [note] = capsys.readouterr().err.splitlines()
     assert "does not get data/, which .gitignore names" in note
 

@@ -69,7 +69,8 @@ def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
     extra = {**extra, **_requirements_above(folder)}
     if ignored := sorted(set(ignored) - files, key=lambda path: (len(path.parts), path)):
         paths = [path.relative_to(folder).as_posix() + "/" * path.is_dir() for path in ignored]
-        extra[f"{_SURROUNDINGS}/ignored"] = os.fsencode("\0".join(paths))
+        entries = (path + _suffixes_in(folder / path) for path in paths)
+        extra[f"{_SURROUNDINGS}/ignored"] = os.fsencode("\0".join(entries))
         names = listed(paths)
         print(
             f"mobula: Python code does not get {names}, which .gitignore names. In .mobulaignore, a line !NAME sends"
@@ -87,6 +88,24 @@ def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
 
 def listed(names: Sequence[str]) -> str:
     return ", ".join(names[:_MAX_NAMED]) + f" and {len(names) - _MAX_NAMED} more" * (len(names) > _MAX_NAMED)
+
+
+def _suffixes_in(folder: Path) -> str:
+    """Such as `/csv/json`, for the names at any depth. Empty if they are unknown, as in `IgnoredPath` in Java."""
+    suffixes, due, count = set(), [str(folder)], 0
+    try:
+        while due:
+            with os.scandir(due.pop()) as entries:
+                for entry in entries:
+                    if (count := count + 1) > _MAX_FILES or (entry.is_symlink() and entry.is_dir()):
+                        return ""
+                    if entry.is_dir():
+                        due.append(entry.path)
+                    if "." in entry.name:
+                        suffixes.add(entry.name.rpartition(".")[2].lower())
+    except OSError:
+        return ""
+    return "/" + "/".join(sorted(suffixes))
 
 
 def _requirements_above(folder: Path) -> dict[str, bytes]:

@@ -18,6 +18,9 @@ _EVENTS = frozenset((*_LISTINGS, "open", "glob.glob/2", "pathlib.Path.glob", "pa
 _paths: dict[str, list[str]] = {}
 """The ignored paths for each copy of the project. That of a folder ends with a slash."""
 
+_absent: set[str] = set()
+"""Patterns such as `/copy/data/*.py`: that ignored folder had no name with the suffix, at any depth."""
+
 _cleared: set[str] = set()
 """The folders that the code has removed, and so would be empty on the user's machine too."""
 
@@ -36,7 +39,8 @@ def guard(folder: str) -> None:
     if not _paths:
         sys.addaudithook(_check)
     for spelling in (folder, os.path.realpath(folder)):
-        _paths[spelling + os.sep] = paths
+        _paths[spelling + os.sep] = [path for path in paths if not path.startswith("/")]
+        _absent.update(spelling + path for path in paths if path.startswith("/"))
 
 
 def _check(event: str, arguments: tuple[Any, ...]) -> None:
@@ -58,7 +62,8 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
             is_beside = event != "open" and parts == names[:-1] and _is_called_by_project(sys._getframe(1))
             is_reached = is_beside or is_inside
         else:
-            is_reached = _reaches(parts, names, path.endswith("/"))
+            lacks_suffix = f"{folder}{path}*{os.path.splitext(wanted)[1].lower()}" in _absent
+            is_reached = _reaches(parts, names, path.endswith("/") and not lacks_suffix)
         is_missing = is_reached and not os.path.lexists(folder + path)  # the run may have made it anew
         searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
         if is_missing or (searches and _is_empty_stand_in(folder + path)):

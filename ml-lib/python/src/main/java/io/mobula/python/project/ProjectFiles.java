@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Chooses the files of a project, and refuses too many. */
 final class ProjectFiles {
     private static final long MAX_BYTES = 64 << 20;
-    private static final int MAX_FILES = 20_000;
+    static final int MAX_FILES = 20_000;
     private static final int SHOWN = 5;
     private static final int MAX_NAMED = 20;
 
@@ -69,8 +69,9 @@ final class ProjectFiles {
             Path path = file.getValue();
             contents.put(file.getKey(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
         }
-        var ignored = new ArrayList<>(notUploaded);
-        found.ignoredByGit.forEach(path -> ignored.add(found.relative(path)));
+        var ignored = new ArrayList<IgnoredPath>();
+        notUploaded.forEach(entry -> ignored.add(IgnoredPath.ofUpload(entry)));
+        found.ignoredByGit.forEach(path -> ignored.add(IgnoredPath.onDisk(project, found.relative(path))));
         IgnoredPaths.list(contents, ignored).ifPresent(list -> contents.put(IgnoredPaths.FILE, list));
         return contents;
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * {@code mobula._client.archive} describes it in a folder that is not part of the project.
  *
  * @param folders the nearest first; an upload ends with that description
- * @param ignored what {@code .gitignore} has kept out of the upload, as in {@link IgnoredPaths}
+ * @param ignored what {@code .gitignore} has kept out of the upload, as in {@link IgnoredPath#ofUpload}
  */
 record Surroundings(List<Path> folders, List<String> ignored) {
     private static final String OF_UPLOAD = ".mobula/upload";

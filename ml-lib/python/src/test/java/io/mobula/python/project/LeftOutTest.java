@@ -10,6 +10,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.python.Python;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,26 @@ class LeftOutTest extends ProjectFolders {
         write("ml/job.py", SEARCH);
         write(".mobula/upload/ignored", "other/data/\0ml/data/\0ml/a.log");
         assertEquals("data/", listed("ml"));
+        write(".mobula/upload/ignored", "ml/data//csv/json");
+        assertEquals("data/", listed("ml"));
+        write(".mobula/upload/ignored", "ml/data//json");
+        assertEquals("/data/*.csv data/", listed("ml"));
+    }
+
+    @Test
+    void aSearchPassesAnIgnoredFolderThatLacksItsSuffix() throws IOException {
+        write("job.py", "from pathlib import Path\nOUT = 'data'\ndef count(): return len(list(Path().rglob('*.py')))");
+        write(".gitignore", "data/");
+        write("data/a.csv", "");
+        assertEquals(1L, count());
+        write("data/new.log", "");
+        assertEquals("/data/*.py data/", listed("."));
+
+        var link = Files.createSymbolicLink(folder.resolve("data/link"), folder);
+        assertEquals("data/", listed("."));
+        Files.delete(link);
+        write("data/deep/b.PY", "");
+        assertEquals("data/", listed("."));
     }
 
     private String adoption(String name, String text, String path) throws IOException {
