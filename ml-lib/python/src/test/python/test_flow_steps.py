@@ -6,6 +6,8 @@ import sys
 import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
+from mobula._worker.flow import _changed_by
+
 HEAD = """\
 import asyncio, concurrent.futures, typing
 from datetime import timedelta
@@ -224,3 +226,16 @@ def test_workers_agree_on_a_cached_split_from_a_generator_that_the_import_seeds(
     for _ in range(2):
         assert java.call("mobula._worker.flow:task", "rows:split", [[], {}]) == random.Random(0).sample(range(100), 5)
         del sys.modules["rows"]  # another worker imports it anew
+
+
+@pytest.mark.parametrize(("top", "body"), [("shop.RATE = 2", "pass"), ("", "shop.RATE = 2")])
+def test_a_task_refuses_a_global_that_its_workflow_has_changed(java, project, top, body):
+    flow = f"import mobula, shop\n{top}\n@mobula.workflow\ndef flow(w): {body}; w.task('rate', shop.rate)"
+    project({"rates.py": flow, "shop.py": "RATE = 1\ndef rate(): return RATE"})
+    _changed_by.cache_clear()
+    java.answer = lambda *_: {"value": None}
+    java.call("mobula._worker.flow:run", "rates:flow", "flow-1", None)
+    del sys.modules["shop"]  # another worker imports it anew
+
+    with pytest.raises(Failure, match=r"reads shop\.RATE, which has another value in the workflow"):
+        java.call("mobula._worker.flow:task", "shop:rate", Blob("pickle", stored(java.asks[0][2].value)))
