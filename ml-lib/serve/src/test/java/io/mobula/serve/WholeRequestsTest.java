@@ -144,7 +144,7 @@ class WholeRequestsTest extends SharedServeFixture {
             PATCH /items/7          | { }                    | 200 {"id":7,"name":null}
             PATCH /items/7          | ''                     | 200 {"id":7,"name":null}
             PATCH /items/7          | {"id":8}               | 400 {"error":"The path gives \\"id\\" a value, and the request gives it another one"}
-            DELETE /items/7         | {"name":"ray"}         | 400 {"error":"This route reads no body. Send the parameters of a DELETE in the query"}
+            DELETE /items/7         | {"name":"ray"}         | 400 {"error":"This route reads no body. Send the parameters in the query"}
             GET /items/7?name=ray   | '' | 200 {"id":7,"name":"ray"}
             GET /items/7            | '' | 400 {"error":"Parameter \\"name\\" is missing"}
             POST /batch/3           | {"name":"b"}           | 202 {"id":3,"name":"b"}
@@ -282,5 +282,25 @@ class WholeRequestsTest extends SharedServeFixture {
                 ServeException.Code.ROUTE_TAKEN,
                 assertThrows(ServeException.class, () -> other.deploy(Site::new))
                         .code());
+    }
+
+    @Test
+    void aFieldInThePartThatTheRouteDoesNotReadIsRefused() throws Exception {
+        for (String body : List.of("", "{}", "{\"name\":\"b\"}", "{\"name\":null}"))
+            assertHas("400 {\"error\":\"This route does not read the query", ask("PATCH /items/7?name=a", body));
+        assertHas("400 ", ask("PATCH /items/7?id=8", "{}"));
+        assertHas("200 ", ask("PATCH /items/7?id=7&name=a&other=1", "{\"name\":\"a\"}"));
+        assertHas("400 {\"error\":\"This route reads no body", ask("GET /items/7?name=a", "{\"name\":\"b\"}"));
+    }
+
+    @Test
+    void theCharsetOfAnAnswerIsThatOfItsBytes() {
+        String type = "content-type";
+        String latin = "text/plain; charset=iso-8859-1";
+        WebResponse ok = WebResponse.of(200);
+        assertThrows(IllegalArgumentException.class, () -> ok.header(type, latin).text("é"));
+        assertThrows(IllegalArgumentException.class, () -> ok.json("é").header(type, latin));
+        assertEquals(List.of(latin), ok.bytes(new byte[1]).header(type, latin).headers().get(type));
+        assertEquals(List.of("text/csv; charset=utf-8"), ok.text("é").header(type, "text/csv").headers().get(type));
     }
 }

@@ -154,10 +154,10 @@ public record RouteKey(Kind kind, String method, String path) {
         return WITHOUT_BODY.contains(method);
     }
 
-    /** For a route that does not get the whole request. Without the filter in its body, a {@code DELETE} could delete too much. */
+    /** For a route that reads only the query. Without the filter in its body, a {@code DELETE} could delete too much. */
     public static void refuseUnreadBody(WebRequest request) {
-        if (request.method().equals("DELETE") && request.body().length > 0)
-            throw new BadRequest("This route reads no body. Send the parameters of a DELETE in the query");
+        if (request.body().length > 0)
+            throw new BadRequest("This route reads no body. Send the parameters in the query");
     }
 
     public boolean takes(String requestMethod) {

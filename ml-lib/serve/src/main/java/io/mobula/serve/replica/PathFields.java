@@ -13,7 +13,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /** Adds the parameters of a request's path to the fields of its JSON body. */
 final class PathFields {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    static final JsonFactory FACTORY = new JsonFactory();
 
     private PathFields() {}
 

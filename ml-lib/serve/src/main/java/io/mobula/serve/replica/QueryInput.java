@@ -46,10 +46,15 @@ public final class QueryInput implements RouteInput {
         return json.missing(thrown, asJson(query, ofPath)).map(QueryInput::reworded);
     }
 
-    private byte[] asJson(byte[] query, Map<String, String> ofPath) {
+    static Map<String, List<String>> valuesByName(byte[] query) {
         var values = new LinkedHashMap<String, List<String>>();
         for (Form.Part part : Forms.urlEncoded(query).parts())
             values.computeIfAbsent(part.name(), _ -> new ArrayList<>()).add(part.text());
+        return values;
+    }
+
+    private byte[] asJson(byte[] query, Map<String, String> ofPath) {
+        Map<String, List<String>> values = valuesByName(query);
         ofPath.forEach((name, value) -> {
             if (!values.computeIfAbsent(name, _ -> List.of(value)).equals(List.of(value)))
                 throw PathFields.differs(name);

@@ -12,6 +12,7 @@ import io.mobula.serve.infer.BadRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Converts a packed request to the user's type: the parameters of the path are fields of the input, beside those of the query or of the JSON body. */
@@ -23,24 +24,24 @@ final class TypedInput implements RouteInput {
     /** The parameters of the path for which the input has a field. The others only choose the route. */
     private final List<String> names;
 
+    /** Empty for a map. */
+    private final Set<String> declaredFields;
+
     private TypedInput(RouteKey key, Class<?> type) {
         this.readsQuery = key.readsQuery();
         this.query = new QueryInput(type);
         this.json = new JsonInput(type);
-        this.names = key.template().names().stream()
-                .filter(name -> hasField(type, name))
-                .toList();
-    }
-
-    private static boolean hasField(Class<?> type, String name) {
         JsonShape shape = JsonShape.ofInput(type);
         JsonShape.Node root = Objects.requireNonNull(shape.types().get(shape.root()));
-        return switch (root.kind()) {
-            case OBJECT -> root.parts().containsKey(name);
-            case MAP -> true;
-            case ANY -> type == Object.class || MissingFields.fields(type).containsKey(name);
-            case SCALAR, ENUM, LIST -> false;
+        this.declaredFields = switch (root.kind()) {
+            case OBJECT -> root.parts().keySet();
+            case ANY -> type == Object.class ? Set.of() : MissingFields.fields(type).keySet();
+            case MAP, SCALAR, ENUM, LIST -> Set.of();
         };
+        boolean takesAll = type == Object.class || root.kind() == JsonShape.Kind.MAP;
+        this.names = key.template().names().stream()
+                .filter(name -> takesAll || declaredFields.contains(name))
+                .toList();
     }
 
     private WebRequest unpack(byte[] packed) {
@@ -59,9 +60,15 @@ final class TypedInput implements RouteInput {
     @Override
     public Object read(byte[] packed) {
         WebRequest request = unpack(packed);
-        RouteKey.refuseUnreadBody(request);
-        if (readsQuery) return query.read(request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
-        return json.read(PathFields.addedToBody(request));
+        byte[] rawQuery = request.rawQuery().getBytes(ISO_8859_1);
+        if (readsQuery) {
+            RouteKey.refuseUnreadBody(request);
+            return query.read(rawQuery, request.pathParameters());
+        }
+        byte[] body = PathFields.addedToBody(request);
+        Object input = json.read(body);
+        if (rawQuery.length > 0) UnreadQuery.check(rawQuery, body, declaredFields);
+        return input;
     }
 
     @Override
