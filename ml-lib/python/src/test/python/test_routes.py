@@ -12,7 +12,8 @@ import pytest
 
 import mobula
 from mobula import BadInput, Form, Media
-from mobula._worker.routes import Query, body_of, read_body, write_result
+from mobula._worker.bindings import Binding
+from mobula._worker.routes import Query, body_of, read_body, warn_of_unfilled, write_result
 
 
 @dataclasses.dataclass
@@ -162,3 +163,50 @@ def test_times_are_answered_as_texts(result, expected):
 def test_a_duration_is_no_bare_number():
     with pytest.raises(TypeError, match="it contains a timedelta64"):
         write_result(np.array([1], "m8[ns]"))
+
+
+def posted(parameters, query):
+    given = {"path": {"id": "1"}, "query": query, "body": [["body", None, ""]]}
+    return Binding("act", method(parameters), "BODY", ["id"]).arguments(given, iter([b"[2]"]))
+
+
+@pytest.mark.parametrize("force", ["force: bool", "force=False", "force: bool | None = None"])
+def test_a_scalar_comes_from_the_query_and_is_never_the_body(force):
+    assert posted(f"id: int, {force}", {"force": "true"}) == {"id": 1, "force": True}
+    assert posted(f"{force}, note=None", {"force": "true"}) == {"force": True, "note": [2]}
+
+
+def test_the_query_may_not_name_the_body():
+    assert posted("force=None", {"other": "1"}) == {"force": [2]}
+    with pytest.raises(BadInput, match='"force" is the body'):
+        posted("force=None", {"force": "true"})
+
+
+def test_a_parameter_that_post_never_fills_gets_one_warning(capsys):
+    for _ in range(2):
+        warn_of_unfilled("POST /warned", method("text: str, dry=False"))
+    [line] = capsys.readouterr().err.splitlines()
+    assert "dry always has its default" in line
+
+
+def test_the_charset_of_an_answer_is_that_of_its_bytes():
+    def sent(body, media_type):
+        head, content = write_result(mobula.WebResponse(200, body, headers={"content-Type": media_type}))
+        return json.loads(head)["headers"][0][1], content
+
+    assert sent("é", "text/plain") == ("text/plain; charset=utf-8", b"\xc3\xa9")
+    for kept in ('text/csv; charset="UTF-8"', "application/xml"):
+        assert sent("a", kept) == (kept, b"a")
+    latin = "text/plain; Charset=iso-8859-1"
+    assert sent(b"\xe9", latin) == (latin, b"\xe9")
+    for body in ("é", ["é"]):
+        with pytest.raises(ValueError, match="names iso-8859-1"):
+            sent(body, latin)
+
+
+@pytest.mark.parametrize("key", [1, -1.5e-30, 1e30, True, False, None])
+def test_two_keys_with_one_text_are_refused(key):
+    text = json.dumps(key)
+    assert json.loads(write_result([{key: 1}, {text: 2}])[1]) == [{text: 1}, {text: 2}]
+    with pytest.raises(TypeError, match="two keys of a dict"):
+        write_result([Score("a", {key: 1, text: 2})])

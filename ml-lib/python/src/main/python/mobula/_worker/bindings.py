@@ -9,7 +9,7 @@ import typing
 from collections.abc import AsyncIterable, Iterable, Iterator
 from typing import Any
 
-from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, read_body
+from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, is_scalar, read_body
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse
 
 _TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", type(None): "null"}
@@ -27,31 +27,38 @@ class Binding:
         named = [each for each in parameters if each.kind not in GATHERING]
         self._requests = [each.name for each in named if annotation(method, each) is WebRequest]
         others = [each for each in named if each.name not in self._requests and each.name not in path]
-        self._body = others[0] if source == "BODY" and others else None
-        unfilled = [] if source == "QUERY" else others[1 if self._body else 0 :]
+        self._body = next((each for each in others if source == "BODY" and not is_scalar(method, each)), None)
+        of_query = [each for each in others if each is not self._body]
+        unfilled = [each for each in of_query if source != "QUERY" and not is_scalar(method, each)]
         if source == "REQUEST" and not self._requests:
             raise TypeError(f"The method {name} answers all HTTP methods, so it needs a parameter of type WebRequest")
         for each in named:
             if each.kind is each.POSITIONAL_ONLY or (each in unfilled and each.default is each.empty):
                 raise TypeError(
                     f"A request cannot fill the parameter {each.name} of {name}: it must be a keyword, and be named"
-                    " in the path, be a WebRequest, be the one parameter for the body, or have a default"
+                    " in the path, be a WebRequest, be the one parameter for the body, be a str, int, float or bool,"
+                    " or have a default"
                 )
         skipped = [*self._requests, *([self._body.name] if self._body else [])]
         self.fields = Query(name, method, skipped)
         wants_query = bool(others or not self._requests or self.fields.takes_others)
-        self._reads_query = wants_query if source == "QUERY" else bool(unfilled)
+        self._reads_query = wants_query if source == "QUERY" else bool(of_query)
         self._body_type = annotation(method, self._body) if self._body else None
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
 
     def parts(self) -> str:
         """Returns the parts of a request that Java must send."""
-        wanted = {"REQUEST": self._requests, "QUERY": self._reads_query, f"BODY {self._body_kind}": self._body}
+        needs_query = self._reads_query or self._body
+        wanted = {"REQUEST": self._requests, "QUERY": needs_query, f"BODY {self._body_kind}": self._body}
         return " ".join(part for part, is_wanted in wanted.items() if is_wanted)
 
     def arguments(self, given: dict[str, Any], contents: Iterator[bytes]) -> dict[str, Any]:
         fields = given.get("query", {})
-        if self._requests:  # the method can read the other parameters from its request
+        if self._body and self._body.name in fields and not self._requests:
+            raise BadInput(f'Parameter "{self._body.name}" is the body of this route. Remove it from the query')
+        if not self._reads_query:
+            fields = {}
+        elif self._requests:  # the method can read the other parameters from its request
             fields = {name: value for name, value in fields.items() if self.fields.takes(name)}
         for name, value in given["path"].items():
             if self.fields.takes(name) and fields.setdefault(name, value) != value:

@@ -35,6 +35,7 @@ from mobula._worker.routes import (
     method_of,
     outline_of,
     read_body,
+    warn_of_unfilled,
     write_result,
 )
 
@@ -140,6 +141,7 @@ class Replica:
             self._queries[name] = Query(name, method)
             self._schemas[route] = route_schema(method, style, self._queries[name], None)
         elif kind == "POST":
+            warn_of_unfilled(route, method)
             self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
             self._schemas[route] = route_schema(method, style, None, body_type(name, method, batched=style == "BATCH"))
         else:

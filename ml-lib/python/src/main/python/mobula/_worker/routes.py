@@ -9,8 +9,10 @@ import inspect
 import json
 import math
 import re
+import sys
 import types
 import typing
+from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
@@ -22,6 +24,8 @@ Method = Callable[..., Any]
 BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
 _TRUTHS = {"true": True, "false": False}
 _WANTED = {int: "a whole number", float: "a number", bool: "true or false", str: "text"}
+_CHARSET = re.compile(r';\s*charset="?([^";\s]*)', re.IGNORECASE)
+_CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+.e0-9]*|true|false|null)":')
 GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
 
 
@@ -71,6 +75,27 @@ def check_plain(name: str, method: Method) -> None:
         wanted = annotation(method, each)
         if WebRequest in (wanted, *typing.get_args(wanted)):
             raise TypeError(f"The method {name} takes a WebRequest: list it under route or route-stream")
+
+
+def is_scalar(method: Method, parameter: inspect.Parameter) -> bool:
+    """Whether the annotation, or else the default, is that of a text, a number or a boolean."""
+    wanted = annotation(method, parameter)
+    return (type(parameter.default) if wanted is parameter.empty else wanted) in tuple(_WANTED)
+
+
+def warn_of_unfilled(route: str, method: Method) -> None:
+    """For a route that gets only the body. Its further parameters may be settings that no client should choose."""
+    for each in list(inspect.signature(method).parameters.values())[1:]:
+        if is_scalar(method, each):
+            _warn_once(
+                f"{route} does not read the query, so the parameter {each.name} always has its default."
+                " Only methods under route and route-stream get both a body and a query"
+            )
+
+
+@functools.cache
+def _warn_once(text: str) -> None:
+    print(f"Warning: {text}", file=sys.stderr)
 
 
 def body_type(name: str, method: Method, *, batched: bool) -> Any:
@@ -195,13 +220,40 @@ def _times(value: Any) -> Any:
 _ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"), default=_plain)
 
 
+def _check_keys(pairs: list[tuple[str, Any]]) -> None:
+    if len(dict(pairs)) < len(pairs):
+        [(key, _)] = Counter(key for key, _ in pairs).most_common(1)
+        raise ValueError(f'two keys of a dict have the text "{key}"')
+
+
+_KEY_CHECKER = json.JSONDecoder(object_pairs_hook=_check_keys, parse_float=len)  # len skips the conversion
+
+
+def _json(result: Any) -> str:
+    """Only a key that was no text can repeat another one, so most answers are not read again."""
+    text = _ENCODER.encode(result)
+    if _CONVERTED_KEY.search(text):
+        _KEY_CHECKER.decode(text)
+    return text
+
+
+def _type_of_utf_8(media_type: str) -> str:
+    """Returns the `Content-Type` for a body in UTF-8, by the rule of Java's `WebResponse`."""
+    charset = _CHARSET.search(media_type)
+    if charset and charset[1].lower() not in ("utf-8", "utf8"):
+        raise ValueError(f"Text is sent as UTF-8, but the Content-Type names {charset[1]}. Encode the body to bytes")
+    needs_charset = not charset and media_type.strip().lower().startswith("text/")
+    return f"{media_type.rstrip('; ')}; charset=utf-8" if needs_charset else media_type
+
+
 def _write_response(response: WebResponse) -> list[bytes]:
+    is_text = not isinstance(response.body, bytes | bytearray | Media | None)
     headers = []
     for name, given in response.headers.items():
         for value in given if isinstance(given, list) else [given]:
             if not isinstance(name, str) or not isinstance(value, str):
                 raise TypeError(f"The name and the value of the header {name!r} must be of type str")
-            headers.append([name, value])
+            headers.append([name, _type_of_utf_8(value) if is_text and name.lower() == "content-type" else value])
     if isinstance(response.body, WebResponse):
         raise TypeError("The body of a WebResponse is a WebResponse")
     has_type = any(name.lower() == "content-type" for name, _ in headers)
@@ -226,6 +278,6 @@ def write_result(result: Any) -> list[bytes]:
     if isinstance(result, Media):
         return [result.type.encode(), bytes(memoryview(result.data))]
     try:
-        return [b"JSON", _ENCODER.encode(result).encode(errors="backslashreplace")]
+        return [b"JSON", _json(result).encode(errors="backslashreplace")]
     except (TypeError, ValueError) as unfit:
         raise TypeError(f"The answer cannot be written as JSON: {unfit}") from None

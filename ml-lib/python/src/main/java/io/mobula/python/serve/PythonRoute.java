@@ -132,7 +132,7 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
         if (wanted.contains("REQUEST")) {
             given.put("request", List.of(request.method(), request.rawPath(), request.rawQuery(), request.headers()));
             contents.add(request.body());
-        } else RouteKey.refuseUnreadBody(request);
+        } else if (wanted.contains("QUERY") && !wanted.contains("BODY")) RouteKey.refuseUnreadBody(request);
         contents.addFirst(ReplicaProcess.head(style.name(), method, List.of(methodAndPath(), given)));
         return contents;
     }

@@ -41,6 +41,7 @@ class PythonRequestsTest extends ServingFixture {
                 route:
                   PUT /notes/{id}: put
                   DELETE /notes/{id}: remove
+                  POST /act/{id}: act
                   /app/{rest...}: anything
                 route-stream:
                   GET /lines/{count}: lines
@@ -71,6 +72,9 @@ class PythonRequestsTest extends ServingFixture {
             DELETE /notes/7                 | ''      | 204
             DELETE /notes/7                 | {"a":1} | 400 {"error":"This route reads no body
             PATCH /app/%E6%97%A5/a%2Fb?x=%C3%A4&x= | [1] | 200 ["PATCH","日/a/b",{"x":["ä",""]},[1],null]
+            GET /notes/7                    | {"top":2} | 400 {"error":"This route reads no body
+            POST /act/7?force=true          | ''      | 200 [7,true]
+            POST /act/7                     | {"force":false} | 400 {"error":"This route reads no body
             PATCH /app/a                    | NaN     | 400 {"error":"The body is not JSON
             POST /batch/1                   | 5       | 201 5
             GET /header?name=X-A&value=b    | ''      | 200 "a,b"
