@@ -12,6 +12,8 @@ import io.mobula.workflow.Asset;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Cause;
 import io.mobula.workflow.RunStatus;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -137,5 +139,23 @@ class WaitingWorkTest {
         assertTrue(rig.triggers.status("t").problem().contains("Check the clock"));
         rig.advance("t", Duration.ofDays(-3_000).plus(HOUR));
         assertEquals(List.of("t@2026-03-01T01:00:00Z"), rig.keys(ECHO));
+    }
+
+    @Test
+    void aChangeKeepsTheFilesSinceTheLastPollOrIsRefused(@TempDir Path inbox, @TempDir Path other) throws IOException {
+        Trigger files = Trigger.files("t", inbox.toString());
+        Trigger moved = Trigger.files("t", other.toString());
+        rig.set(files, ECHO);
+        rig.advance("t", HOUR);
+        Path file = Files.writeString(inbox.resolve("a.csv"), "a");
+        for (Trigger next : List.of(moved, files.matching("*.tsv"), HOOK))
+            assertEquals(List.of("1 new file"), rig.triggers.droppedBy("t", next));
+        assertKeeps("1 new file", () -> rig.triggers.set(moved, ECHO));
+        for (String end : List.of("/", "//", "")) {
+            rig.set(Trigger.files("t", inbox + end), ECHO);
+            for (int i = 0; i < 3; i++) rig.advance("t", HOUR);
+        }
+        assertEquals(List.of(List.of(file.toString())), rig.causes().stream().map(Cause::files).toList());
+        rig.set(moved, ECHO);
     }
 }

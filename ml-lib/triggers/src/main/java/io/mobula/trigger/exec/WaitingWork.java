@@ -15,6 +15,7 @@ import io.mobula.trigger.log.TriggerStore;
 import io.mobula.trigger.log.WaitingCauses;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,7 +24,7 @@ import java.util.stream.LongStream;
 
 /**
  * Describes the work that waits for one trigger: its queue, and the files and ends of runs that it holds back. An active
- * trigger without a problem holds nothing back, because it takes each event as it comes.
+ * trigger without a problem holds nothing back, but a change of its source can drop the files since its last poll.
  */
 public record WaitingWork(RunClient client, StoredTrigger trigger) {
     private static final String UNKNOWN_FILES = "the files of its pause, which cannot be listed from here";
@@ -59,10 +60,10 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
         Source source = trigger.definition().source();
         boolean holdsBack =
                 trigger.state().paused() || !trigger.state().problem().isEmpty();
-        if (!holdsBack || next.map(Source::subject).equals(Optional.of(source.subject()))) return items;
-        long endedRuns = source instanceof Source.RunEnds ends ? count(ends) : 0;
+        if (next.map(Source::subject).equals(Optional.of(source.subject()))) return items;
+        long endedRuns = holdsBack && source instanceof Source.RunEnds ends ? count(ends) : 0;
         if (endedRuns > 0) items.add(Words.count(endedRuns, "end of a run", "ends of runs"));
-        if (source instanceof Source.NewFiles files) addFiles(items, files, next);
+        if (source instanceof Source.NewFiles files && (holdsBack || next.isPresent())) addFiles(items, files, next);
         return items;
     }
 
@@ -76,8 +77,9 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
 
     private void addFiles(List<String> items, Source.NewFiles source, Optional<Source> next) {
         // The trigger's problem tells if the control nodes cannot list the location either. Nothing waits there.
+        // An active trigger is not refused on suspicion, because no waiting would end that refusal.
         boolean mayBeElsewhere =
-                !client.storage().isEmbedded() && trigger.state().problem().isEmpty();
+                !client.storage().isEmbedded() && trigger.state().paused() && trigger.state().problem().isEmpty();
         try {
             Listing listing = list(source, OptionalLong.empty());
             if (mayBeElsewhere && !source.isInS3() && listing.folders().isEmpty()) {
@@ -85,11 +87,13 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
                 return;
             }
             Set<Long> safe = new OldFiles(this::list, source).unrecorded(client.journal(), trigger);
+            var stillWatched = new HashSet<String>();
             if (next.orElse(null) instanceof Source.NewFiles kept && kept.hasLocationOf(source))
-                list(kept, OptionalLong.empty()).files().forEach(file -> safe.add(file.fingerprint()));
+                list(kept, OptionalLong.empty()).files().forEach(file -> stillWatched.add(file.address()));
             var known = new KnownFiles(client.journal(), trigger.name());
             known.refresh();
             long count = listing.files().stream()
+                    .filter(file -> !stillWatched.contains(file.address()))
                     .map(ListedFile::fingerprint)
                     .filter(file -> !safe.contains(file) && !known.contains(file))
                     .count();

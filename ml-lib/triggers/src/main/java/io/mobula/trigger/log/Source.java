@@ -133,7 +133,8 @@ public sealed interface Source {
 
         @Override
         public Object subject() {
-            return List.of(location, glob, s3.endpoint());
+            // Only in S3 can a further slash name other files.
+            return List.of(isInS3() ? location : (location + "/").replaceAll("/+", "/"), glob, s3.endpoint());
         }
 
         @Override

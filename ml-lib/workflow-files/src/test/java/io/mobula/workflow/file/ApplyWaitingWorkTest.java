@@ -142,4 +142,15 @@ class ApplyWaitingWorkTest extends FolderTests {
         assertContains(id + " is cancelled", run(0, "apply a --prune --drop-waiting"));
         assertEquals(BackfillStatus.State.CANCELLED, backfills.status(id).state());
     }
+
+    @Test
+    void thePlanSaysThatQueuedCausesMeetNewInputs() throws IOException {
+        String text = Files.readString(flow("t: " + YEARLY)) + "\ninputs: {%s: {type: text, default: a}}";
+        put("a/q.yaml", text.formatted("before"));
+        run(0, "apply a");
+        queueTwoCauses("q.t");
+        run(0, "plan a --check");
+        put("a/q.yaml", text.formatted("renamed"));
+        assertContains("2 queued causes of trigger q.t will run the new version", run(0, "plan a"));
+    }
 }

@@ -71,7 +71,7 @@ record AttachmentChanges(
         return changes;
     }
 
-    private List<Attachment> removed() {
+    List<Attachment> removed() {
         return toRemove.stream().filter(old -> !renames.containsValue(old)).toList();
     }
 

@@ -4,10 +4,13 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.run.log.Claim;
+import io.mobula.run.view.Words;
 import io.mobula.trigger.BackfillStatus;
+import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.yaml.Mistake;
@@ -32,6 +35,7 @@ final class WorkflowChange {
     private final AttachmentChanges attached;
     private final List<String> steps;
     private final List<String> staleAssets;
+    private final List<String> queues;
     private final Map<String, Mistake> missingSecrets;
     private boolean secretsAreHidden;
 
@@ -55,6 +59,20 @@ final class WorkflowChange {
             checkUnlessHidden(() -> mobula.secrets().list().forEach(secret -> missingSecrets.remove(secret.name())));
         steps = versions().plan(file.workflow());
         staleAssets = changesDefinition() ? StaleAssets.lines(file, state, versions()) : List.of();
+        queues = steps.isEmpty() ? List.of() : describeQueues();
+    }
+
+    /** Queued causes were accepted for the inputs of an earlier version. */
+    private List<String> describeQueues() {
+        var lines = new ArrayList<String>();
+        for (Attachment one : state.attachments().values()) {
+            if (!(one instanceof AttachedTrigger) || !one.workflow().equals(name())) continue;
+            long queued = Triggers.on(mobula).status(one.name()).waiting();
+            if (queued > 0 && !attached.removed().contains(one))
+                lines.add("%s of trigger %s will run the new version, and must fit its inputs"
+                        .formatted(Words.count(queued, "queued cause"), one.name()));
+        }
+        return lines;
     }
 
     /** A viewer may plan, but may neither list nor read secrets. */
@@ -112,6 +130,7 @@ final class WorkflowChange {
         var lines = new ArrayList<>(steps);
         lines.addAll(after.changesFrom(before));
         lines.addAll(attached.lines());
+        lines.addAll(queues);
         if (changesDefinition())
             for (BackfillStatus backfill : state.backfillsOf(name()))
                 lines.add(backfill.id() + " continues" + (steps.isEmpty() ? "" : " with the new version"));
