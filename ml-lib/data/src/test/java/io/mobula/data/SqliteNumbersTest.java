@@ -137,4 +137,12 @@ class SqliteNumbersTest extends SqliteFixture {
                 .select(column)
                 .writeJdbc(mobula, Jdbc.url(url()), "t", Jdbc.Mode.APPEND);
     }
+
+    @Test
+    void theTextOfAnInfinityIsANumberOnlyInAColumnForNumbers() throws Exception {
+        prepare("CREATE TABLE t (r REAL, s TEXT)");
+        var _ = result("run: INSERT INTO t VALUES (:v, :v)\nbatch: [{v: 'Infinity'}, {v: '-Infinity'}]");
+        assertEquals("Infinity", content("SELECT s FROM t WHERE r = 9e999"));
+        assertEquals("-Infinity", content("SELECT s FROM t WHERE r = -9e999"));
+    }
 }

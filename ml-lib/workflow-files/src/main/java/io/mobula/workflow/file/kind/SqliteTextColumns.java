@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The column of an inserted value is certain, and gets the digits as a text. A name beside an operator is only
  * likely to be the column, and a text in the wrong place would be greater than every number. So there a decimal is
  * refused if SQLite spells it differently.
+ *
+ * <p>An infinity has the opposite problem: rows carry it as a text, which a column for numbers would keep.
  */
 final class SqliteTextColumns {
     private static final String OPERATOR = "(?:[=<>!]++|\\b(?:is(?:\\s++not)?|(?:not\\s++)?(?:like|glob|between))\\b)";
@@ -48,8 +50,10 @@ final class SqliteTextColumns {
     private static final String IS_TEXT =
             "c.type NOT LIKE '%int%' AND (c.type LIKE '%char%' OR c.type LIKE '%clob%' OR c.type LIKE '%text%')";
 
-    private static final String COLUMNS_OF_TABLE =
-            "SELECT c.name, " + IS_TEXT + " FROM pragma_table_info(?, ?) c ORDER BY c.cid";
+    private static final String IS_REAL =
+            "upper(substr(c.type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB', 'NUME', 'DECI')";
+
+    private static final Set<String> INFINITIES = Set.of("Infinity", "-Infinity");
 
     /** The tables are those whose names are words of the statement. */
     private static final String COLUMNS_OF_STATEMENT = "SELECT c.name, " + IS_TEXT + """
@@ -61,13 +65,14 @@ final class SqliteTextColumns {
     /**
      * The parameters of a statement that meet a text column, each by its start.
      *
+     * @param reals the parameters that are inserted into a column for fractions instead
      * @param neighbours the name of the column beside the parameter
      * @param calls the name of the function beside the parameter, if that gives a text
      */
-    private record Places(Set<Integer> inserted, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
+    private record Places(Set<Integer> inserted, Set<Integer> reals, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
 
     /** Names in lower case. */
-    private record Columns(List<String> all, Set<String> texts) {}
+    private record Columns(List<String> all, Set<String> matching) {}
 
     private final Connection connection;
 
@@ -81,8 +86,11 @@ final class SqliteTextColumns {
     Bound fit(SqlText text, Bound bound) throws SQLException {
         var values = new ArrayList<@Nullable Object>(bound.values());
         for (int index = 0; index < values.size(); index++) {
-            if (!(values.get(index) instanceof BigDecimal decimal)) continue;
             Parameter source = bound.sources().get(index);
+            if (values.get(index) instanceof String word
+                    && INFINITIES.contains(word)
+                    && places(text).reals.contains(source.start())) values.set(index, Double.valueOf(word));
+            if (!(values.get(index) instanceof BigDecimal decimal)) continue;
             Places places = places(text);
             String neighbour = places.neighbours.get(source.start());
             String call = places.calls.get(source.start());
@@ -104,21 +112,22 @@ final class SqliteTextColumns {
     private Places places(SqlText text) throws SQLException {
         Places places = placesByText.get(text.text());
         if (places == null) {
-            places = new Places(inserted(text), neighbours(text), calls(text));
+            places = new Places(inserted(text, IS_TEXT), inserted(text, IS_REAL), neighbours(text), calls(text));
             placesByText.put(text.text(), places);
         }
         return places;
     }
 
-    private Set<Integer> inserted(SqlText text) throws SQLException {
+    private Set<Integer> inserted(SqlText text, String condition) throws SQLException {
         Optional<SqliteInsert> found = SqliteInsert.of(text);
         if (found.isEmpty()) return Set.of();
         SqliteInsert insert = found.get();
-        Columns table = columns(COLUMNS_OF_TABLE, insert.table(), insert.schema());
+        String sql = "SELECT c.name, " + condition + " FROM pragma_table_info(?, ?) c ORDER BY c.cid";
+        Columns table = columns(sql, insert.table(), insert.schema());
         List<String> row = insert.columns().isEmpty() ? table.all : insert.columns();
         var starts = new HashSet<Integer>();
         insert.positions().forEach((start, position) -> {
-            if (position < row.size() && table.texts.contains(row.get(position))) starts.add(start);
+            if (position < row.size() && table.matching.contains(row.get(position))) starts.add(start);
         });
         return starts;
     }
@@ -126,7 +135,7 @@ final class SqliteTextColumns {
     private Map<Integer, String> neighbours(SqlText text) throws SQLException {
         String words = text.unquoted();
         String spaced = " " + words.toLowerCase(Locale.ROOT).replaceAll("(?U)\\W++", " ") + " ";
-        Set<String> texts = columns(COLUMNS_OF_STATEMENT, spaced).texts;
+        Set<String> texts = columns(COLUMNS_OF_STATEMENT, spaced).matching;
         var neighbours = new HashMap<Integer, String>();
         var starts = new TreeSet<Integer>();
         Matcher after = COLUMN_AFTER.matcher(words);
@@ -168,7 +177,7 @@ final class SqliteTextColumns {
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
                     columns.all.add(rows.getString(1).toLowerCase(Locale.ROOT));
-                    if (rows.getBoolean(2)) columns.texts.add(columns.all.getLast());
+                    if (rows.getBoolean(2)) columns.matching.add(columns.all.getLast());
                 }
             }
         }
