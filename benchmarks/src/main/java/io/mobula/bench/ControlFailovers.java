@@ -8,6 +8,7 @@ import io.mobula.boot.ControlService;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.Target;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** Kills the leader of the control log and measures the time until the log accepts an entry again. The entry is the start of a program at another node. */
 final class ControlFailovers {
     private static final int NODES = 3;
+    private static final int MAX_RECOVERY_SECONDS = 300;
 
     /** The supervisor restarts a node at most this many times per minute. */
     private static final int RESTARTS = 3;
@@ -75,15 +77,16 @@ final class ControlFailovers {
     }
 
     /** Waits until every node reports the same leader and that all replicas are up to date. Returns the leader's name. */
-    private static String awaitHealthyLog(LocalCluster cluster) throws InterruptedException {
-        while (true) {
+    static String awaitHealthyLog(LocalCluster cluster) throws IOException, InterruptedException {
+        for (long begunNanos = System.nanoTime(); Timing.secondsSince(begunNanos) < MAX_RECOVERY_SECONDS; ) {
             Set<String> leaders = new HashSet<>();
             for (SupervisorState.Node node : cluster.nodes()) leaders.add(leaderIfHealthy(cluster, node));
             if (cluster.nodes().size() == NODES && leaders.size() == 1 && !leaders.contains("")) {
                 return leaders.iterator().next();
             }
-            TimeUnit.MILLISECONDS.sleep(200);
+            TimeUnit.SECONDS.sleep(1);
         }
+        throw new IOException("The control log has not recovered within " + MAX_RECOVERY_SECONDS + " s.");
     }
 
     /** The leader's name according to this node. Empty if the node does not answer, or if a replica is missing or behind. */

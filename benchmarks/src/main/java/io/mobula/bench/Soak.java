@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import io.mobula.bench.chaos.ResourceUse;
+import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.text.Console;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -18,22 +19,60 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The command {@code mobula bench --soak MINUTES}: samples a cluster under a {@link SoakLoad}, and says which figures have levelled off. */
+/** Samples a cluster under a load, and says which figures have levelled off. Its {@code main} is the command {@code mobula bench --soak MINUTES}. */
 public final class Soak {
     private static final int MIN_MINUTES = 3;
     private static final int MAX_MINUTES = 600;
     private static final int MAX_SAMPLES = 30;
     private static final double MIB = 1 << 20;
-    private static final double NOISE_MIB = 1;
-
-    /** Each of the two replicated logs grows by at least 1 MiB before a snapshot cuts it. */
-    private static final double NOISE_DISK_MIB = 2;
-
+    private static final Duration FOLDER_INTERVAL = Duration.ofSeconds(5);
     private static final double NOISE_THREADS = 3;
     private static final int FAILED = 1;
     private static final int USAGE_ERROR = 2;
 
-    private final Console console = Console.system(System.getenv());
+    /** The work on the cluster. It may kill every node but the first. */
+    interface Load extends AutoCloseable {
+        /** Begins the work that starts further processes, which are not sampled. */
+        default void start() {}
+
+        /** Causes the faults that are due when this share of the time has passed, and waits for the recovery. */
+        default void advance(double share, Console console) throws IOException, InterruptedException {}
+
+        /** Runs the work while no short-lived process disturbs it. */
+        default void undisturbed(Work work) throws IOException, InterruptedException {
+            work.run();
+        }
+
+        default double memoryNoiseMib() {
+            return 1;
+        }
+
+        /** Each of the two replicated logs grows by at least 1 MiB before a snapshot cuts it. */
+        default double diskNoiseMib(String folder) {
+            return 2;
+        }
+
+        /** Prints how much was done so far. */
+        void report(Console console);
+
+        /** Stops the load, prints how much was done, and returns whether all of it has succeeded. */
+        boolean finish(Console console);
+
+        @Override
+        void close();
+    }
+
+    interface LoadFactory {
+        Load on(LocalCluster cluster) throws IOException, InterruptedException;
+    }
+
+    interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final LocalCluster cluster;
+    private final Load load;
+    private final Console console;
     private final Map<String, Trend> trends = new TreeMap<>();
 
     /** For each process, its heap at the half of the time and at the last sample. */
@@ -41,60 +80,79 @@ public final class Soak {
 
     private final Map<String, ResourceUse> latest = new TreeMap<>();
 
-    private Soak() {}
+    /** The highest size of each folder since the last sample, in MiB. */
+    private final Map<String, Double> folderPeaks = new TreeMap<>();
 
-    /** @param arguments the minutes; then options for {@code mobula cluster up} */
+    private Soak(LocalCluster cluster, Load load, Console console) {
+        this.cluster = cluster;
+        this.load = load;
+        this.console = console;
+    }
+
     public static void main(String[] arguments) throws InterruptedException {
-        var soak = new Soak();
+        runAndExit(1, List.of("--set", "api.port=0"), SoakLoad::new, arguments);
+    }
+
+    /**
+     * @param ownOptions the options of {@code mobula cluster up} that the load needs
+     * @param arguments the minutes; then further options
+     */
+    static void runAndExit(int nodes, List<String> ownOptions, LoadFactory factory, String[] arguments)
+            throws InterruptedException {
+        Console console = Console.system(System.getenv());
         int minutes = arguments.length > 0 && arguments[0].matches("\\d{1,4}") ? Integer.parseInt(arguments[0]) : 0;
         if (minutes < MIN_MINUTES || minutes > MAX_MINUTES) {
-            soak.console.failure(
-                    "--soak needs %d to %d minutes.\nTry 'mobula bench --help'.".formatted(MIN_MINUTES, MAX_MINUTES));
+            console.failure(
+                    "A soak needs %d to %d minutes.\nTry 'mobula bench --help'.".formatted(MIN_MINUTES, MAX_MINUTES));
             System.exit(USAGE_ERROR);
         }
         // The warm-up of a spare executor after each program would cost more than the whole load.
-        var options = new ArrayList<>(
-                List.of("--set", "executor.spares=0", "--set", "durable.unclaimed=2m", "--set", "api.port=0"));
+        var options = new ArrayList<>(List.of("--set", "executor.spares=0", "--set", "durable.unclaimed=2m"));
+        options.addAll(ownOptions);
         options.addAll(List.of(arguments).subList(1, arguments.length));
         boolean passed = false;
         try (ShutdownGuard guard = ShutdownGuard.install();
                 var cluster = LocalCluster.startIn(
-                        DiskFolder.create().path(), 1, 4, Map.of(), options.toArray(String[]::new))) {
-            passed = soak.run(cluster, minutes, guard);
+                        DiskFolder.create().path(), nodes, 4, Map.of(), options.toArray(String[]::new));
+                Load load = factory.on(cluster)) {
+            passed = new Soak(cluster, load, console).run(minutes, guard);
         } catch (IOException e) {
-            soak.console.failure(String.valueOf(e.getMessage()));
+            console.failure(String.valueOf(e.getMessage()));
         }
         System.exit(passed ? 0 : FAILED);
     }
 
-    private boolean run(LocalCluster cluster, int minutes, ShutdownGuard guard)
-            throws IOException, InterruptedException {
-        try (var load = new SoakLoad(cluster)) {
-            Map<String, ProcessHandle> processes = processes(cluster);
-            load.startPrograms(cluster);
-            int samples = Math.min(minutes, MAX_SAMPLES);
-            long begunNanos = System.nanoTime();
-            for (int sample = 1; sample <= samples; sample++) {
-                for (; Timing.secondsSince(begunNanos) < 60.0 * minutes * sample / samples; Thread.sleep(1_000))
-                    guard.check();
-                console.line("Minute %.0f".formatted(Timing.secondsSince(begunNanos) / 60));
-                load.betweenPrograms(() -> {
-                    for (var process : processes.entrySet()) sampleProcess(process.getKey(), process.getValue());
-                    sampleFolders(cluster.folder());
-                });
-                load.report(console);
-                if (sample == samples / 2) halfway.putAll(latest);
-            }
-            boolean level = report();
-            return load.finish(console) && level;
+    private boolean run(int minutes, ShutdownGuard guard) throws IOException, InterruptedException {
+        Map<String, ProcessHandle> processes = processes();
+        load.start();
+        int samples = Math.min(minutes, MAX_SAMPLES);
+        double seconds = 60.0 * minutes;
+        long begunNanos = System.nanoTime();
+        for (int sample = 1; sample <= samples; sample++) {
+            do {
+                Thread.sleep(FOLDER_INTERVAL);
+                guard.check();
+                load.advance(Timing.secondsSince(begunNanos) / seconds, console);
+                load.undisturbed(this::measureFolders);
+            } while (Timing.secondsSince(begunNanos) < seconds * sample / samples);
+            console.line("Minute %.0f".formatted(Timing.secondsSince(begunNanos) / 60));
+            load.undisturbed(() -> {
+                for (var process : processes.entrySet()) sampleProcess(process.getKey(), process.getValue());
+            });
+            sampleFolders();
+            load.report(console);
+            if (sample == samples / 2) halfway.putAll(latest);
         }
+        boolean level = report();
+        return load.finish(console) && level;
     }
 
-    /** The JVMs of the cluster, by role and id. All must live until the end. */
-    private static Map<String, ProcessHandle> processes(LocalCluster cluster) throws IOException {
+    /** The supervisor and the JVMs of the first node, by role and id. All must live until the end. */
+    private Map<String, ProcessHandle> processes() throws IOException {
+        ProcessHandle node = ProcessHandle.of(cluster.nodes().getFirst().pid()).orElseThrow();
         var roles = Map.of("NodeMain", "node", "ServerMain", "control API", "ExecutorMain", "executor");
         var found = new TreeMap<>(Map.of("supervisor", cluster.process()));
-        for (ProcessHandle process : cluster.process().descendants().toList()) {
+        for (ProcessHandle process : Stream.concat(Stream.of(node), node.descendants()).toList()) {
             String command = Files.readString(Path.of("/proc/" + process.pid(), "cmdline"));
             roles.forEach((main, role) -> {
                 if (command.contains(main)) found.put(role + " " + process.pid(), process);
@@ -110,25 +168,36 @@ public final class Soak {
         double resident = ProcessMemory.proportionalKib(process.pid(), ProcessMemory.Pages.WITHOUT_FILES) / 1024.0;
         ResourceUse use = ResourceUse.of(process.pid());
         latest.put(name, use);
-        add(name + ": heap, MiB", NOISE_MIB, use.heapBytes() / MIB);
-        add(name + ": resident, MiB", NOISE_MIB, resident);
+        add(name + ": heap, MiB", load.memoryNoiseMib(), use.heapBytes() / MIB);
+        add(name + ": resident, MiB", load.memoryNoiseMib(), resident);
         add(name + ": threads", NOISE_THREADS, use.threads());
         long cpuSeconds =
                 process.info().totalCpuDuration().orElse(Duration.ZERO).toSeconds();
         console.line("  %s: %s, resident %.1f MiB, %d s of CPU".formatted(name, use, resident, cpuSeconds));
     }
 
-    private void sampleFolders(Path cluster) throws IOException {
-        var line = new StringJoiner(", ", "  folders in MiB: ", "");
-        try (Stream<Path> ofNode = Files.list(cluster.resolve("nodes/node-1"))) {
-            for (Path folder : Stream.concat(
-                            ofNode.filter(Files::isDirectory).sorted(), Stream.of(cluster.resolve("logs")))
-                    .toList()) {
-                double size = bytes(folder) / MIB;
-                add("folder " + folder.getFileName() + ", MiB", NOISE_DISK_MIB, size);
-                line.add("%s %.1f".formatted(folder.getFileName(), size));
+    /** Takes the mean of the nodes, because a file may have its copies on any of them. */
+    private void measureFolders() throws IOException {
+        var folders = new ArrayList<>(List.of(cluster.folder().resolve("logs")));
+        List<SupervisorState.Node> nodes = cluster.nodes();
+        for (SupervisorState.Node node : nodes) {
+            try (Stream<Path> ofNode = Files.list(cluster.folder().resolve("nodes", node.name()))) {
+                ofNode.filter(Files::isDirectory).forEach(folders::add);
             }
         }
+        var sizes = new HashMap<String, Double>();
+        for (Path folder : folders)
+            sizes.merge(folder.getFileName().toString(), bytes(folder) / MIB / nodes.size(), Double::sum);
+        sizes.forEach((name, size) -> folderPeaks.merge(name, size, Math::max));
+    }
+
+    private void sampleFolders() {
+        var line = new StringJoiner(", ", "  folders in MiB: ", "");
+        folderPeaks.forEach((name, size) -> {
+            add("folder " + name + ", MiB", load.diskNoiseMib(name), size);
+            line.add("%s %.1f".formatted(name, size));
+        });
+        folderPeaks.clear();
         console.line(line.toString());
     }
 

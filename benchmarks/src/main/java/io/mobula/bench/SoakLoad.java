@@ -23,17 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** The work of a {@link Soak}: three triggers, requests to a deployment, short programs, and scrapes of the metrics. */
-final class SoakLoad implements AutoCloseable {
+final class SoakLoad implements Soak.Load {
     /** Ended runs are kept so briefly that the soak sees their deletion. */
     private static final Duration RUNS_KEPT = Duration.ofMinutes(3);
 
@@ -51,15 +45,10 @@ final class SoakLoad implements AutoCloseable {
         }
     }
 
-    interface Work {
-        void run() throws IOException, InterruptedException;
-    }
-
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(4);
+    private final RepeatedWork repeated = new RepeatedWork(4);
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Map<String, Integer> done = new ConcurrentSkipListMap<>();
-    private final AtomicInteger failures = new AtomicInteger();
+    private final LocalCluster cluster;
     private final Mobula mobula;
     private long cursor = Journal.ABSENT;
 
@@ -67,6 +56,7 @@ final class SoakLoad implements AutoCloseable {
     private final Object programRuns = new Object();
 
     SoakLoad(LocalCluster cluster) throws IOException, InterruptedException {
+        this.cluster = cluster;
         mobula = Mobula.connect(cluster.options().withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES));
         Path inbox = Files.createDirectories(cluster.folder().resolveSibling("inbox"));
         Workflows.on(mobula).keep(RUNS_KEPT, Bytes.gibi(1));
@@ -87,19 +77,20 @@ final class SoakLoad implements AutoCloseable {
         var scrape = HttpRequest.newBuilder(URI.create(cluster.apiUrl() + "/metrics"))
                 .header("Authorization", "Bearer " + cluster.token());
         send(scrape); // waits for the start of the control API
-        repeat("requests", Duration.ofMillis(250), () -> send(echo));
-        repeat("scrapes", Duration.ofSeconds(30), () -> send(scrape));
-        repeat(
+        repeated.repeat("requests", Duration.ofMillis(250), () -> send(echo));
+        repeated.repeat("scrapes", Duration.ofSeconds(30), () -> send(scrape));
+        repeated.repeat(
                 "files",
                 Duration.ofSeconds(30),
                 () -> Files.writeString(inbox.resolve("delivery"), Instant.now().toString()));
     }
 
-    void startPrograms(LocalCluster cluster) {
-        repeat(
+    @Override
+    public void start() {
+        repeated.repeat(
                 "programs",
                 Duration.ofMinutes(1),
-                () -> betweenPrograms(() -> {
+                () -> undisturbed(() -> {
                     try (ChildProcess program =
                             ChildProcess.plain(ShortProgram.class.getName(), cluster.environment())) {
                         program.finish();
@@ -108,7 +99,8 @@ final class SoakLoad implements AutoCloseable {
                 }));
     }
 
-    void betweenPrograms(Work work) throws IOException, InterruptedException {
+    @Override
+    public void undisturbed(Soak.Work work) throws IOException, InterruptedException {
         synchronized (programRuns) {
             work.run();
         }
@@ -132,50 +124,29 @@ final class SoakLoad implements AutoCloseable {
         if (answer.statusCode() != 200) throw new IOException("status " + answer.statusCode() + ": " + answer.body());
     }
 
-    private void repeat(String kind, Duration pause, Work work) {
-        var _ = threads.scheduleWithFixedDelay(
-                () -> {
-                    try {
-                        work.run();
-                        done.merge(kind, 1, Integer::sum);
-                    } catch (IOException | RuntimeException failure) {
-                        failures.incrementAndGet();
-                        System.err.println("One of the " + kind + " failed: " + failure);
-                    } catch (InterruptedException stopped) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                0,
-                pause.toMillis(),
-                TimeUnit.MILLISECONDS);
-    }
-
-    /** Stops the load, prints how much was done, and returns whether all of it has succeeded. */
-    boolean finish(Console console) {
-        threads.close();
+    @Override
+    public boolean finish(Console console) {
+        repeated.finish();
         report(console);
-        return failures.get() == 0 && done.containsKey("runs");
+        return repeated.hasSucceededWith("runs");
     }
 
-    /** Prints how much was done so far, and why runs have failed since the last call. */
-    void report(Console console) {
+    /** Also prints why runs have failed since the last call. */
+    @Override
+    public void report(Console console) {
         RunFeed.Page page = new RunFeed(RecordJournal.of(RunStorage.of(mobula))).after(cursor, Optional.empty());
         cursor = page.cursor();
         for (RunFeed.Event event : page.events()) {
             if (!event.isEnd()) continue;
-            if (event.run().state() == RunSummary.State.SUCCEEDED) done.merge("runs", 1, Integer::sum);
-            else {
-                failures.incrementAndGet();
-                console.line(
-                        event.run().id() + " has not succeeded: " + event.run().note());
-            }
+            if (event.run().state() == RunSummary.State.SUCCEEDED) repeated.count("runs");
+            else repeated.fail(event.run().id() + " has not succeeded: " + event.run().note());
         }
-        console.line("Succeeded: %s. Failed: %d.".formatted(done, failures.get()));
+        console.line(repeated.summary());
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        repeated.close();
         http.shutdownNow();
         mobula.close();
     }

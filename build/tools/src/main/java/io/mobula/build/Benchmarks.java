@@ -12,6 +12,7 @@ final class Benchmarks {
                    mobula bench --nodes N,... [OPTIONS OF cluster up]
                    mobula bench --search FOLDER
                    mobula bench --soak MINUTES [OPTIONS OF cluster up]
+                   mobula bench --soak-keys MINUTES [OPTIONS OF cluster up]
 
             Measures Mobula on this machine. It begins with whole programs on a running node, each timed from the start of its
             process to its end. Then it measures rates after a warm-up: Ray's microbenchmarks, large puts, HTTP requests, sweeps,
@@ -53,6 +54,9 @@ final class Benchmarks {
                   --soak MINUTES   Instead, keep a node under a light load of triggers, short programs and HTTP requests. Prints
                                    whether the heap, resident memory and threads of each process, and each folder, have levelled
                                    off. Fails if one has not, or if any work fails. An hour is enough. Needs Linux.
+                  --soak-keys MINUTES
+                                   Like --soak, but on three nodes, with changing models and actors by key, six killed nodes and
+                                   two updates. Also fails if a call is lost or counts twice.
             """;
     private static final String DEFAULT_PROGRAM = "Bench";
 
@@ -69,6 +73,7 @@ final class Benchmarks {
             case "--nodes" -> "ClusterSizes";
             case "--search" -> "search.SearchQuality";
             case "--soak" -> "Soak";
+            case "--soak-keys" -> "KeySoak";
             default -> DEFAULT_PROGRAM;
         };
         String heap = program.equals("ClusterSizes") ? "-Xmx1g" : "-Xmx256m";
