@@ -4,7 +4,6 @@ import static io.mobula.cluster.LedgerCaller.KEYS;
 import static io.mobula.cluster.LocalCluster.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ActorsByKey;
@@ -12,7 +11,6 @@ import io.mobula.api.KeyOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
-import io.mobula.submit.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,27 +35,19 @@ import org.junit.jupiter.api.io.TempDir;
 class KeysProcessIT {
     private static final boolean LONG = Boolean.getBoolean("tests.long");
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
-    private static final Path SOURCES = Path.of("src/test/java/io/mobula/cluster");
 
     private final LedgerHistory history = new LedgerHistory();
     private final Map<String, LedgerCaller> threads = new HashMap<>();
-    private final Map<String, Program> programs = new HashMap<>();
+    private final Map<String, LedgerProgram> programs = new HashMap<>();
     private LocalCluster cluster;
     private Mobula mobula;
 
     @TempDir
     private Path folder;
 
-    /** A JVM that runs {@link LedgerCaller#main}. */
-    private record Program(Process process, Thread reader) {
-        void awaitEnd() throws InterruptedException {
-            assertTrue(reader.join(LIMIT.multipliedBy(2)), "the program ends");
-        }
-    }
-
     @AfterEach
     void stop() throws IOException {
-        programs.values().forEach(program -> program.process.destroyForcibly());
+        programs.values().forEach(program -> program.process().destroyForcibly());
         try (var _ = cluster) {
             if (mobula != null) mobula.close();
         }
@@ -68,7 +56,7 @@ class KeysProcessIT {
     @Test
     void historiesAreLinearizableAndNoCallFails() throws Throwable {
         cluster = LocalCluster.start(3, LONG ? 3 : 1, List.of("api.port=off", "executor.spares=0"));
-        Path first = build("first", source -> source);
+        Path first = LedgerProgram.build(folder.resolve("first.jar"), source -> source);
         survive("the start", () -> startProgram(first, "first"));
         survive("more callers", () -> startThreads("a", "b"));
         for (int round = 0; round < (LONG ? 3 : 1); round++) {
@@ -87,15 +75,7 @@ class KeysProcessIT {
         survive("a restart of the cluster", this::killAllNodes);
 
         for (LedgerCaller caller : threads.values()) caller.stop();
-        for (String key : KEYS) {
-            List<String> values = Until.value(
-                    "all timers fire",
-                    LIMIT,
-                    () -> ledgers().of(key).call(Ledger::values).get(LIMIT),
-                    history::haveTimersFired);
-            history.check(key, values);
-        }
-        System.out.println("checked calls: " + history);
+        history.check(ledgers());
         assertEquals(KEYS.stream().sorted().toList(), ledgers().keys("key-").toList());
     }
 
@@ -114,30 +94,15 @@ class KeysProcessIT {
         return LedgerCaller.ledgers(mobula);
     }
 
-    private Path build(String name, UnaryOperator<String> change) throws IOException {
-        return Jars.compile(
-                folder.resolve(name + ".jar"),
-                Optional.empty(),
-                Map.of(
-                        "Ledger", change.apply(Files.readString(SOURCES.resolve("Ledger.java"))),
-                        "LedgerCaller", Files.readString(SOURCES.resolve("LedgerCaller.java"))));
-    }
-
     private void startProgram(Path jar, String name) throws IOException {
         List<String> arguments = List.of(cluster.addresses(), cluster.dir().toString(), name);
-        Process process = new ProcessBuilder(Product.with(jar).running(LedgerCaller.class.getName(), arguments))
-                .redirectErrorStream(true)
-                .start();
-        Thread reader = Thread.ofPlatform()
-                .daemon()
-                .start(() -> process.inputReader().lines().forEach(history::add));
-        programs.put(name, new Program(process, reader));
+        programs.put(name, LedgerProgram.start(LedgerProgram.command(jar, arguments), history));
     }
 
     /** Leaves the program's output open, so that its last lines are read. */
     private void killProgram(String name) throws InterruptedException {
-        Program program = programs.remove(name);
-        program.process.toHandle().destroyForcibly();
+        LedgerProgram program = programs.remove(name);
+        program.process().toHandle().destroyForcibly();
         program.awaitEnd();
     }
 
@@ -191,8 +156,8 @@ class KeysProcessIT {
 
     /** Shards still move to the node that has returned, so some of the old ones change after their successors have started. */
     private void defineNewVersion() throws Exception {
-        Path second = build(
-                "second",
+        Path second = LedgerProgram.build(
+                folder.resolve("second.jar"),
                 source -> source.replace("long hash;", "long hash; int builds;")
                         .replace("return \"first\";", "return \"second \" + ++state.builds;"));
         long beginNanos = System.nanoTime();

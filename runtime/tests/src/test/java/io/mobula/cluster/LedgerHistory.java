@@ -1,8 +1,10 @@
 package io.mobula.cluster;
 
+import static io.mobula.cluster.LocalCluster.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ActorsByKey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,6 +72,18 @@ final class LedgerHistory {
         calls.values().forEach(call -> mayFail.add(call.caller()));
     }
 
+    synchronized void allowFailuresOf(String caller) {
+        mayFail.add(caller);
+    }
+
+    /** The number of answers that this caller has got to calls that began after this time. */
+    synchronized long countAnswers(String caller, long afterNanos) {
+        return calls.values().stream()
+                .filter(call -> call.caller().equals(caller) && call.beginNanos - afterNanos > 0)
+                .filter(call -> call.answer.isPresent())
+                .count();
+    }
+
     /** Whether this caller has an answer from every key, to a call that began after this time. */
     synchronized boolean hasAnswers(String caller, long afterNanos) {
         assertEquals(List.of(), failures);
@@ -78,7 +92,7 @@ final class LedgerHistory {
     }
 
     /** Whether every timer that these values have set has appended its own. */
-    synchronized boolean haveTimersFired(List<String> values) {
+    private synchronized boolean haveTimersFired(List<String> values) {
         var present = new HashSet<>(values);
         return values.stream().filter(this::setsTimer).allMatch(value -> present.contains(Ledger.TIMER + value));
     }
@@ -87,8 +101,21 @@ final class LedgerHistory {
         return calls.containsKey(value) && calls.get(value).kind.equals("timer");
     }
 
+    /** Waits for the timers, and checks the calls of all keys. The callers must have ended. */
+    void check(ActorsByKey<Ledger> ledgers) throws Exception {
+        for (String key : LedgerCaller.KEYS) {
+            List<String> values = Until.value(
+                    "all timers fire",
+                    LIMIT,
+                    () -> ledgers.of(key).call(Ledger::values).get(LIMIT),
+                    this::haveTimersFired);
+            check(key, values);
+        }
+        System.out.println("checked calls: " + this);
+    }
+
     /** @param values the key's final list */
-    synchronized void check(String key, List<String> values) {
+    private synchronized void check(String key, List<String> values) {
         assertEquals(List.of(), failures);
         var positions = new HashMap<String, Integer>();
         var prefixes = new ArrayList<>(List.of(Ledger.Prefix.EMPTY));
