@@ -139,6 +139,8 @@ class WholeRequestsTest extends SharedServeFixture {
             PUT /chat/              | x  | 404 {"error":"No deployment has a route /chat/; GET /-/routes lists all routes"}
             PUT /chat/..%2Fkey      | x  | 400 {"error":"The path /chat/..%2Fkey has a segment . or .."}
             PUT /app/a/%2e%2e/b     | x  | 400 {"error":"The path /app/a/%2e%2e/b has a segment . or .."}
+            PUT /chat/%2Fkey        | x  | 400 {"error":"A parameter in the path /chat/%2Fkey begins with a slash"}
+            PUT /app//a/b           | x  | 400 {"error":"A parameter in the path /app//a/b begins with a slash"}
             PATCH /items/7          | {"name":"ray"}         | 200 {"id":7,"name":"ray"}
             PATCH /items/7          | {"id":7,"name":"ray"}  | 200 {"id":7,"name":"ray"}
             PATCH /items/7          | { }                    | 200 {"id":7,"name":null}

@@ -135,6 +135,8 @@ public final class HttpEndpoints implements HttpHandler {
         else if (match.parameters().isEmpty()) send(route, request, exchange);
         else if (match.parameters().values().stream().anyMatch(HttpEndpoints::hasDotSegment))
             exchange.answer(Answer.error(400, "The path " + request.rawPath() + " has a segment . or .."));
+        else if (hasAbsoluteValue(match))
+            exchange.answer(Answer.error(400, "A parameter in the path " + request.rawPath() + " begins with a slash"));
         else send(route, request.withRoute(route.key().path(), match.parameters()), exchange);
     }
 
@@ -169,6 +171,12 @@ public final class HttpEndpoints implements HttpHandler {
     static boolean hasDotSegment(String value) {
         String framed = "/" + value + "/";
         return framed.contains("/../") || framed.contains("/./");
+    }
+
+    /** {@code Path.resolve} would ignore its folder for such a value. A server gets the path, and no values. */
+    private static boolean hasAbsoluteValue(RouteTable.Match match) {
+        return !match.route().key().kind().isOfServer()
+                && match.parameters().values().stream().anyMatch(value -> value.startsWith("/"));
     }
 
     private static Answer wrongType(RouteKey.Kind kind, Request request) {
