@@ -145,6 +145,25 @@ class ServerReplicasTest extends ServeFixture {
     }
 
     @Test
+    void smallFilesArePrivateAndLargeOnesAreReadOnly() throws Exception {
+        Path seen = directory.resolve("seen");
+        Path script = Files.writeString(directory.resolve("run.sh"), """
+                #!/bin/sh
+                echo changed >>notes
+                echo $(cat notes) $(ls -l weights | cut -c1-3) >>"$1"
+                exec python3 tiny_server.py $HOST $PORT
+                """);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        TinyServer.on(serve, "tiny", Server.command("./run.sh", seen.toString()))
+                .file(script)
+                .file(Files.writeString(directory.resolve("notes"), "sent\n"))
+                .file(Files.write(directory.resolve("weights"), new byte[(16 << 20) + 1]))
+                .replicas(2)
+                .deploy();
+        assertEquals("sent changed -r-\n".repeat(2), Files.readString(seen));
+    }
+
+    @Test
     void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
         Files.setPosixFilePermissions(podman, PosixFilePermissions.fromString("rwx------"));

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class ServerProcess implements AutoCloseable {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$(?:(HOST|PORT)\\b|\\{(HOST|PORT)})");
     private static final int MAX_TAIL_BYTES = 2_000;
+    private static final int MAX_COPIED_BYTES = 16 << 20;
 
     /** How long the rest of the output may take after the processes have ended. */
     private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(1);
@@ -68,7 +69,7 @@ final class ServerProcess implements AutoCloseable {
         this.port = port;
         this.group = group;
         Path folder = Files.createDirectory(group.folder().resolve("work"));
-        for (Path file : replica.files().values()) link(file, folder.resolve(file.getFileName()));
+        for (Path file : replica.files().values()) place(file, folder.resolve(file.getFileName()));
 
         var builder = new ProcessBuilder().directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().remove(ProcessVariables.TOKEN);
@@ -101,18 +102,21 @@ final class ServerProcess implements AutoCloseable {
                 .replaceAll(found -> variables.get(found.group(1) == null ? found.group(2) : found.group(1)));
     }
 
-    /** Hard links cost no space for a large model, and a container sees them without a further mount. */
-    private static void link(Path source, Path target) throws IOException {
+    /** Gives the replica its own folders, and its own copies of small files. */
+    private static void place(Path source, Path target) throws IOException {
         try (Stream<Path> all = Files.walk(source)) {
             for (Path path : all.toList()) {
                 Path twin = target.resolve(source.relativize(path));
                 if (Files.isDirectory(path)) Files.createDirectories(twin);
-                else linkOrCopy(path, twin);
+                else if (Files.size(path) <= MAX_COPIED_BYTES) Files.copy(path, twin);
+                else share(path, twin);
             }
         }
     }
 
-    private static void linkOrCopy(Path file, Path twin) throws IOException {
+    /** Hard links cost no space for a large model, and a container sees them without a further mount. */
+    private static void share(Path file, Path twin) throws IOException {
+        if (!file.toFile().setReadOnly()) throw new IOException(file + " cannot be made read-only");
         try {
             Files.createLink(twin, file);
         } catch (FileSystemException | UnsupportedOperationException withoutLinks) {
