@@ -55,7 +55,7 @@ public final class Autoscaling {
     /**
      * Runs one replica for each this much of the sum of all replicas' {@link ScalingMetric}, and at least one while requests come. Replaces the other targets.
      *
-     * <p>Failure: the deploy fails if the deployed class does not implement that interface.
+     * <p>Failure: the deploy fails if the deployed class does not implement that interface. A server names its {@linkplain Server#gauges gauges} instead.
      */
     public Autoscaling targetMetric(double perReplica) {
         return new Autoscaling(

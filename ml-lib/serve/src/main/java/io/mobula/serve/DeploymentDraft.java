@@ -95,7 +95,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
 
     /** Throws {@code IllegalArgumentException} if the options contradict each other. */
     void checkConsistent() {
-        if (options.server.isPresent()) Server.checkOptions(name, options);
+        options.server.ifPresent(server -> server.checkOptions(name, options));
         if (type == ModelServer.class && options.model.isEmpty())
             throw new IllegalArgumentException(
                     "Deployment " + name + " has no model. Name one, such as delays@champion");

@@ -32,12 +32,14 @@ public final class Server {
     static final int DEFAULT_MAX_ONGOING = 128;
 
     private static final Pattern PREFIX = Pattern.compile("/|(/[\\w~-][\\w.~-]*)+");
+    private static final Pattern GAUGE = Pattern.compile("[A-Za-z_:][\\w:]*");
     private static final Pattern HEALTH = Pattern.compile("/\\p{Graph}*");
 
     private final List<String> words;
     private final Optional<String> image;
     private final Optional<String> health;
     private final Optional<String> prefix;
+    private final List<String> gauges;
     private final boolean isOpenAi;
 
     private Server(
@@ -45,11 +47,13 @@ public final class Server {
             Optional<String> image,
             Optional<String> health,
             Optional<String> prefix,
+            List<String> gauges,
             boolean isOpenAi) {
         this.words = words;
         this.image = image;
         this.health = health;
         this.prefix = prefix;
+        this.gauges = gauges;
         this.isOpenAi = isOpenAi;
     }
 
@@ -61,13 +65,13 @@ public final class Server {
     public static Server command(String... words) {
         if (words.length == 0 || words[0].isBlank())
             throw new IllegalArgumentException("The command of a server must begin with the name of a program");
-        return new Server(List.of(words), Optional.empty(), Optional.empty(), Optional.empty(), false);
+        return new Server(List.of(words), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
     }
 
     /** Runs the command in a container of this image, like {@link io.mobula.workflow.Command#image}. The image's entry point is not used. */
     public Server image(String name) {
         Image.checkName(name);
-        return new Server(words, Optional.of(name), health, prefix, isOpenAi);
+        return new Server(words, Optional.of(name), health, prefix, gauges, isOpenAi);
     }
 
     /**
@@ -79,7 +83,7 @@ public final class Server {
         if (!HEALTH.matcher(path).matches())
             throw new IllegalArgumentException("The health check \"" + PrintableText.of(path)
                     + "\" must be a path in ASCII without spaces, such as /health");
-        return new Server(words, image, Optional.of(path), prefix, isOpenAi);
+        return new Server(words, image, Optional.of(path), prefix, gauges, isOpenAi);
     }
 
     /** Passes on the requests below this path, and removes it from them: with {@code /shop}, the server gets {@code /shop/items} as {@code /items}. Default {@code /}; with {@link #openAi}, none. */
@@ -88,12 +92,25 @@ public final class Server {
             throw new IllegalArgumentException(
                     "The prefix \"" + PrintableText.of(path)
                             + "\" must be / or a path such as /shop, with letters, digits, '.', '_', '~' and '-', and without a slash at its end");
-        return new Server(words, image, health, Optional.of(path), isOpenAi);
+        return new Server(words, image, health, Optional.of(path), gauges, isOpenAi);
+    }
+
+    /**
+     * Names the gauges whose sum is a replica's load for {@link Autoscaling#targetMetric}, such as {@code vllm:num_requests_waiting}. The server must answer {@code GET /metrics} in the text format of Prometheus.
+     *
+     * <p>Failure: a replica does not start if its server lacks one of the gauges.
+     */
+    public Server gauges(String... names) {
+        for (String name : names)
+            if (!GAUGE.matcher(name).matches())
+                throw new IllegalArgumentException("The gauge \"" + PrintableText.of(name)
+                        + "\" must be a name without labels, such as vllm:num_requests_waiting");
+        return new Server(words, image, health, prefix, List.of(names), isOpenAi);
     }
 
     /** Passes on the requests of OpenAI's API under {@code /v1} whose {@code model} is the name of the deployment. Requests with the same beginning prefer the same replica. */
     public Server openAi() {
-        return new Server(words, image, health, prefix, true);
+        return new Server(words, image, health, prefix, gauges, true);
     }
 
     List<RouteKey> routes() {
@@ -104,14 +121,16 @@ public final class Server {
     }
 
     /** Throws {@code IllegalArgumentException} for an option that would have no effect on a server. */
-    static void checkOptions(String deployment, Options options) {
+    void checkOptions(String deployment, Options options) {
         String start = "The replicas of " + deployment + " are servers, so it cannot have ";
         if (options.objectsOfKeys.isPresent())
             throw new IllegalArgumentException(start + "an object for each key. Use only the option key");
         if (options.key.filter(key -> key.part() == KeySource.Part.PATH).isPresent())
             throw new IllegalArgumentException(start + "a key in the path. Use a header, the query or a field");
-        if (options.targetMetric.isPresent())
-            throw new IllegalArgumentException(start + "a target metric. Scale by open requests or by latency");
+        if (options.targetMetric.isPresent() && gauges.isEmpty())
+            throw new IllegalArgumentException(start + "a target metric without gauges. Add the option gauges");
+        if (options.targetMetric.isEmpty() && !gauges.isEmpty())
+            throw new IllegalArgumentException(start + "gauges without a target metric. Add one to autoscale");
         if (options.asyncTimeout.isPresent())
             throw new IllegalArgumentException(start + "respondAsync, because their answers may stream");
     }
@@ -134,6 +153,7 @@ public final class Server {
                 words,
                 image,
                 isOpenAi ? health.or(() -> Optional.of("/health")) : health,
+                gauges,
                 isOpenAi,
                 options.each,
                 options.deployTimeout,

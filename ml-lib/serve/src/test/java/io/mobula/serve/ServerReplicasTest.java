@@ -164,6 +164,20 @@ class ServerReplicasTest extends ServeFixture {
     }
 
     @Test
+    void gaugesAddReplicasAndAMissingOneFailsTheDeploy() throws Exception {
+        Autoscaling scaling = Autoscaling.between(1, 2).targetMetric(2).window(Duration.ofSeconds(1));
+        var misspelled = TinyServer.on(serve, "tiny", TinyServer.command().gauges("tiny:wait"));
+        assertHas(
+                "has no gauge tiny:wait.",
+                assertThrows(ServeException.class, misspelled.autoscale(scaling)::deploy)
+                        .getMessage());
+        TinyServer.on(serve, "tiny", TinyServer.command().gauges("tiny:running", "tiny:waiting"))
+                .autoscale(scaling)
+                .deploy();
+        until(() -> replicas().size() == 2);
+    }
+
+    @Test
     void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
         Files.setPosixFilePermissions(podman, PosixFilePermissions.fromString("rwx------"));
@@ -198,6 +212,9 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], post: {/a: b}", "post");
         assertRefused("command: [a], object-per-key: 2", "cannot have an object for each key");
         assertRefused("command: [a], respond-async: 1h", "cannot have respondAsync");
+        assertRefused("command: [a], gauges: ['a{b}']", "must be a name without labels");
+        assertRefused("command: [a], gauges: [a:b]", "gauges without a target metric");
+        assertRefused("command: [a], autoscale: {min: 1, max: 2, target-metric: 1}", "Add the option gauges");
         assertRefused("command: [a], class: A", "class");
     }
 

@@ -55,6 +55,9 @@ class Handler(BaseHTTPRequestHandler):
     def on_health(self):
         self.whole(200 if HEALTHY.is_set() else 500, b"")
 
+    def on_metrics(self):
+        self.whole(200, b'tiny:running{model="a"} 1.0\ntiny:waiting 2\n')
+
     def on_sicken(self):
         HEALTHY.clear()
         self.whole(200, b"")

@@ -1,6 +1,7 @@
 package io.mobula.serve.server;
 
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
@@ -17,20 +18,26 @@ import java.util.Optional;
  */
 record HealthProbe(int port, Optional<String> path) {
     /** Below the controller's 10 s, so that the report can name the reason. */
-    private static final Duration LIMIT = Duration.ofSeconds(9);
+    static final Duration LIMIT = Duration.ofSeconds(9);
 
     private static final int MAX_BODY_BYTES = 64 << 10;
 
     /** @param reason a part of a sentence about the server */
     record Problem(boolean isListening, String reason) {}
 
-    /** Empty if the server is healthy. */
-    Optional<Problem> ask() throws InterruptedException {
-        HttpMethod method = path.isPresent() ? HttpMethod.GET : HttpMethod.OPTIONS;
-        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path.orElse("/"));
+    /** A request without a body, after which the server closes the connection. */
+    static FullHttpRequest request(HttpMethod method, String path, int port) {
+        var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path);
         request.headers()
                 .set(HttpHeaderNames.HOST, ReservedPort.LOOPBACK + ":" + port)
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        return request;
+    }
+
+    /** Empty if the server is healthy. */
+    Optional<Problem> ask() throws InterruptedException {
+        HttpMethod method = path.isPresent() ? HttpMethod.GET : HttpMethod.OPTIONS;
+        FullHttpRequest request = request(method, path.orElse("/"), port);
         String asked = method + " " + request.uri();
         try (var connection = ServerConnection.open(port, LIMIT)) {
             int status = connection.send(request).status().code();

@@ -4,6 +4,7 @@ import io.mobula.api.Emitter;
 import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.spi.Providers;
 import io.mobula.serve.HealthCheck;
+import io.mobula.serve.ScalingMetric;
 import io.mobula.serve.Server;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.PackedRequest;
@@ -23,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The object of a replica that is a {@link Server}. If the server ends by itself, the replica is lost at once. Thread safety: any thread. */
-public final class RunningServer implements Server.Running, HealthCheck, ProcessOwner, AutoCloseable {
+public final class RunningServer implements Server.Running, HealthCheck, ScalingMetric, ProcessOwner, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
@@ -186,6 +187,11 @@ public final class RunningServer implements Server.Running, HealthCheck, Process
         if (problem.isPresent() && !closing)
             throw new IOException(
                     "The server " + process.program() + " " + problem.get().reason());
+    }
+
+    @Override
+    public double scalingMetric() throws IOException {
+        return Gauges.read(port(), plan.gauges());
     }
 
     @Override

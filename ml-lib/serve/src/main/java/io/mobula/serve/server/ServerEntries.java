@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 
 /** Reads the {@link Server} of an entry with the key {@code command} in a file of deployments. */
 public final class ServerEntries {
-    public static final List<String> KEYS = List.of("command", "image", "health", "prefix", "openai");
+    public static final List<String> KEYS = List.of("command", "image", "health", "prefix", "gauges", "openai");
 
     private ServerEntries() {}
 
@@ -18,12 +18,22 @@ public final class ServerEntries {
     /** Throws {@link io.mobula.yaml.Mistake} if the entry is wrong. */
     public static Server read(YamlNode entry) {
         YamlNode command = entry.get("command");
-        String[] words = command.items().stream().map(YamlNode::text).toArray(String[]::new);
+        String[] words = texts(command);
         Server server = command.checked(() -> Server.command(words));
         server = with(server, entry, "image", Server::image);
         server = with(server, entry, "health", Server::health);
         server = with(server, entry, "prefix", Server::prefix);
+        if (entry.has("gauges")) server = withGauges(server, entry.get("gauges"));
         return entry.find("openai").filter(YamlNode::flag).isPresent() ? server.openAi() : server;
+    }
+
+    private static String[] texts(YamlNode list) {
+        return list.items().stream().map(YamlNode::text).toArray(String[]::new);
+    }
+
+    private static Server withGauges(Server server, YamlNode list) {
+        String[] names = texts(list);
+        return list.checked(() -> server.gauges(names));
     }
 
     private static Server with(Server server, YamlNode entry, String key, BiFunction<Server, String, Server> option) {

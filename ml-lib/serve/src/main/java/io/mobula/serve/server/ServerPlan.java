@@ -21,6 +21,7 @@ public record ServerPlan(
         List<String> words,
         Optional<String> image,
         Optional<String> health,
+        List<String> gauges,
         boolean isOpenAi,
         Resources resources,
         Duration startLimit,
