@@ -254,7 +254,7 @@ public final class Deployment<A> {
     }
 
     /**
-     * Lets clients submit a request with the header {@code Prefer: respond-async}. The listener stores the request as a run, and answers with status 202 and the {@code Location} of the later answer. Streams and inference requests are always answered at once. Default: the header has no effect.
+     * Lets clients submit a request with the header {@code Prefer: respond-async}. The listener stores the request as a run, and answers with status 202 and the {@code Location} of the later answer. Streaming routes and inference requests are always answered at once. The answer of a {@link Server} is collected, up to 16 MiB. Default: the header has no effect.
      *
      * @param longest replaces {@link #timeout} for a submitted request
      */

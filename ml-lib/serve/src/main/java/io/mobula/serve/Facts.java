@@ -144,10 +144,11 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
-    /** The route with this key, if it gives one answer and no stream. */
-    Optional<Path> singleRoute(String key) {
+    /** The route with this key, if a run can keep its answer. Only the stream of a server is collected. */
+    Optional<Path> submittableRoute(String key) {
         return routes.stream()
-                .filter(route -> route.path.equals(key) && !route.streamed)
+                .filter(route -> route.path.equals(key))
+                .filter(route -> !route.streamed || route.key().kind().isOfServer())
                 .findFirst();
     }
 

@@ -25,6 +25,7 @@ import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
 import io.mobula.serve.routing.SubmittedRequest;
+import io.mobula.serve.server.ServerRelay;
 import io.mobula.serve.server.ServerRequests;
 import io.mobula.serve.util.Errors;
 import java.nio.charset.StandardCharsets;
@@ -115,14 +116,17 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     }
 
     @Override
-    public void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange) {
-        forward(RouteKey.OPENAI, Demands.NONE.withKey(beginning), request, exchange);
+    public void generate(Demands demands, Request request, Exchange exchange) {
+        forward(RouteKey.OPENAI, demands, request, exchange);
     }
 
     private void forward(RouteKey route, Demands demands, Request request, Exchange exchange) {
         Duration timeout = deployment.facts().limits().timeout();
-        var requests = new ServerRequests(route, name -> !isOwnToken(name));
-        send(FORWARD, requests.relay(request, exchange, timeout), demands, request, exchange);
+        send(FORWARD, toServer(route).relay(request, exchange, timeout), demands, request, exchange);
+    }
+
+    private ServerRequests toServer(RouteKey route) {
+        return new ServerRequests(route, name -> !isOwnToken(name));
     }
 
     private byte[] input(RouteKey.Kind kind, Request request) {
@@ -170,26 +174,31 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     }
 
     @Override
-    public Optional<SubmittedRequest> submitted(RouteKey route, Request request) {
+    public Optional<SubmittedRequest> submitted(RouteKey route, Demands demands, Request request, Exchange exchange) {
         Facts facts = deployment.facts();
-        return facts.asyncTimeout()
-                .filter(_ -> facts.singleRoute(route.text()).isPresent())
-                .map(limit -> new SubmittedRequest(
-                        name(),
-                        route.text(),
-                        input(route.kind(), request),
-                        deployment.keys.addKey(Demands.NONE, request).key().map(RoutingKey::text),
-                        limit,
-                        facts.limits().retries() == 0));
+        Optional<Duration> limit = facts.asyncTimeout();
+        if (limit.isEmpty() || facts.submittableRoute(route.text()).isEmpty()) return Optional.empty();
+        Optional<byte[]> input = route.kind().isOfServer()
+                ? toServer(route).submitted(request, exchange)
+                : Optional.of(input(route.kind(), request));
+        return input.map(bytes -> new SubmittedRequest(
+                name(),
+                route.text(),
+                bytes,
+                deployment.keys.addKey(demands, request).key().map(RoutingKey::text),
+                limit.get(),
+                facts.limits().retries() == 0));
     }
 
     /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
     Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
-        var body = new CallKind.HttpBody(request.input().length, request.input(), ForkJoinPool.commonPool());
-        return deployment
-                .facts()
-                .singleRoute(request.route())
-                .map(route -> deployment.submit(body, group(route), demands));
+        byte[] input = request.input();
+        return deployment.facts().submittableRoute(request.route()).map(route -> {
+            if (route.key().kind().isOfServer())
+                return deployment.submit(ServerRelay.collecting(route.key(), input, timeout()), FORWARD, demands);
+            var body = new CallKind.HttpBody(input.length, input, ForkJoinPool.commonPool());
+            return deployment.submit(body, group(route), demands);
+        });
     }
 
     private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {

@@ -11,7 +11,10 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Prefer;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
@@ -56,8 +59,17 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
     }
 
     @Override
-    public void submit(ServedDeployment deployment, SubmittedRequest submitted, Request request, Exchange exchange) {
-        var _ = answerLater(exchange, () -> start(deployment, submitted, patience(deployment, request)));
+    public boolean submit(
+            ServedDeployment deployment, RouteKey route, Demands demands, Request request, Exchange exchange) {
+        if (!request.headers().contains(Prefer.HEADER) || !Prefer.of(request).respondAsync()) return false;
+        try {
+            Optional<SubmittedRequest> submitted = deployment.submitted(route, demands, request, exchange);
+            if (submitted.isEmpty()) return false;
+            var _ = answerLater(exchange, () -> start(deployment, submitted.get(), patience(deployment, request)));
+        } catch (BadRequest refused) {
+            exchange.answer(Answer.error(400, String.valueOf(refused.getMessage())));
+        }
+        return true;
     }
 
     private Answer start(ServedDeployment deployment, SubmittedRequest submitted, Duration patience) {

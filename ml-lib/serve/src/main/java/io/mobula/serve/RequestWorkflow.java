@@ -10,6 +10,8 @@ import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.run.RolloutNames;
 import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.openai.OpenAiErrors;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.SubmittedRequest;
@@ -72,6 +74,7 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
             while (true) {
                 Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
                 Optional<Answer> answer = tryOnce(controller, left);
+                if (request.route().equals(RouteKey.OPENAI.text())) answer = answer.map(OpenAiErrors::converted);
                 if (answer.isPresent() && answer.get().status() >= 500) throw new RequestFailed(answer.get());
                 if (answer.isPresent()) return answer.get();
                 Thread.sleep(QUEUE_PAUSE);
@@ -101,7 +104,7 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
 
         private Optional<DeploymentClient> deployment(Router router) {
             return router.deployment(request.deployment())
-                    .filter(found -> found.facts().singleRoute(request.route()).isPresent());
+                    .filter(found -> found.facts().submittableRoute(request.route()).isPresent());
         }
 
         /** The router of this process may be new, or behind that of the listener. */

@@ -131,8 +131,6 @@ public final class Server {
             throw new IllegalArgumentException(start + "a target metric without gauges. Add the option gauges");
         if (options.targetMetric.isEmpty() && !gauges.isEmpty())
             throw new IllegalArgumentException(start + "gauges without a target metric. Add one to autoscale");
-        if (options.asyncTimeout.isPresent())
-            throw new IllegalArgumentException(start + "respondAsync, because their answers may stream");
     }
 
     Stream<Facts.Path> paths() {

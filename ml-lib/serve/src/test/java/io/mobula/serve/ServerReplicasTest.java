@@ -211,7 +211,6 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], openai: perhaps", "expected true or false");
         assertRefused("command: [a], post: {/a: b}", "post");
         assertRefused("command: [a], object-per-key: 2", "cannot have an object for each key");
-        assertRefused("command: [a], respond-async: 1h", "cannot have respondAsync");
         assertRefused("command: [a], gauges: ['a{b}']", "must be a name without labels");
         assertRefused("command: [a], gauges: [a:b]", "gauges without a target metric");
         assertRefused("command: [a], autoscale: {min: 1, max: 2, target-metric: 1}", "Add the option gauges");

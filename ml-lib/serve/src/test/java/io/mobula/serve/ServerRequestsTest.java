@@ -43,6 +43,7 @@ class ServerRequestsTest extends SharedServeFixture {
     void deploy() {
         TinyServer.on(serve, "root", TinyServer.command())
                 .environment("COLOUR", "red")
+                .respondAsync(Duration.ofMinutes(1))
                 .deploy();
         TinyServer.on(serve, "shop", TinyServer.command().prefix("/my/shop").health("/health"))
                 .token(TOKEN)
@@ -80,6 +81,59 @@ class ServerRequestsTest extends SharedServeFixture {
         assertHas("201 GET //a ", ask("GET /my/shop//a", "", "Authorization", "Bearer " + TOKEN));
         assertHas("201 GET /%2Fa ", ask("GET /%2Fa", ""));
         assertEquals("200 red", ask("POST /variable", "COLOUR"));
+    }
+
+    private HttpRequest submit(HttpRequest.Builder request) throws Exception {
+        HttpResponse<String> receipt =
+                http.send(request.header("Prefer", "respond-async").build(), BodyHandlers.ofString());
+        assertEquals(202, receipt.statusCode(), receipt.body());
+        return at(receipt.headers().firstValue("Location").orElseThrow())
+                .header("Prefer", "wait=60")
+                .build();
+    }
+
+    @Test
+    void theAnswerToASubmittedRequestIsCollected() throws Exception {
+        HttpRequest fetch = submit(at("/gated"));
+        assertEquals("200 ", ask("POST /open", ""));
+        HttpResponse<String> events = http.send(fetch, BodyHandlers.ofString());
+        assertEquals("data: one\n\ndata: two\n\n", events.body());
+        assertEquals(List.of("text/event-stream"), events.headers().allValues("Content-Type"));
+
+        String large = "a".repeat(200_000);
+        fetch = submit(at("/a?b").PUT(BodyPublishers.ofString(large)).header("Accept-Encoding", "br"));
+        HttpResponse<String> answer = http.send(fetch, BodyHandlers.ofString());
+        assertHas("PUT /a?b " + large + "\n", answer.body());
+        assertFalse(answer.body().contains("accept-encoding"));
+        assertEquals(List.of("a=1", "b=2"), answer.headers().allValues("Set-Cookie"));
+        assertEquals("201 ", ask("HEAD /a", "", "Prefer", "respond-async"));
+    }
+
+    @Test
+    void aSubmittedRequestFailsIfItsAnswerBreaksOffOrIsTooLong() throws Exception {
+        assertHas("502 ", ask("GET /cut", "", "Prefer", "respond-async, wait=60"));
+        assertHas("more than 16 MiB", ask("GET /endless", "", "Prefer", "respond-async, wait=60"));
+        assertEquals("200 ", ask("GET /left", ""));
+    }
+
+    @Test
+    void theTimeLimitOfASubmittedRequestAlsoEndsAnAnswerThatHasBegun() throws Exception {
+        TinyServer.on(serve, "brief", TinyServer.command().prefix("/brief"))
+                .respondAsync(Duration.ofMillis(300))
+                .deploy();
+        assertHas("504 ", ask("GET /brief/gated", "", "Prefer", "respond-async, wait=60"));
+    }
+
+    @Test
+    void aRequestForALanguageModelCanBeSubmitted() throws Exception {
+        TinyServer.on(serve, "chat", TinyServer.command().openAi())
+                .respondAsync(Duration.ofMinutes(1))
+                .deploy();
+        HttpRequest fetch = submit(
+                at("/v1/chat/completions").POST(BodyPublishers.ofString("{\"model\": \"chat\", \"messages\": []}")));
+        assertHas(
+                "{\"error\":{\"message\":\"no messages\"",
+                http.send(fetch, BodyHandlers.ofString()).body());
     }
 
     @Test

@@ -4,12 +4,11 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
-import io.mobula.serve.http.Prefer;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.SubmittedRequest;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +123,8 @@ public final class HttpEndpoints implements HttpHandler {
         RouteTable.Match match = forMethod(found, request.method());
         Catalog.Target route = match.route();
         if (route.key().kind() == RouteKey.Kind.OPENAI) {
-            OpenAiEndpoints.handle(catalog, request.withRoute(route.key().path(), match.parameters()), exchange);
+            OpenAiEndpoints.handle(
+                    catalog, submitted, request.withRoute(route.key().path(), match.parameters()), exchange);
             return;
         }
         Optional<Answer> refusal = route.deployment().refusal(request);
@@ -141,16 +141,8 @@ public final class HttpEndpoints implements HttpHandler {
     }
 
     private void send(Catalog.Target route, Request request, Exchange exchange) {
-        Optional<SubmittedRequest> later = Optional.empty();
-        try {
-            if (request.headers().contains(Prefer.HEADER) && Prefer.of(request).respondAsync())
-                later = route.deployment().submitted(route.key(), request);
-        } catch (BadRequest refused) {
-            exchange.answer(Answer.error(400, String.valueOf(refused.getMessage())));
-            return;
-        }
-        if (later.isPresent()) submitted.submit(route.deployment(), later.get(), request, exchange);
-        else route.send().accept(request, exchange);
+        if (!submitted.submit(route.deployment(), route.key(), Demands.NONE, request, exchange))
+            route.send().accept(request, exchange);
     }
 
     /** The narrowest route that takes the method, or else the narrowest one. */

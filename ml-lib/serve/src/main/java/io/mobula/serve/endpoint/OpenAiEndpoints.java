@@ -14,6 +14,7 @@ import io.mobula.serve.openai.OpenAiErrors;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.Forms;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.Demands;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,15 +34,17 @@ final class OpenAiEndpoints {
             SubmitLimit.exempt(Thread.ofVirtual().name("mobula-serve-openai").factory());
 
     private final Map<String, ServedDeployment> models = new TreeMap<>();
+    private final SubmittedRequests submitted;
 
-    private OpenAiEndpoints(Catalog catalog) {
+    private OpenAiEndpoints(Catalog catalog, SubmittedRequests submitted) {
+        this.submitted = submitted;
         for (Catalog.Target route : catalog.routes().all())
             if (route.key().kind() == RouteKey.Kind.OPENAI)
                 models.put(route.deployment().name(), route.deployment());
     }
 
-    static void handle(Catalog catalog, Request request, Exchange client) {
-        var endpoints = new OpenAiEndpoints(catalog);
+    static void handle(Catalog catalog, SubmittedRequests submitted, Request request, Exchange client) {
+        var endpoints = new OpenAiEndpoints(catalog, submitted);
         var exchange = new WithOpenAiErrors(client);
         if (!request.method().equals("POST")) exchange.answer(endpoints.describe(request));
         else if (request.body().length <= READ_AT_ONCE_BYTES) endpoints.send(request, exchange);
@@ -81,13 +84,15 @@ final class OpenAiEndpoints {
             return;
         }
         ServedDeployment deployment = models.get(wanted.model());
-        if (deployment == null) exchange.answer(unknown());
-        else
-            deployment
-                    .refusal(request)
-                    .ifPresentOrElse(
-                            exchange::answer,
-                            () -> deployment.generate(wanted.key().map(RoutingKey::of), request, exchange));
+        if (deployment == null) {
+            exchange.answer(unknown());
+            return;
+        }
+        Demands demands = Demands.NONE.withKey(wanted.key().map(RoutingKey::of));
+        Optional<Answer> refusal = deployment.refusal(request);
+        if (refusal.isPresent()) exchange.answer(refusal.get());
+        else if (!submitted.submit(deployment, RouteKey.OPENAI, demands, request, exchange))
+            deployment.generate(demands, request, exchange);
     }
 
     private static ModelRequest parse(Request request) {

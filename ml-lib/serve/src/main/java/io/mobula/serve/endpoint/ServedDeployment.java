@@ -1,6 +1,5 @@
 package io.mobula.serve.endpoint;
 
-import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.Request;
@@ -32,8 +31,8 @@ public interface ServedDeployment {
 
     Duration timeout();
 
-    /** Prepares a request for a later call. Returns empty if the deployment takes no submitted requests, or if the route streams. Failure: {@code BadRequest} if it lacks its key. */
-    Optional<SubmittedRequest> submitted(RouteKey route, Request request);
+    /** Prepares a request for a later call. Returns empty if the deployment takes no submitted requests, or if a run cannot keep the answer. Failure: {@code BadRequest} if it lacks its key. */
+    Optional<SubmittedRequest> submitted(RouteKey route, Demands demands, Request request, Exchange exchange);
 
     /** The answer for a request that lacks the token; empty if the request may pass. */
     Optional<Answer> refusal(Request request);
@@ -47,5 +46,5 @@ public interface ServedDeployment {
     void inferGrpc(Demands demands, Request call, Exchange exchange);
 
     /** Sends a request of OpenAI's API to the server of a replica. */
-    void generate(Optional<RoutingKey> beginning, Request request, Exchange exchange);
+    void generate(Demands demands, Request request, Exchange exchange);
 }

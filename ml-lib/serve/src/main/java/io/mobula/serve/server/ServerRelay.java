@@ -7,10 +7,12 @@ import io.mobula.api.spi.SubmitLimit;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Exchange;
+import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.StreamHead;
 import io.mobula.serve.http.Tunnel;
 import io.mobula.serve.openai.OpenAiErrors;
 import io.mobula.serve.routing.Relay;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
@@ -30,13 +32,17 @@ public final class ServerRelay implements Relay {
             SubmitLimit.exempt(Thread.ofVirtual().name("mobula-serve-relay-", 0).factory());
 
     private static final String EVENTS = "text/event-stream";
+    private static final Answer CANCELLED = Answer.error(499, "The request was cancelled");
+    private static final int MAX_COLLECTED_BYTES = 16 << 20;
 
     private final Forwarding how;
     private final byte[] request;
     private final Duration timeout;
 
-    /** Empty for the request of a shadow. */
+    /** Empty for the request of a shadow, and for a submitted one. */
     private final Optional<Exchange> client;
+
+    private final boolean collects;
 
     private volatile boolean begun;
     private volatile boolean cancelled;
@@ -45,11 +51,17 @@ public final class ServerRelay implements Relay {
      * @param request a {@link io.mobula.serve.http.PackedRequest}
      * @param timeout the longest pause within an answer. A WebSocket may be silent for longer
      */
-    ServerRelay(Forwarding how, byte[] request, Duration timeout, Optional<Exchange> client) {
+    ServerRelay(Forwarding how, byte[] request, Duration timeout, Optional<Exchange> client, boolean collects) {
         this.how = how;
         this.request = request;
         this.timeout = timeout;
         this.client = client;
+        this.collects = collects;
+    }
+
+    /** A relay whose result is the whole answer. No client sees a part of it, so its request can be repeated until its end. */
+    public static ServerRelay collecting(RouteKey route, byte[] request, Duration timeout) {
+        return new ServerRelay(Forwarding.of(route), request, timeout, Optional.empty(), true);
     }
 
     static boolean hasEvents(String contentType) {
@@ -75,7 +87,7 @@ public final class ServerRelay implements Relay {
 
     @Override
     public Relay withoutClient() {
-        return new ServerRelay(how, request, timeout, Optional.empty());
+        return new ServerRelay(how, request, timeout, Optional.empty(), false);
     }
 
     /**
@@ -104,14 +116,35 @@ public final class ServerRelay implements Relay {
 
     private Answer relay(ObjectStream<Object> elements, Predicate<byte[]> toSocket) {
         Iterator<Object> untilCancelled = elements.iterator();
-        if (!untilCancelled.hasNext()) return Answer.error(499, "The request was cancelled");
+        if (!untilCancelled.hasNext()) return CANCELLED;
         Object first = untilCancelled.next();
         if (first instanceof Answer whole) return whole;
         Answer head = ((StreamHead) first).answer();
+        if (collects) return collect(head, untilCancelled);
         begun = true;
         if (head.status() != 101) copy(head, elements);
         else if (client.isPresent()) copyBothWays(client.get().tunnel(head), elements, toSocket);
         return new Answer(head.status(), head.contentType(), List.of(), new byte[0]);
+    }
+
+    private Answer collect(Answer head, Iterator<Object> parts) {
+        var body = new ByteArrayOutputStream();
+        while (parts.hasNext()) {
+            Object part = parts.next();
+            if (part instanceof Answer failure) return failure;
+            body.writeBytes((byte[]) part);
+            if (body.size() > MAX_COLLECTED_BYTES)
+                return Answer.error(
+                        502,
+                        "The server's answer has more than " + (MAX_COLLECTED_BYTES >> 20)
+                                + " MiB, the limit for a submitted request. Send it without Prefer: respond-async");
+        }
+        if (cancelled) return CANCELLED;
+        // The listener writes these two headers for a whole answer.
+        List<Answer.Header> headers = head.headers().stream()
+                .filter(header -> !header.name().matches("(?i)content-(length|type)"))
+                .toList();
+        return new Answer(head.status(), head.contentType(), headers, body.toByteArray());
     }
 
     private void copy(Answer head, ObjectStream<Object> elements) {

@@ -24,10 +24,19 @@ public record ServerRequests(RouteKey route, Predicate<String> passes) {
     private static final String PREFIX = "x-forwarded-prefix";
 
     public ServerRelay relay(Request request, Exchange exchange, Duration timeout) {
-        Forwarding how = route.kind() == RouteKey.Kind.OPENAI
-                ? Forwarding.OPENAI
-                : asksForWebSocket(request) ? Forwarding.WEBSOCKET : Forwarding.PLAIN;
-        String prefix = how == Forwarding.OPENAI
+        Forwarding how = asksForWebSocket(request) ? Forwarding.WEBSOCKET : Forwarding.of(route);
+        return new ServerRelay(how, pack(request, exchange), timeout, Optional.of(exchange), false);
+    }
+
+    /** The bytes of a submitted request. Empty for a WebSocket and for HEAD, whose answers would not fit a later GET. */
+    public Optional<byte[]> submitted(Request request, Exchange exchange) {
+        if (asksForWebSocket(request) || request.sentMethod().equals("HEAD")) return Optional.empty();
+        request.headers().remove(HttpHeaderNames.ACCEPT_ENCODING); // another client may fetch the answer
+        return Optional.of(pack(request, exchange));
+    }
+
+    private byte[] pack(Request request, Exchange exchange) {
+        String prefix = route.kind() == RouteKey.Kind.OPENAI
                 ? ""
                 : route.path().substring(0, route.path().lastIndexOf('/'));
         HttpHeaders headers = request.headers();
@@ -46,7 +55,7 @@ public record ServerRequests(RouteKey route, Predicate<String> passes) {
                 Map.of(),
                 headers,
                 request.body());
-        return new ServerRelay(how, PackedRequest.pack(inner, passes), timeout, Optional.of(exchange));
+        return PackedRequest.pack(inner, passes);
     }
 
     private static boolean asksForWebSocket(Request request) {
