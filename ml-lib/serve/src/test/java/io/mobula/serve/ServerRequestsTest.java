@@ -137,6 +137,12 @@ class ServerRequestsTest extends SharedServeFixture {
     }
 
     @Test
+    void onlyTheServerHasAnOpenApiDocument() throws Exception {
+        assertHas("404 {\"error\":\"Only the server", ask("GET /-/openapi/root.json", ""));
+        assertHas("201 GET /openapi.json ", ask("GET /openapi.json", ""));
+    }
+
+    @Test
     void anAnswerWithoutAMediaTypeGetsNone() throws Exception {
         HttpResponse<String> answer =
                 http.send(at("/echo").POST(BodyPublishers.ofString("<p>")).build(), BodyHandlers.ofString());
