@@ -87,6 +87,12 @@ public interface RunStorage {
     /** The mask for the secrets within a value of {@link #saveSealed}. */
     SecretMask secretsIn(SavedValue value);
 
+    /** Encrypts bytes with the key of {@link #saveSealed}, whatever they contain. No process masks them. */
+    byte[] encrypt(byte[] plain);
+
+    /** Reverses {@link #encrypt}. Failure: {@code ValueException} for a viewer, or if the key is missing. */
+    byte[] decrypt(byte[] encrypted);
+
     /**
      * Decodes a value with the classes of this loader. Sets and maps have the order in which they were saved.
      *

@@ -14,7 +14,9 @@ import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
+import io.mobula.serve.routing.RequestCipher;
 import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
@@ -36,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps each submitted request as a run of {@link RequestWorkflow}. The id in its {@code Location} is the run's key, so every listener finds it. The id is random, because the numbers of runs are easy to guess.
+ * Keeps each submitted request as a run of {@link RequestWorkflow}. The run's key is the hash of the id in its {@code Location}. So every listener finds the run, but a reader of runs cannot fetch the answer. The id is random, because the numbers of runs are easy to guess.
  *
  * <p>Thread safety: any thread. Each request gets a thread of its own, because the journal blocks.
  */
@@ -84,7 +86,8 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
                 return Answer.unavailable(deployment.maxQueued() + " submitted requests of deployment "
                         + deployment.name() + " have no answer yet. Try again later, raise maxQueued, or add replicas");
             }
-            run = Workflows.on(mobula).startOnce(id, RequestWorkflow.of(deployment.name()), submitted);
+            SubmittedRequest stored = RequestCipher.encrypting(mobula).apply(submitted);
+            run = Workflows.on(mobula).startOnce(BearerToken.hash(id), RequestWorkflow.of(deployment.name()), stored);
         } catch (RuntimeException notStored) {
             count.decrementAndGet();
             throw notStored;
@@ -150,14 +153,15 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
         if (!ID.matcher(id).matches()) return Optional.empty();
         Workflows workflows = Workflows.on(mobula);
         Workflow<SubmittedRequest, Answer> workflow = RequestWorkflow.of(deployment.name());
-        return RunClient.of(mobula).findKey(workflow.name(), id).flatMap(run -> workflows.find(workflow, run));
+        return RunClient.of(mobula).findKey(workflow.name(), BearerToken.hash(id)).flatMap(run -> workflows.find(workflow, run));
     }
 
-    private static Answer outcome(ServedDeployment deployment, String id, Run<Answer> run, Duration patience) {
+    private Answer outcome(ServedDeployment deployment, String id, Run<Answer> run, Duration patience) {
+        RequestCipher cipher = RequestCipher.decrypting(mobula);
         try {
-            return run.result(patience);
+            return cipher.apply(run.result(patience));
         } catch (WorkflowException none) {
-            if (none.getCause() instanceof RequestWorkflow.RequestFailed failed) return failed.answer();
+            if (none.getCause() instanceof RequestWorkflow.RequestFailed failed) return cipher.apply(failed.answer());
             return switch (none.code()) {
                 case RUN_NOT_ENDED -> accepted(deployment, id, run);
                 case RUN_UNKNOWN -> unknown(deployment);

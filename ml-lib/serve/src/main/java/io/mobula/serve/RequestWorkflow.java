@@ -14,6 +14,7 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.openai.OpenAiErrors;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.RequestCipher;
 import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.serve.util.Waits;
 import io.mobula.workflow.CodeTask;
@@ -25,7 +26,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * The workflow of a submitted request (ADR 119). Its one step sends the request to a replica, through a router of the step's own process. So it needs no listener.
+ * The workflow of a submitted request (ADR 119). Its one step sends the request to a replica, through a router of the step's own process. So it needs no listener. The run has the request and the answer only as {@link RequestCipher} encrypts them.
  *
  * <p>Runs store these classes and the name of the step, so they must stay as they are.
  */
@@ -43,12 +44,16 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         RequestFailed(Answer answer) {
             super("The request got status " + answer.status() + ": "
                     + new String(answer.body(), 0, Math.min(answer.body().length, MAX_SHOWN_BYTES), UTF_8));
-            this.answer = answer;
+            this.answer = encrypted(answer);
         }
 
         Answer answer() {
             return answer;
         }
+    }
+
+    private static Answer encrypted(Answer answer) {
+        return RequestCipher.encrypting(Mobula.current()).apply(answer);
     }
 
     static Workflow<SubmittedRequest, Answer> of(String deployment) {
@@ -76,7 +81,7 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
                 Optional<Answer> answer = tryOnce(controller, left);
                 if (request.route().equals(RouteKey.OPENAI.text())) answer = answer.map(OpenAiErrors::converted);
                 if (answer.isPresent() && answer.get().status() >= 500) throw new RequestFailed(answer.get());
-                if (answer.isPresent()) return answer.get();
+                if (answer.isPresent()) return encrypted(answer.get());
                 Thread.sleep(QUEUE_PAUSE);
             }
         }
@@ -87,9 +92,10 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
             Router router = Router.shared(controller);
             if (deployment(router).isEmpty()) catchUp(router, controller);
             var calls = new HttpCalls(deployment(router).orElseThrow(this::removed));
+            SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
             var demands = new Demands(
-                    Optional.empty(), Optional.of(left), request.key().map(RoutingKey::of));
-            PendingRequest sent = calls.sendSubmitted(request, demands).orElseThrow(this::removed);
+                    Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
+            PendingRequest sent = calls.sendSubmitted(plain, demands).orElseThrow(this::removed);
             try {
                 return Optional.of(calls.answer(sent.answer().get(), null));
             } catch (ExecutionException failed) {

@@ -70,7 +70,8 @@ class SubmittedRequestsTest extends SharedServeFixture {
                 .post("/" + name, String.class, Slow::work)
                 .postBatched("/" + name + "/batch", String.class, (_, words) -> words)
                 .postStream("/" + name + "/letters", String.class, Slow::letters)
-                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.pathParameter("id"));
+                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.header("Authorization")
+                        .orElse(request.pathParameter("id")));
     }
 
     private Receipt submit(String methodAndPath, String body) throws Exception {
@@ -138,16 +139,31 @@ class SubmittedRequestsTest extends SharedServeFixture {
     }
 
     @Test
-    void theRunLacksTheToken(@TempDir Path folder) throws Exception {
-        Receipt receipt = submit("PUT /slow/seven", "");
-        assertEquals("200 \"seven\"", fetch(receipt));
+    void theRunShowsNeitherCredentialsNorTheLocation(@TempDir Path folder) throws Exception {
+        var _ = serve.deployment("own", Slow.class)
+                .key(RequestKey.header("Authorization"))
+                .respondAsync(Duration.ofMinutes(1))
+                .route("/own", WebRequest.class, (_, request) -> WebResponse.of(200)
+                        .header("Set-Cookie", "session=" + TOKEN)
+                        .text(request.header("Authorization").orElseThrow()))
+                .deploy(Slow::new);
+        Receipt receipt = submit("PUT /own?key=" + TOKEN, TOKEN);
+        assertEquals("200 Bearer " + TOKEN, fetch(receipt));
         receipt.run.export(folder.resolve("run"));
-        String records;
-        try (var zip = FileSystems.newFileSystem(folder.resolve("run"))) {
-            records = Files.readString(zip.getPath("commands"), StandardCharsets.ISO_8859_1);
+        var records = new StringBuilder();
+        try (var zip = FileSystems.newFileSystem(folder.resolve("run"));
+                var paths = Files.walk(zip.getPath("/"))) {
+            for (Path file : paths.filter(Files::isRegularFile).toList())
+                records.append(Files.readString(file, StandardCharsets.ISO_8859_1));
         }
-        assertHas("prefer respond-async", records);
-        assertFalse(records.contains(TOKEN));
+        assertHas("Set-Cookie", records.toString());
+        assertFalse(records.toString().contains(TOKEN));
+        assertFalse(records.toString().contains(receipt.location.replace("/-/requests/own/", "")));
+    }
+
+    @Test
+    void theRouteGetsItsParametersButNotTheToken() throws Exception {
+        assertEquals("200 \"seven\"", fetch(submit("PUT /slow/seven", "")));
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -99,6 +100,16 @@ abstract class JobRunStorage implements StateStorage {
     @Override
     public final SecretMask secretsIn(SavedValue value) {
         return sealed.open(value).mask();
+    }
+
+    @Override
+    public final byte[] encrypt(byte[] plain) {
+        return sealed.sealInline(plain, Set.of());
+    }
+
+    @Override
+    public final byte[] decrypt(byte[] encrypted) {
+        return sealed.open(new SavedValue(encrypted, List.of())).value().bytes();
     }
 
     @Override

@@ -91,7 +91,11 @@ public final class SealedValues {
         SecretMask mask = SecretMask.ofProcess();
         if (mask.isEmpty()) return plain;
         Set<String> secrets = mask.valuesIn(plain);
-        if (secrets.isEmpty()) return plain;
+        return secrets.isEmpty() ? plain : sealInline(plain, secrets);
+    }
+
+    /** Encrypts bytes, also if they contain no secret. */
+    public byte[] sealInline(byte[] plain, Set<String> secrets) {
         var cipher = new ValueCipher(keys.get().valueKey());
         var envelope = new Envelope(new SavedValue(plain, List.of()), Map.of(), List.copyOf(secrets));
         return withHead(cipher, cipher.encrypt(envelope.toBytes()));
