@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +37,16 @@ class ServerProcessIT {
         }
     }
 
+    private static String submitEcho(Serve serve, String body) throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(serve.uri().resolve("/echo"))
+                    .header("Prefer", "respond-async, wait=60")
+                    .POST(HttpRequest.BodyPublishers.ofString(body))
+                    .build();
+            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        }
+    }
+
     @Test
     void aServerGetsItsGpuAndEndsWhenItsJvmOrItsNodeIsKilled() throws Exception {
         try (var cluster = TestCluster.start(1, "node.resources.gpu=1")) {
@@ -46,11 +57,13 @@ class ServerProcessIT {
                 TinyServer.on(serve, "tiny", TinyServer.command())
                         .resources(Resources.none().gpus(1))
                         .environmentSecret("KEY", "key")
+                        .respondAsync(Duration.ofMinutes(1))
                         .deploy();
                 assertEquals("0", awaitVariable(serve, "CUDA_VISIBLE_DEVICES").body());
                 assertEquals("unset", awaitVariable(serve, "MOBULA_TOKEN").body());
                 HttpResponse<String> secret = awaitVariable(serve, "KEY");
                 assertEquals("a-secret-value", secret.body());
+                assertEquals("submitted", submitEcho(serve, "submitted"));
                 Process logs = cluster.tool("logs", "replica tiny#1").start();
                 SharedServeFixture.assertHas(
                         "asked for ***", new String(logs.getInputStream().readAllBytes(), UTF_8));

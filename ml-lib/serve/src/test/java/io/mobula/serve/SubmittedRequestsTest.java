@@ -156,7 +156,7 @@ class SubmittedRequestsTest extends SharedServeFixture {
             for (Path file : paths.filter(Files::isRegularFile).toList())
                 records.append(Files.readString(file, StandardCharsets.ISO_8859_1));
         }
-        assertHas("Set-Cookie", records.toString());
+        assertHas("set-cookie", records.toString());
         assertFalse(records.toString().contains(TOKEN));
         assertFalse(records.toString().contains(receipt.location.replace("/-/requests/own/", "")));
     }
