@@ -189,7 +189,7 @@ components:
         time: { type: string, format: date-time }
         cause: { type: string }
         outcome: { type: string, enum: [STARTED, QUEUED, SKIPPED, REPEATED, NOT_NEEDED] }
-        run: { type: string, description: The run that was started or that was in the way; may be empty. }
+        run: { type: string, description: The run that was started or that was in the way; may be empty. The answer to a webhook names only the request's own run. }
     FireRequest:
       type: object
       additionalProperties: false

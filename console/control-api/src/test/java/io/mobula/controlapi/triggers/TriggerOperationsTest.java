@@ -104,12 +104,27 @@ class TriggerOperationsTest {
     }
 
     @Test
+    void aSenderNeverGetsTheRunOfAnotherRequest() {
+        Workflow<Void, String> waits =
+                Workflow.durable("waits", Void.class, (w, _) -> w.signal(Signal.of("go", String.class)));
+        Triggers triggers = Triggers.on(api.session());
+        triggers.set(Trigger.webhook("orders", "key").overlap(Overlap.SKIP), waits);
+        assertEquals("STARTED waits-1", outcome(signed("1".getBytes(UTF_8))));
+        assertEquals("SKIPPED ", outcome(signed("2".getBytes(UTF_8))));
+        assertEquals("REPEATED ", outcome(signed("2".getBytes(UTF_8))));
+        triggers.set(Trigger.webhook("orders", "key").overlap(Overlap.QUEUE), waits);
+        assertEquals("QUEUED ", outcome(signed("3".getBytes(UTF_8))));
+        assertEquals("REPEATED ", outcome(signed("3".getBytes(UTF_8))));
+        assertEquals("waits-1", api.get(TRIGGER).ok().at("/history/0/run").asString());
+    }
+
+    @Test
     void aTriggerWithWaitingWorkIsRemovedOnlyIfTheRequestSaysSo() {
         Workflow<Void, String> waits =
                 Workflow.durable("waits", Void.class, (w, _) -> w.signal(Signal.of("go", String.class)));
         Triggers.on(api.session()).set(Trigger.webhook("orders", "key").overlap(Overlap.QUEUE), waits);
         signed("1".getBytes(UTF_8)).ok();
-        assertEquals("QUEUED waits-1", outcome(signed("2".getBytes(UTF_8))));
+        assertEquals("QUEUED ", outcome(signed("2".getBytes(UTF_8))));
         assertEquals("409 TRIGGER_HAS_WAITING_WORK", api.delete(TRIGGER).problem());
         assertEquals(204, api.delete(TRIGGER + "?dropWaiting=true").status());
     }

@@ -68,7 +68,8 @@ public final class Webhooks {
     }
 
     /**
-     * Returns when the request's run has started, or the request is queued or skipped.
+     * Returns when the request's run has started, or the request is queued or skipped. The result names only the
+     * request's own run.
      *
      * @param headers finds a header by its name, in any case
      */
@@ -89,7 +90,7 @@ public final class Webhooks {
         try {
             while (true) {
                 Optional<Firing> firing = handle(find(name, journal().monotonic()), request);
-                if (firing.isPresent()) return firing.get();
+                if (firing.isPresent()) return forSender(firing.get());
             }
         } catch (TriggerException | IllegalArgumentException | ActorException | ObjectLostException refused) {
             if (!event.isEmpty()) noteRefusal(name, request, header(headers, "X-GitHub-Delivery"), refused);
@@ -97,6 +98,14 @@ public final class Webhooks {
         } finally {
             turn.unlock();
         }
+    }
+
+    /** Leaves out the run that was in the way, because the sender would take its result for that of this request. */
+    private static Firing forSender(Firing firing) {
+        return switch (firing.outcome()) {
+            case STARTED, REPEATED -> firing;
+            case QUEUED, SKIPPED, NOT_NEEDED -> new Firing(firing.time(), firing.cause(), firing.outcome(), "");
+        };
     }
 
     /** GitHub sends each request once, so somebody must learn which one to send again. */
