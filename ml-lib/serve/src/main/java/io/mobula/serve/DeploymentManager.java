@@ -19,6 +19,7 @@ import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.Decisions;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.Histories;
+import io.mobula.serve.monitor.ReplicaEnds;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
@@ -386,7 +387,7 @@ final class DeploymentManager {
         Throwable thrown = Errors.unwrapped(error);
         boolean factory = thrown instanceof MobulaException e && e.code() == ErrorCode.ACTOR_CREATION_FAILED;
         if (factory) causes.put(state.get().version(), thrown.getCause() == null ? thrown : thrown.getCause());
-        LOG.warn("Replica {} has ended: {}", id, thrown.toString());
+        LOG.warn("{}", ReplicaEnds.warning(fleet, state.get(), thrown));
         String detail = factory && thrown.getCause() != null ? thrown.getCause().toString() : thrown.toString();
         boolean noNode = thrown instanceof MobulaException e && e.code() == ErrorCode.PLACEMENT_INFEASIBLE;
         take(new FleetEvent.ReplicaEnded(id, factory ? End.FACTORY_FAILED : noNode ? End.NO_NODE : End.DIED, detail));
