@@ -294,7 +294,7 @@ public final class Deployment<A> {
     /**
      * Adds an HTTP route for POST requests. The body of a request is an input in JSON; the answer is the result of the route in JSON. With {@link Media} or {@link Form} as the input, the route takes other bodies. A result that is a {@code Media} is sent unchanged.
      *
-     * @param path begins with a slash, and may have parameters as for {@link #route}. {@code /v2}, paths below {@code /v2/}, and paths that begin with {@code /-} are reserved
+     * @param path begins with a slash, and may have parameters as for {@link #route}. {@code /v2} itself, {@code /v2/health}, {@code /v2/models} and {@code /v2/repository} with the paths below them, and paths that begin with {@code /-} are reserved
      * @param input the class that the JSON is converted to
      */
     public <I, O> Deployment<A> post(String path, Class<I> input, Route<? super A, I, O> route) {

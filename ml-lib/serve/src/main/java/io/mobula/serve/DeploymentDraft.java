@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorFactory;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.serve.http.InferencePaths;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
@@ -79,9 +80,11 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     }
 
     private String checked(String path) {
-        if (!path.startsWith("/") || path.startsWith("/-") || path.equals("/v2") || path.startsWith("/v2/")) {
+        boolean coversInference = InferencePaths.isReserved(path) || path.startsWith("/v2/{");
+        if (!path.startsWith("/") || path.startsWith("/-") || coversInference) {
             throw new IllegalArgumentException("Route \"" + path + "\" of deployment " + name
-                    + ": a path must begin with '/'. /v2 and paths that begin with /v2/ or /- are reserved");
+                    + ": a path must begin with '/'. /v2 itself, /v2/health, /v2/models, /v2/repository"
+                    + " and paths that begin with /- are reserved");
         }
         return path;
     }

@@ -49,7 +49,9 @@ record Facts(
 
         /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
         boolean isOfRevision5() {
-            return !key().kind().isPacked() && key().path().startsWith("/");
+            String url = key().path();
+            boolean wasReserved = url.startsWith("/v2/") && !url.startsWith("/v2/models/");
+            return !key().kind().isPacked() && url.startsWith("/") && !wasReserved;
         }
     }
 
@@ -195,7 +197,7 @@ record Facts(
     }
 
     boolean batchesInference() {
-        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
+        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/models/")) return true;
         return false;
     }
 

@@ -129,7 +129,7 @@ class DeploymentOptionsTest {
             inference: text             | the form InferResponse text(InferRequest)
             post: {/-/a: find}          | are reserved
             post: {/v2: find}           | are reserved
-            post: {/v2/a: find}         | are reserved
+            post: {/v2/models: find}    | are reserved
             replicas: 0                 | replicas is 0: it must be at least 1
             shadow: 0                   | shadow is 0 percent
             rollback-on-errors: {share: 1, watch: 1m}    | it must be at least 0 and less than 1

@@ -63,7 +63,7 @@ class EndpointsTest extends SharedServeFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             GET /v2x                       | ''             | 404 | No deployment has a route /v2x
-            GET /v2/logging                | ''             | 404 | not a path of the Open Inference Protocol
+            GET /v2/logging                | ''             | 404 | No deployment has a route /v2/logging
             GET /v2/models                 | ''             | 404 | not a path of the Open Inference Protocol
             GET /v2/models/echo/stats      | ''             | 404 | not a path of the Open Inference Protocol
             GET /v2/models/echo/infer/now  | ''             | 404 | not a path of the Open Inference Protocol

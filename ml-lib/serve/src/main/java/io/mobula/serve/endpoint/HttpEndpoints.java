@@ -4,6 +4,7 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
+import io.mobula.serve.http.InferencePaths;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
@@ -40,8 +41,7 @@ public final class HttpEndpoints implements HttpHandler {
     public void handle(Request request, Exchange exchange) {
         Catalog catalog = catalogs.get();
         String path = request.path();
-        if (path.startsWith("/v2") && (path.length() == 3 || path.charAt(3) == '/'))
-            inferences.handle(request, exchange);
+        if (InferencePaths.isReserved(path)) inferences.handle(request, exchange);
         else if (path.equals("/-/healthz")) exchange.answer(health(catalog));
         else if (path.equals("/-/routes")) exchange.answer(routes(catalog));
         else if (path.startsWith(OPENAPI) && path.endsWith(JSON_FILE)) document(catalog, request, exchange);
