@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param model the version of the model among its files, such as {@code delays@7}
  * @param objectsOfKeys the largest number of objects in a replica; empty if one object serves all keys
  * @param targetMetric the {@link ScalingMetric} for which there is one replica
+ * @param asyncTimeout the time limit of submitted requests; empty if the deployment takes none
  */
 record Blueprints(
         String deployment,
@@ -38,7 +39,8 @@ record Blueprints(
         Optional<Duration> drainTimeout,
         Optional<String> model,
         @AddedField Optional<Integer> objectsOfKeys,
-        @AddedField Optional<Double> targetMetric) {
+        @AddedField Optional<Double> targetMetric,
+        @AddedField Optional<Duration> asyncTimeout) {
     /** Reads the deployments of earlier releases, which have neither keys nor a metric. */
     Blueprints(
             String deployment,
@@ -60,6 +62,7 @@ record Blueprints(
                 environment,
                 drainTimeout,
                 model,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -111,7 +114,8 @@ record Blueprints(
                 drainTimeout,
                 model,
                 objectsOfKeys,
-                targetMetric);
+                targetMetric,
+                asyncTimeout);
     }
 
     /** The refs that the factory and the routes captured. */

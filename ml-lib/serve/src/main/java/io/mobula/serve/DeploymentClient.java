@@ -387,7 +387,9 @@ final class DeploymentClient {
         }
         Throwable thrown = Errors.unwrapped(error);
         Optional<Dispatcher.Loss> loss = loss(thrown);
-        if (loss.isPresent()) {
+        if (CallSlots.wasFull(thrown)) {
+            withLock(now -> core.returned(call, now));
+        } else if (loss.isPresent()) {
             lost(call, loss.get(), thrown);
         } else {
             answered(call);

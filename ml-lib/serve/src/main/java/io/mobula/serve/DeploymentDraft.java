@@ -178,7 +178,8 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                     options.drainTimeout,
                     options.model,
                     options.objectsOfKeys,
-                    options.targetMetric);
+                    options.targetMetric,
+                    options.asyncTimeout);
             return serving.deploy(facts, blueprints, progress);
         }
     }

@@ -70,6 +70,7 @@ final class Replica implements AutoCloseable {
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
     private final AtomicBoolean finished = new AtomicBoolean();
     private final RunningCalls running = new RunningCalls();
+    private final CallSlots slots;
     private final Optional<Duration> drainTimeout;
     private final Optional<Double> targetMetric;
 
@@ -88,6 +89,7 @@ final class Replica implements AutoCloseable {
     Replica(String id, Blueprints blueprints) throws Exception {
         this.id = id;
         this.node = RunningActor.node();
+        this.slots = new CallSlots(id, blueprints);
         this.drainTimeout = blueprints.drainTimeout();
         this.targetMetric = blueprints.targetMetric();
         ClassLoader loader = programsClasses();
@@ -270,6 +272,11 @@ final class Replica implements AutoCloseable {
      * @param failures counts the failed requests from the result; if the work throws an exception, all of them count as failed
      */
     private <R extends @Nullable Object> R metered(
+            RunningCalls.Kind kind, int count, ToIntFunction<R> failures, Callable<R> work) {
+        return slots.run(() -> meteredInSlot(kind, count, failures, work));
+    }
+
+    private <R extends @Nullable Object> R meteredInSlot(
             RunningCalls.Kind kind, int count, ToIntFunction<R> failures, Callable<R> work) {
         long began = System.nanoTime();
         synchronized (lock) {

@@ -209,8 +209,8 @@ final class Serving implements Serve {
         if (!refs.isEmpty()) mobula.await(refs, refs.size(), FOREVER);
         for (ObjectRef<?> ref : refs) if (ref.state() != Future.State.SUCCESS) ref.get();
         Mobula session = mobula;
-        var room =
-                new Starter.Room(blueprints.each(), blueprints.maxOngoing(), blueprints.variablesOfProcesses(mobula));
+        var room = new Starter.Room(
+                blueprints.each(), CallSlots.concurrency(blueprints), blueprints.variablesOfProcesses(mobula));
         ObjectRef<Blueprints> made = blueprints.put(mobula);
         boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
         try {

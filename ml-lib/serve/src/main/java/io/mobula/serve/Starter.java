@@ -27,7 +27,7 @@ final class Starter {
      * The room that a replica needs on its node.
      *
      * @param each the resources that a replica reserves until it ends
-     * @param maxOngoing the number of requests that a replica runs at the same time
+     * @param maxOngoing see {@link CallSlots#concurrency}
      * @param variables if there are any, each replica gets a process of its own with them
      */
     record Room(Resources each, int maxOngoing, Map<String, String> variables) {

@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,13 @@ class SubmittedRequestsTest extends SharedServeFixture {
     private static final AtomicInteger FAILURES = new AtomicInteger();
 
     static final class Slow {
+        static final AtomicReference<String> WAITING_ID = new AtomicReference<>("");
+        final String id = UUID.randomUUID().toString();
+
+        void streamId(WebRequest request, Emitter<String> out) {
+            out.emit(id);
+        }
+
         WebResponse work(String what) {
             if (what.equals("bad")) throw new BadRequest("bad input");
             if (what.equals("fail")) {
@@ -41,6 +50,7 @@ class SubmittedRequestsTest extends SharedServeFixture {
                 throw new IllegalStateException("broken");
             }
             if (what.equals("wait")) {
+                WAITING_ID.set(id);
                 BEGUN.release();
                 try {
                     GATE.acquire();
@@ -85,6 +95,33 @@ class SubmittedRequestsTest extends SharedServeFixture {
 
     private String fetch(Receipt receipt) throws Exception {
         return ask("GET " + receipt.location, "", WAIT);
+    }
+
+    @Test
+    void requestsLeaveAReplicaThatASubmittedRequestFills() throws Exception {
+        var _ = serve.deployment("keyed", Slow.class)
+                .replicas(2)
+                .maxOngoing(1)
+                .maxRetries(0)
+                .key(RequestKey.path("key"))
+                .objectPerKey(2)
+                .respondAsync(Duration.ofHours(1))
+                .route("POST /keyed/{key}", WebRequest.class, (slow, request) -> slow.work(request.json(String.class)))
+                .post("/keyed/{key}/object", WebRequest.class, (slow, _) -> slow.id)
+                .postStream("/keyed/{key}/stream", WebRequest.class, Slow::streamId)
+                .deploy(Slow::new);
+        for (String route : List.of("POST /keyed/ada/stream", "POST /keyed/ada/object")) {
+            Receipt receipt = submit("POST /keyed/ada", "\"wait\"");
+            BEGUN.acquire();
+            try {
+                String answer = ask(route, "");
+                assertHas("200 ", answer);
+                assertFalse(answer.contains(Slow.WAITING_ID.get()), answer);
+            } finally {
+                GATE.release();
+            }
+            assertEquals("201 \"wait\"", fetch(receipt));
+        }
     }
 
     @Test

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: none; the owner must guard it with a lock.
  */
 public final class Dispatcher<T> {
+    /** How long a call waits in a full replica before it is {@link #returned}. */
+    public static final long SLOT_WAIT_NANOS = KeyAffinity.PATIENCE_NANOS;
     /** How long a replica gets no calls after one was lost. By then the controller has found out whether it is alive. */
     private static final long AVOID_NANOS = 2_000_000_000L;
     /** The largest number of calls for one request. It also counts calls that a draining replica refused, which {@code retries} does not limit. */
@@ -244,8 +246,25 @@ public final class Dispatcher<T> {
     /** Ends a call that the replica will never answer. Its requests are sent again or refused. */
     public void lost(ReplicaCall<T> call, Loss loss, long nowNanos) {
         if (!close(call)) return;
-        call.queue.pace.lost();
         call.target.avoidUntilNanos = nowNanos + AVOID_NANOS;
+        sendAgain(call, loss, nowNanos);
+    }
+
+    /** Ends a call that has not run, because calls of other processes fill its replica. This uses up no retry. The last usable replica is not avoided, so that the requests compete for its next free slot. */
+    public void returned(ReplicaCall<T> call, long nowNanos) {
+        call.target.heard(nowNanos);
+        if (!close(call)) return;
+        for (Ticket<T> ticket : call.tickets()) ticket.returns++;
+        List<Target> pool = call.queue.pool.targets();
+        // The time grows, or else a key would circle among its first replicas and never reach an idle one.
+        long avoidNanos = 2 * SLOT_WAIT_NANOS * Math.min(call.tickets().getFirst().returns + 1, pool.size());
+        if (pool.stream().anyMatch(other -> !other.equals(call.target) && !other.isAvoided(nowNanos)))
+            call.target.avoidUntilNanos = Math.max(call.target.avoidUntilNanos, nowNanos + avoidNanos);
+        sendAgain(call, Loss.NOT_RUN, nowNanos);
+    }
+
+    private void sendAgain(ReplicaCall<T> call, Loss loss, long nowNanos) {
+        call.queue.pace.lost();
         for (Ticket<T> ticket : call.tickets().reversed()) {
             ticket.call = null;
             if (ticket.place == Place.CALLED) again(ticket, loss, nowNanos);
@@ -255,7 +274,7 @@ public final class Dispatcher<T> {
 
     private void again(Ticket<T> ticket, Loss loss, long nowNanos) {
         if (loss == Loss.MAY_HAVE_RUN) ticket.mayHaveRun++;
-        if (ticket.mayHaveRun > limits.retries() || ticket.calls >= MOST_CALLS) {
+        if (ticket.mayHaveRun > limits.retries() || ticket.calls - ticket.returns >= MOST_CALLS) {
             refuse(ticket, Refusal.LOST);
             return;
         }

@@ -27,6 +27,8 @@ public final class Ticket<T> {
     int mayHaveRun;
     /** The number of calls that contained the request. */
     int calls;
+    /** The number of those calls that a full replica has returned. */
+    int returns;
     /** The time at which the request last began to wait. */
     long sinceNanos;
 

@@ -99,6 +99,24 @@ class KeyAffinityTest {
     }
 
     @Test
+    void aReturnedRequestTriesEveryReplicaAndIsNeverGivenUp() {
+        for (int count : List.of(1, 2, 12)) {
+            List<String> replicas = IntStream.range(0, count).mapToObj(i -> "m#" + i).toList();
+            var world = new World(0, replicas, 1);
+            var untried = new ArrayList<>(replicas);
+            world.request("ada", SINGLE);
+            for (int i = 0; i < 100; i++) {
+                ReplicaCall<String> call = world.running.removeFirst();
+                untried.remove(call.replica());
+                world.now += Dispatcher.SLOT_WAIT_NANOS;
+                world.dispatcher.returned(call, world.now);
+                world.dispatcher.validate();
+            }
+            assertEquals(List.of(), untried);
+        }
+    }
+
+    @Test
     void allDispatchersAgreeAndSpreadTheKeysEvenly() {
         List<String> chosen = new World(1, FOUR, 16).replicasOfAllKeys();
         assertEquals(chosen, new World(2, FOUR.reversed(), 1).replicasOfAllKeys());
