@@ -77,6 +77,19 @@ class OpenApiTest extends SharedServeFixture {
     }
 
     @Test
+    void eachOperationHasAnIdOfItsOwn() throws Exception {
+        assertAt("'delete_items_id'", "/paths/~1items~1{id}/delete/operationId");
+        assertAt("'infer'", "/paths/~1v2~1models~1shop~1infer/post/operationId");
+        var _ = serve.deployment("alike", Object.class)
+                .post("/a/b", String.class, (_, text) -> text)
+                .post("/a-b", String.class, (_, text) -> text)
+                .deploy(Object::new);
+        String alike = ask("GET /-/openapi/alike.json", "");
+        assertHas("\"post_a_b\"", alike);
+        assertHas("\"post_a_b_2\"", alike);
+    }
+
+    @Test
     void itNeedsTheTokenAndSaysSo() throws Exception {
         assertHas("401 ", ask("GET /-/openapi/shop.json", ""));
         assertHas("404 ", ask("GET /-/openapi/other.json", ""));
@@ -131,7 +144,7 @@ class OpenApiTest extends SharedServeFixture {
                 "{'$ref':'#/components/schemas/Item'}",
                 "/paths/~1watch~1{number}/get/responses/200/content/text~1event-stream/schema");
         assertEquals(
-                Set.of("default"),
+                Set.of("200", "default"),
                 document.at("/paths/~1items~1{id}/delete/responses").propertyNames());
     }
 }

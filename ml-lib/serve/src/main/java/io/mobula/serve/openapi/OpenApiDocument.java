@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -38,6 +40,7 @@ public final class OpenApiDocument {
     private final Access access;
     private final JsonSchemas schemas = new JsonSchemas();
     private final Map<String, Map<String, Object>> paths = new TreeMap<>();
+    private final Set<String> operationIds = new HashSet<>();
 
     /** OpenAPI allows only one path of each form, so routes that differ only in the names of their parameters share the first one's. */
     private final Map<String, PathTemplate> firstOfForm = new HashMap<>();
@@ -63,9 +66,10 @@ public final class OpenApiDocument {
         Map<String, Object> content = content(Map.of(JSON, map("type", "object")));
         Map<String, Object> responses = map("200", map("description", "The outputs", "content", content));
         responses.put("default", error());
-        paths.put(
-                "/v2/models/" + deployment + "/infer",
-                map("post", map("description", text, "requestBody", map("content", content), "responses", responses)));
+        Map<String, Object> post = map("operationId", "infer", "description", text);
+        post.put("requestBody", map("content", content));
+        post.put("responses", responses);
+        paths.put("/v2/models/" + deployment + "/infer", map("post", post));
         return this;
     }
 
@@ -76,15 +80,27 @@ public final class OpenApiDocument {
         for (String method : route.key().method().equals(RouteKey.ANY)
                 ? METHODS
                 : List.of(route.key().method())) {
-            Map<String, Object> operation = map();
+            String field = (METHODS.contains(method) ? "" : "x-") + method.toLowerCase(Locale.ROOT);
+            if (item.containsKey(field)) continue;
+            Map<String, Object> operation = map("operationId", newOperationId(method, shown));
             schema.description().ifPresent(text -> operation.put("description", text));
             List<Object> parameters = parameters(route, schema, shown);
             if (!parameters.isEmpty()) operation.put("parameters", parameters);
             if (!schema.body().isEmpty() && !RouteKey.readsQuery(method))
                 operation.put("requestBody", map("content", content(schema.body())));
             operation.put("responses", responses(route, schema));
-            item.putIfAbsent((METHODS.contains(method) ? "" : "x-") + method.toLowerCase(Locale.ROOT), operation);
+            item.put(field, operation);
         }
+    }
+
+    /** Returns a name such as {@code get_notes_id}, with a number if another operation has that name. */
+    private String newOperationId(String method, PathTemplate path) {
+        String name = (method.toLowerCase(Locale.ROOT) + text(path))
+                .replaceAll("[^A-Za-z0-9]+", "_")
+                .replaceAll("_$", "");
+        String id = name;
+        for (int number = 2; !operationIds.add(id); number++) id = name + "_" + number;
+        return id;
     }
 
     private static String text(PathTemplate template) {
@@ -141,6 +157,8 @@ public final class OpenApiDocument {
             responses.put("200", map("description", "A stream. The schema is that of one element", "content", content));
         } else if (!schema.result().isEmpty()) {
             responses.put("200", map("description", "The result", "content", content(schema.result())));
+        } else {
+            responses.put("200", map("description", "The result", "content", map("*/*", map())));
         }
         if (canBeSubmitted(route)) responses.put("202", notEnded());
         responses.put("default", schema.result().isEmpty() ? anyAnswer() : error());
@@ -182,6 +200,8 @@ public final class OpenApiDocument {
                 "Cancels a submitted request, or deletes one that has ended",
                 "responses",
                 map("204", map("description", "Done"), "default", error()));
+        get.put("operationId", "fetch_submitted_request");
+        delete.put("operationId", "cancel_submitted_request");
         return map("parameters", List.of(id), "get", get, "delete", delete);
     }
 
