@@ -49,7 +49,9 @@ record Facts(
 
         /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
         boolean isOfRevision5() {
-            return !key().kind().isPacked() && key().path().startsWith("/");
+            String url = key().path();
+            boolean wasReserved = url.startsWith("/v2/") && !url.startsWith("/v2/models/");
+            return !key().kind().isPacked() && url.startsWith("/") && !wasReserved;
         }
     }
 
@@ -144,10 +146,11 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
-    /** The route with this key, if it gives one answer and no stream. */
-    Optional<Path> singleRoute(String key) {
+    /** The route with this key, if a run can keep its answer. Only the stream of a server is collected. */
+    Optional<Path> submittableRoute(String key) {
         return routes.stream()
-                .filter(route -> route.path.equals(key) && !route.streamed)
+                .filter(route -> route.path.equals(key))
+                .filter(route -> !route.streamed || route.key().kind().isOfServer())
                 .findFirst();
     }
 
@@ -194,7 +197,7 @@ record Facts(
     }
 
     boolean batchesInference() {
-        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/")) return true;
+        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/models/")) return true;
         return false;
     }
 

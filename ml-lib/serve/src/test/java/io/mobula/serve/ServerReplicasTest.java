@@ -145,6 +145,39 @@ class ServerReplicasTest extends ServeFixture {
     }
 
     @Test
+    void smallFilesArePrivateAndLargeOnesAreReadOnly() throws Exception {
+        Path seen = directory.resolve("seen");
+        Path script = Files.writeString(directory.resolve("run.sh"), """
+                #!/bin/sh
+                echo changed >>notes
+                echo $(cat notes) $(ls -l weights | cut -c1-3) >>"$1"
+                exec python3 tiny_server.py $HOST $PORT
+                """);
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        TinyServer.on(serve, "tiny", Server.command("./run.sh", seen.toString()))
+                .file(script)
+                .file(Files.writeString(directory.resolve("notes"), "sent\n"))
+                .file(Files.write(directory.resolve("weights"), new byte[(16 << 20) + 1]))
+                .replicas(2)
+                .deploy();
+        assertEquals("sent changed -r-\n".repeat(2), Files.readString(seen));
+    }
+
+    @Test
+    void gaugesAddReplicasAndAMissingOneFailsTheDeploy() throws Exception {
+        Autoscaling scaling = Autoscaling.between(1, 2).targetMetric(2).window(Duration.ofSeconds(1));
+        var misspelled = TinyServer.on(serve, "tiny", TinyServer.command().gauges("tiny:wait"));
+        assertHas(
+                "has no gauge tiny:wait.",
+                assertThrows(ServeException.class, misspelled.autoscale(scaling)::deploy)
+                        .getMessage());
+        TinyServer.on(serve, "tiny", TinyServer.command().gauges("tiny:running", "tiny:waiting"))
+                .autoscale(scaling)
+                .deploy();
+        until(() -> replicas().size() == 2);
+    }
+
+    @Test
     void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
         Files.setPosixFilePermissions(podman, PosixFilePermissions.fromString("rwx------"));
@@ -178,7 +211,9 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], openai: perhaps", "expected true or false");
         assertRefused("command: [a], post: {/a: b}", "post");
         assertRefused("command: [a], object-per-key: 2", "cannot have an object for each key");
-        assertRefused("command: [a], respond-async: 1h", "cannot have respondAsync");
+        assertRefused("command: [a], gauges: ['a{b}']", "must be a name without labels");
+        assertRefused("command: [a], gauges: [a:b]", "gauges without a target metric");
+        assertRefused("command: [a], autoscale: {min: 1, max: 2, target-metric: 1}", "Add the option gauges");
         assertRefused("command: [a], class: A", "class");
     }
 

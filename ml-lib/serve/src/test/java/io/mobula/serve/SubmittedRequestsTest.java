@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,13 @@ class SubmittedRequestsTest extends SharedServeFixture {
     private static final AtomicInteger FAILURES = new AtomicInteger();
 
     static final class Slow {
+        static final AtomicReference<String> WAITING_ID = new AtomicReference<>("");
+        final String id = UUID.randomUUID().toString();
+
+        void streamId(WebRequest request, Emitter<String> out) {
+            out.emit(id);
+        }
+
         WebResponse work(String what) {
             if (what.equals("bad")) throw new BadRequest("bad input");
             if (what.equals("fail")) {
@@ -41,6 +50,7 @@ class SubmittedRequestsTest extends SharedServeFixture {
                 throw new IllegalStateException("broken");
             }
             if (what.equals("wait")) {
+                WAITING_ID.set(id);
                 BEGUN.release();
                 try {
                     GATE.acquire();
@@ -70,7 +80,8 @@ class SubmittedRequestsTest extends SharedServeFixture {
                 .post("/" + name, String.class, Slow::work)
                 .postBatched("/" + name + "/batch", String.class, (_, words) -> words)
                 .postStream("/" + name + "/letters", String.class, Slow::letters)
-                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.pathParameter("id"));
+                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.header("Authorization")
+                        .orElse(request.pathParameter("id")));
     }
 
     private Receipt submit(String methodAndPath, String body) throws Exception {
@@ -84,6 +95,33 @@ class SubmittedRequestsTest extends SharedServeFixture {
 
     private String fetch(Receipt receipt) throws Exception {
         return ask("GET " + receipt.location, "", WAIT);
+    }
+
+    @Test
+    void requestsLeaveAReplicaThatASubmittedRequestFills() throws Exception {
+        var _ = serve.deployment("keyed", Slow.class)
+                .replicas(2)
+                .maxOngoing(1)
+                .maxRetries(0)
+                .key(RequestKey.path("key"))
+                .objectPerKey(2)
+                .respondAsync(Duration.ofHours(1))
+                .route("POST /keyed/{key}", WebRequest.class, (slow, request) -> slow.work(request.json(String.class)))
+                .post("/keyed/{key}/object", WebRequest.class, (slow, _) -> slow.id)
+                .postStream("/keyed/{key}/stream", WebRequest.class, Slow::streamId)
+                .deploy(Slow::new);
+        for (String route : List.of("POST /keyed/ada/stream", "POST /keyed/ada/object")) {
+            Receipt receipt = submit("POST /keyed/ada", "\"wait\"");
+            BEGUN.acquire();
+            try {
+                String answer = ask(route, "");
+                assertHas("200 ", answer);
+                assertFalse(answer.contains(Slow.WAITING_ID.get()), answer);
+            } finally {
+                GATE.release();
+            }
+            assertEquals("201 \"wait\"", fetch(receipt));
+        }
     }
 
     @Test
@@ -138,16 +176,31 @@ class SubmittedRequestsTest extends SharedServeFixture {
     }
 
     @Test
-    void theRunLacksTheToken(@TempDir Path folder) throws Exception {
-        Receipt receipt = submit("PUT /slow/seven", "");
-        assertEquals("200 \"seven\"", fetch(receipt));
+    void theRunShowsNeitherCredentialsNorTheLocation(@TempDir Path folder) throws Exception {
+        var _ = serve.deployment("own", Slow.class)
+                .key(RequestKey.header("Authorization"))
+                .respondAsync(Duration.ofMinutes(1))
+                .route("/own", WebRequest.class, (_, request) -> WebResponse.of(200)
+                        .header("Set-Cookie", "session=" + TOKEN)
+                        .text(request.header("Authorization").orElseThrow()))
+                .deploy(Slow::new);
+        Receipt receipt = submit("PUT /own?key=" + TOKEN, TOKEN);
+        assertEquals("200 Bearer " + TOKEN, fetch(receipt));
         receipt.run.export(folder.resolve("run"));
-        String records;
-        try (var zip = FileSystems.newFileSystem(folder.resolve("run"))) {
-            records = Files.readString(zip.getPath("commands"), StandardCharsets.ISO_8859_1);
+        var records = new StringBuilder();
+        try (var zip = FileSystems.newFileSystem(folder.resolve("run"));
+                var paths = Files.walk(zip.getPath("/"))) {
+            for (Path file : paths.filter(Files::isRegularFile).toList())
+                records.append(Files.readString(file, StandardCharsets.ISO_8859_1));
         }
-        assertHas("prefer respond-async", records);
-        assertFalse(records.contains(TOKEN));
+        assertHas("set-cookie", records.toString());
+        assertFalse(records.toString().contains(TOKEN));
+        assertFalse(records.toString().contains(receipt.location.replace("/-/requests/own/", "")));
+    }
+
+    @Test
+    void theRouteGetsItsParametersButNotTheToken() throws Exception {
+        assertEquals("200 \"seven\"", fetch(submit("PUT /slow/seven", "")));
     }
 
     @Test

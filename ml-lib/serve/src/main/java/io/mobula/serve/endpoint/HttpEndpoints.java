@@ -4,12 +4,12 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.HeaderValue;
 import io.mobula.serve.http.HttpHandler;
-import io.mobula.serve.http.Prefer;
+import io.mobula.serve.http.InferencePaths;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.SubmittedRequest;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,7 @@ public final class HttpEndpoints implements HttpHandler {
     public void handle(Request request, Exchange exchange) {
         Catalog catalog = catalogs.get();
         String path = request.path();
-        if (path.startsWith("/v2") && (path.length() == 3 || path.charAt(3) == '/'))
-            inferences.handle(request, exchange);
+        if (InferencePaths.isReserved(path)) inferences.handle(request, exchange);
         else if (path.equals("/-/healthz")) exchange.answer(health(catalog));
         else if (path.equals("/-/routes")) exchange.answer(routes(catalog));
         else if (path.startsWith(OPENAPI) && path.endsWith(JSON_FILE)) document(catalog, request, exchange);
@@ -124,7 +123,8 @@ public final class HttpEndpoints implements HttpHandler {
         RouteTable.Match match = forMethod(found, request.method());
         Catalog.Target route = match.route();
         if (route.key().kind() == RouteKey.Kind.OPENAI) {
-            OpenAiEndpoints.handle(catalog, request.withRoute(route.key().path(), match.parameters()), exchange);
+            OpenAiEndpoints.handle(
+                    catalog, submitted, request.withRoute(route.key().path(), match.parameters()), exchange);
             return;
         }
         Optional<Answer> refusal = route.deployment().refusal(request);
@@ -135,20 +135,14 @@ public final class HttpEndpoints implements HttpHandler {
         else if (match.parameters().isEmpty()) send(route, request, exchange);
         else if (match.parameters().values().stream().anyMatch(HttpEndpoints::hasDotSegment))
             exchange.answer(Answer.error(400, "The path " + request.rawPath() + " has a segment . or .."));
+        else if (hasAbsoluteValue(match))
+            exchange.answer(Answer.error(400, "A parameter in the path " + request.rawPath() + " begins with a slash"));
         else send(route, request.withRoute(route.key().path(), match.parameters()), exchange);
     }
 
     private void send(Catalog.Target route, Request request, Exchange exchange) {
-        Optional<SubmittedRequest> later = Optional.empty();
-        try {
-            if (request.headers().contains(Prefer.HEADER) && Prefer.of(request).respondAsync())
-                later = route.deployment().submitted(route.key(), request);
-        } catch (BadRequest refused) {
-            exchange.answer(Answer.error(400, String.valueOf(refused.getMessage())));
-            return;
-        }
-        if (later.isPresent()) submitted.submit(route.deployment(), later.get(), request, exchange);
-        else route.send().accept(request, exchange);
+        if (!submitted.submit(route.deployment(), route.key(), Demands.NONE, request, exchange))
+            route.send().accept(request, exchange);
     }
 
     /** The narrowest route that takes the method, or else the narrowest one. */
@@ -169,6 +163,12 @@ public final class HttpEndpoints implements HttpHandler {
     static boolean hasDotSegment(String value) {
         String framed = "/" + value + "/";
         return framed.contains("/../") || framed.contains("/./");
+    }
+
+    /** {@code Path.resolve} would ignore its folder for such a value. A server gets the path, and no values. */
+    private static boolean hasAbsoluteValue(RouteTable.Match match) {
+        return !match.route().key().kind().isOfServer()
+                && match.parameters().values().stream().anyMatch(value -> value.startsWith("/"));
     }
 
     private static Answer wrongType(RouteKey.Kind kind, Request request) {
