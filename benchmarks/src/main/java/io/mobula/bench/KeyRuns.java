@@ -41,6 +41,10 @@ record KeyRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
             "--sun-misc-unsafe-memory-access=allow",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
 
+    /** The heap of {@link #PEKKO_FLAGS}, for Mobula's executor. */
+    private static final List<String> SAME_HEAP =
+            List.of("--set", "executor.heap=2GiB", "--set", "executor.flags=[\"-Xms2g\"]");
+
     /** Runs the program with a word and a size, against a server of its own. */
     private interface Program {
         void measure(String word, int size, Results results) throws IOException, InterruptedException;
@@ -92,7 +96,7 @@ record KeyRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         int cpus = Runtime.getRuntime().availableProcessors();
         return (word, size, results) -> {
             try (LocalCluster cluster = LocalCluster.startIn(
-                            DiskFolder.create().path(), 1, cpus, Map.of(), "--set", "executor.heap=2GiB");
+                            DiskFolder.create().path(), 1, cpus, Map.of(), SAME_HEAP.toArray(String[]::new));
                     ChildProcess driver = ChildProcess.run(
                             folders.root(),
                             jar.file().toString(),
