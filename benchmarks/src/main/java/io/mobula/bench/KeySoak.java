@@ -47,7 +47,9 @@ public final class KeySoak implements Soak.Load {
         service.deploy(serve, version);
         clients = new KeySoakClients(service, serve.uri());
         for (int third = 0; third < 3; third++) {
-            events.put((third + 0.12) / 3, new Event("Killed node-2 as the leader of the control log", () -> killAsLeader("node-2")));
+            events.put(
+                    (third + 0.12) / 3,
+                    new Event("Killed node-2 as the leader of the control log", () -> killAsLeader("node-2")));
             events.put((third + 0.42) / 3, new Event("Killed node-3", () -> kill("node-3")));
             if (third > 0) events.put((third + 0.72) / 3, new Event("Updated the sessions and models", this::update));
         }

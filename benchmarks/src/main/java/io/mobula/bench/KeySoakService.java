@@ -52,7 +52,9 @@ record KeySoakService(ActorsByKey<Session> sessions) {
         }
 
         Answer answer(Turn turn) {
-            Answer saved = sessions.of(turn.session()).call(session -> session.addOnce(turn)).get();
+            Answer saved = sessions.of(turn.session())
+                    .call(session -> session.addOnce(turn))
+                    .get();
             return new Answer(name, saved.turns(), Math.min(version, saved.version()));
         }
     }

@@ -152,7 +152,8 @@ public final class Soak {
         ProcessHandle node = ProcessHandle.of(cluster.nodes().getFirst().pid()).orElseThrow();
         var roles = Map.of("NodeMain", "node", "ServerMain", "control API", "ExecutorMain", "executor");
         var found = new TreeMap<>(Map.of("supervisor", cluster.process()));
-        for (ProcessHandle process : Stream.concat(Stream.of(node), node.descendants()).toList()) {
+        for (ProcessHandle process :
+                Stream.concat(Stream.of(node), node.descendants()).toList()) {
             String command = Files.readString(Path.of("/proc/" + process.pid(), "cmdline"));
             roles.forEach((main, role) -> {
                 if (command.contains(main)) found.put(role + " " + process.pid(), process);

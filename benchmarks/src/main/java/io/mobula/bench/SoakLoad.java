@@ -139,7 +139,9 @@ final class SoakLoad implements Soak.Load {
         for (RunFeed.Event event : page.events()) {
             if (!event.isEnd()) continue;
             if (event.run().state() == RunSummary.State.SUCCEEDED) repeated.count("runs");
-            else repeated.fail(event.run().id() + " has not succeeded: " + event.run().note());
+            else
+                repeated.fail(
+                        event.run().id() + " has not succeeded: " + event.run().note());
         }
         console.line(repeated.summary());
     }

@@ -153,7 +153,9 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
         if (!ID.matcher(id).matches()) return Optional.empty();
         Workflows workflows = Workflows.on(mobula);
         Workflow<SubmittedRequest, Answer> workflow = RequestWorkflow.of(deployment.name());
-        return RunClient.of(mobula).findKey(workflow.name(), BearerToken.hash(id)).flatMap(run -> workflows.find(workflow, run));
+        return RunClient.of(mobula)
+                .findKey(workflow.name(), BearerToken.hash(id))
+                .flatMap(run -> workflows.find(workflow, run));
     }
 
     private Answer outcome(ServedDeployment deployment, String id, Run<Answer> run, Duration patience) {

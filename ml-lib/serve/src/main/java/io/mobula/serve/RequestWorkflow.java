@@ -93,8 +93,8 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
             if (deployment(router).isEmpty()) catchUp(router, controller);
             var calls = new HttpCalls(deployment(router).orElseThrow(this::removed));
             SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
-            var demands = new Demands(
-                    Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
+            var demands =
+                    new Demands(Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
             PendingRequest sent = calls.sendSubmitted(plain, demands).orElseThrow(this::removed);
             try {
                 return Optional.of(calls.answer(sent.answer().get(), null));
@@ -110,7 +110,8 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
 
         private Optional<DeploymentClient> deployment(Router router) {
             return router.deployment(request.deployment())
-                    .filter(found -> found.facts().submittableRoute(request.route()).isPresent());
+                    .filter(found ->
+                            found.facts().submittableRoute(request.route()).isPresent());
         }
 
         /** The router of this process may be new, or behind that of the listener. */

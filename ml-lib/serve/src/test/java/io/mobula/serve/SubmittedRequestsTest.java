@@ -80,8 +80,10 @@ class SubmittedRequestsTest extends SharedServeFixture {
                 .post("/" + name, String.class, Slow::work)
                 .postBatched("/" + name + "/batch", String.class, (_, words) -> words)
                 .postStream("/" + name + "/letters", String.class, Slow::letters)
-                .route("PUT /" + name + "/{id}", WebRequest.class, (_, request) -> request.header("Authorization")
-                        .orElse(request.pathParameter("id")));
+                .route(
+                        "PUT /" + name + "/{id}",
+                        WebRequest.class,
+                        (_, request) -> request.header("Authorization").orElse(request.pathParameter("id")));
     }
 
     private Receipt submit(String methodAndPath, String body) throws Exception {
@@ -180,9 +182,12 @@ class SubmittedRequestsTest extends SharedServeFixture {
         var _ = serve.deployment("own", Slow.class)
                 .key(RequestKey.header("Authorization"))
                 .respondAsync(Duration.ofMinutes(1))
-                .route("/own", WebRequest.class, (_, request) -> WebResponse.of(200)
-                        .header("Set-Cookie", "session=" + TOKEN)
-                        .text(request.header("Authorization").orElseThrow()))
+                .route(
+                        "/own",
+                        WebRequest.class,
+                        (_, request) -> WebResponse.of(200)
+                                .header("Set-Cookie", "session=" + TOKEN)
+                                .text(request.header("Authorization").orElseThrow()))
                 .deploy(Slow::new);
         Receipt receipt = submit("PUT /own?key=" + TOKEN, TOKEN);
         assertEquals("200 Bearer " + TOKEN, fetch(receipt));

@@ -300,9 +300,14 @@ class WholeRequestsTest extends SharedServeFixture {
         String type = "content-type";
         String latin = "text/plain; charset=iso-8859-1";
         WebResponse ok = WebResponse.of(200);
-        assertThrows(IllegalArgumentException.class, () -> ok.header(type, latin).text("é"));
+        assertThrows(
+                IllegalArgumentException.class, () -> ok.header(type, latin).text("é"));
         assertThrows(IllegalArgumentException.class, () -> ok.json("é").header(type, latin));
-        assertEquals(List.of(latin), ok.bytes(new byte[1]).header(type, latin).headers().get(type));
-        assertEquals(List.of("text/csv; charset=utf-8"), ok.text("é").header(type, "text/csv").headers().get(type));
+        assertEquals(
+                List.of(latin),
+                ok.bytes(new byte[1]).header(type, latin).headers().get(type));
+        assertEquals(
+                List.of("text/csv; charset=utf-8"),
+                ok.text("é").header(type, "text/csv").headers().get(type));
     }
 }

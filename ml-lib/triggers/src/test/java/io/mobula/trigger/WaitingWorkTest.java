@@ -155,7 +155,9 @@ class WaitingWorkTest {
             rig.set(Trigger.files("t", inbox + end), ECHO);
             for (int i = 0; i < 3; i++) rig.advance("t", HOUR);
         }
-        assertEquals(List.of(List.of(file.toString())), rig.causes().stream().map(Cause::files).toList());
+        assertEquals(
+                List.of(List.of(file.toString())),
+                rig.causes().stream().map(Cause::files).toList());
         rig.set(moved, ECHO);
     }
 }

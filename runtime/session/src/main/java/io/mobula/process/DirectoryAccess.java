@@ -1,11 +1,9 @@
 package io.mobula.process;
 
-import io.mobula.core.control.ControlEvent;
-import java.util.List;
 import io.mobula.core.actor.CallEvent;
+import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
-import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupRecord;
@@ -15,6 +13,7 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.place.PlaceEvent;
 import io.mobula.core.process.ProcessCore;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -89,7 +89,8 @@ class BusyKeysProcessIT {
             ActorsByKey<Count> counts = mobula.byKey(Count.class, "large").define(_ -> new Count(1 << 20));
             for (int round = 1; round <= 2; round++)
                 for (int key = 0; key < 600; key++)
-                    assertEquals(round, counts.of("model " + key).call(Count::add).get(LIMIT));
+                    assertEquals(
+                            round, counts.of("model " + key).call(Count::add).get(LIMIT));
         }
     }
 }

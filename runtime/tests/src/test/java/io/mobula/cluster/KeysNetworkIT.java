@@ -73,7 +73,8 @@ class KeysNetworkIT {
         cut.run();
         long cutNanos = System.nanoTime();
         awaitAnswers(OUTSIDE);
-        System.out.printf("%5d ms  all keys answer without %s%n", (System.nanoTime() - cutNanos) / 1_000_000, name(node));
+        System.out.printf(
+                "%5d ms  all keys answer without %s%n", (System.nanoTime() - cutNanos) / 1_000_000, name(node));
         assertEquals(0, history.countAnswers(name(node), cutNanos), "answers without a majority");
 
         cluster.heal();
@@ -89,8 +90,11 @@ class KeysNetworkIT {
     }
 
     private void awaitKeysOn(int node) throws Exception {
-        Until.holds(name(node) + " has keys", LIMIT, () -> KEYS.stream()
-                .map(key -> ledgers(mobula).of(key).call(Ledger::place).get(LIMIT))
-                .anyMatch(place -> place.node().equals(name(node))));
+        Until.holds(
+                name(node) + " has keys",
+                LIMIT,
+                () -> KEYS.stream()
+                        .map(key -> ledgers(mobula).of(key).call(Ledger::place).get(LIMIT))
+                        .anyMatch(place -> place.node().equals(name(node))));
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import java.util.concurrent.CompletableFuture;
 import static io.mobula.session.ContractBase.failure;
 import static io.mobula.session.TestActors.uniqueName;
 import static io.mobula.session.TestActors.untilGone;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The start, the snapshots and the end of actors. */
@@ -309,8 +309,14 @@ interface ActorLivesContract extends ContractBase {
         assertEquals(0L, actor.call(Counter::value).get());
         var ref = (ActorRef<Counter>) actor;
         var late = new CompletableFuture<ObjectRef<Long>>();
-        ref.runtime().process().actors().callsTo(ref.spec().id()).whenDead(() -> late.complete(actor.call(Counter::value)));
+        ref.runtime()
+                .process()
+                .actors()
+                .callsTo(ref.spec().id())
+                .whenDead(() -> late.complete(actor.call(Counter::value)));
         actor.kill();
-        assertTrue(failure(ActorDiedException.class, ErrorCode.ACTOR_DIED, late.get()).getMessage().contains("has not run"));
+        assertTrue(failure(ActorDiedException.class, ErrorCode.ACTOR_DIED, late.get())
+                .getMessage()
+                .contains("has not run"));
     }
 }

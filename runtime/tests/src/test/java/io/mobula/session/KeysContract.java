@@ -1,7 +1,5 @@
 package io.mobula.session;
 
-import java.util.Set;
-import java.util.function.ToIntFunction;
 import static io.mobula.session.ContractBase.failure;
 import static io.mobula.session.ContractBase.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,8 +30,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -208,7 +208,8 @@ interface KeysContract extends ContractBase {
     default void aTimerThatFailsIsUndoneAndFiresAgain() {
         KeyHandle<Notes> key = notes().of("failing timer");
         Gate gate = gate();
-        key.run(_ -> ActorContext.current().setTimer(gate.folder(), Duration.ZERO)).get();
+        key.run(_ -> ActorContext.current().setTimer(gate.folder(), Duration.ZERO))
+                .get();
         until("the timer fires again", () -> gate.told().size() == 2);
         assertEquals(List.of("timer " + gate.folder()), words(key));
     }
@@ -423,7 +424,8 @@ interface KeysContract extends ContractBase {
     default void aValueInAFieldStaysInItsMapAndAnUnfitSnapshotIsRefused() {
         ActorsByKey<Basket> baskets = mobula().byKey(Basket.class, "baskets").define(_ -> new Basket());
         KeyHandle<Basket> key = baskets.of("ada");
-        for (String item : List.of("tea", "rice", "salt")) key.call(b -> b.items.add(item)).get();
+        for (String item : List.of("tea", "rice", "salt"))
+            key.call(b -> b.items.add(item)).get();
         var withMap = assertThrows(MobulaException.class, key.run(b -> b.state = b.lists)::get);
         assertTrue(withMap.getMessage().contains("contains the saved map 'lists'"), withMap.getMessage());
         // The refusal has dropped the object, so these items come from the store.

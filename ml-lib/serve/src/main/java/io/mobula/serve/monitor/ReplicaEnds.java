@@ -18,7 +18,9 @@ public final class ReplicaEnds {
     /** @param fleet the state that still contains the replica */
     public static String warning(FleetState fleet, ReplicaState replica, Throwable thrown) {
         boolean isNeeded = replica.phase() != ReplicaState.Phase.DRAINING
-                && fleet.holding(replica.id()).filter(deployment -> !deployment.removing()).isPresent();
+                && fleet.holding(replica.id())
+                        .filter(deployment -> !deployment.removing())
+                        .isPresent();
         return isNeeded ? ofNeeded(replica.id(), thrown) : ended(replica.id(), thrown);
     }
 

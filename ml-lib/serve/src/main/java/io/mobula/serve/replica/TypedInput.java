@@ -35,7 +35,8 @@ final class TypedInput implements RouteInput {
         JsonShape.Node root = Objects.requireNonNull(shape.types().get(shape.root()));
         this.declaredFields = switch (root.kind()) {
             case OBJECT -> root.parts().keySet();
-            case ANY -> type == Object.class ? Set.of() : MissingFields.fields(type).keySet();
+            case ANY ->
+                type == Object.class ? Set.of() : MissingFields.fields(type).keySet();
             case MAP, SCALAR, ENUM, LIST -> Set.of();
         };
         boolean takesAll = type == Object.class || root.kind() == JsonShape.Kind.MAP;

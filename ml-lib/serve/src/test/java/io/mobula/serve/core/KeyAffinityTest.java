@@ -101,7 +101,8 @@ class KeyAffinityTest {
     @Test
     void aReturnedRequestTriesEveryReplicaAndIsNeverGivenUp() {
         for (int count : List.of(1, 2, 12)) {
-            List<String> replicas = IntStream.range(0, count).mapToObj(i -> "m#" + i).toList();
+            List<String> replicas =
+                    IntStream.range(0, count).mapToObj(i -> "m#" + i).toList();
             var world = new World(0, replicas, 1);
             var untried = new ArrayList<>(replicas);
             world.request("ada", SINGLE);

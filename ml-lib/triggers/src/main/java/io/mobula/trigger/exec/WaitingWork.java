@@ -78,8 +78,9 @@ public record WaitingWork(RunClient client, StoredTrigger trigger) {
     private void addFiles(List<String> items, Source.NewFiles source, Optional<Source> next) {
         // The trigger's problem tells if the control nodes cannot list the location either. Nothing waits there.
         // An active trigger is not refused on suspicion, because no waiting would end that refusal.
-        boolean mayBeElsewhere =
-                !client.storage().isEmbedded() && trigger.state().paused() && trigger.state().problem().isEmpty();
+        boolean mayBeElsewhere = !client.storage().isEmbedded()
+                && trigger.state().paused()
+                && trigger.state().problem().isEmpty();
         try {
             Listing listing = list(source, OptionalLong.empty());
             if (mayBeElsewhere && !source.isInS3() && listing.folders().isEmpty()) {

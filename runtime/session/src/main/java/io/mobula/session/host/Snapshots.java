@@ -1,6 +1,5 @@
 package io.mobula.session.host;
 
-import io.mobula.session.state.SavedMaps;
 import io.mobula.api.Restorable;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
@@ -22,6 +21,7 @@ import io.mobula.core.message.Outcome;
 import io.mobula.entries.Image;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.error.ActorNames;
+import io.mobula.session.state.SavedMaps;
 import io.mobula.system.LazyLogger;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -221,7 +221,8 @@ final class Snapshots {
             long salt = ThreadLocalRandom.current().nextLong();
             Object state = actor.snapshot();
             Optional<Image> maps = life.maps().map(all -> all.image(actor));
-            Opaque snapshot = SavedMaps.encodeSnapshot(() -> runtime.payloads().save(Restoration.parts(state, answers, salt, maps)));
+            Opaque snapshot = SavedMaps.encodeSnapshot(
+                    () -> runtime.payloads().save(Restoration.parts(state, answers, salt, maps)));
             synchronized (this) {
                 newestMapFiles = maps.map(Image::files).orElse(List.of());
                 saved.taken(snapshot);

@@ -1,9 +1,8 @@
 package io.mobula.session.keys;
 
-import io.mobula.api.error.CodeException;
-import io.mobula.wire.value.ItemTypes;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
+import io.mobula.api.error.CodeException;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
@@ -12,6 +11,7 @@ import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMaps;
 import io.mobula.session.state.StateStorage;
 import io.mobula.system.LazyLogger;
+import io.mobula.wire.value.ItemTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -62,7 +62,8 @@ final class AwakeKey {
 
     private Object load(byte[] state) throws NoSuchMethodException {
         try {
-            Object loaded = Objects.requireNonNull(storage().loadState(new SavedValue(state, List.of()), shard.session()));
+            Object loaded =
+                    Objects.requireNonNull(storage().loadState(new SavedValue(state, List.of()), shard.session()));
             ItemTypes.checkSnapshot(object(), loaded);
             return loaded;
         } catch (CodeException changed) {
@@ -104,11 +105,13 @@ final class AwakeKey {
      */
     synchronized Runnable addChanges(Changes changes) {
         Object snapshot = Objects.requireNonNull(object().snapshot(), "snapshot() returned null");
-        byte[] state = maps == null ? storage().encodeState(snapshot) : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot));
+        byte[] state = maps == null
+                ? storage().encodeState(snapshot)
+                : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot));
         if (!Arrays.equals(state, saved)) {
-changes.put(KeyEntries.state(key), state);
-        saved = state;
-}
+            changes.put(KeyEntries.state(key), state);
+            saved = state;
+        }
         Runnable mapsApplied = maps == null ? () -> {} : maps.addChanges(object(), changes);
         if (timers == null) return mapsApplied;
         var set = new ArrayList<ShardRequest.Fire>();

@@ -59,7 +59,9 @@ final class KeyClient {
         String defined = routes().type;
         if (!ActorLookup.isA(type, defined)) defined = definition().fields().getType();
         if (!ActorLookup.isA(type, defined))
-            throw new IllegalArgumentException("The %s are of %s, not of %s. Give their class a file of its own, and use it in all programs".formatted(group, defined, type.getName()));
+            throw new IllegalArgumentException(
+                    "The %s are of %s, not of %s. Give their class a file of its own, and use it in all programs"
+                            .formatted(group, defined, type.getName()));
         checkedType = type;
     }
 

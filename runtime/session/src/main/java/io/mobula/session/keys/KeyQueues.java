@@ -1,14 +1,14 @@
 package io.mobula.session.keys;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import io.mobula.api.spi.ShardRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

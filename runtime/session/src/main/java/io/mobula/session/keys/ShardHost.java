@@ -1,6 +1,5 @@
 package io.mobula.session.keys;
 
-import java.util.Comparator;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.SavedValue;
@@ -14,6 +13,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.state.StateStorage;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

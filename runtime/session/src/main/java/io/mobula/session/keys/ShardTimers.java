@@ -110,14 +110,19 @@ final class ShardTimers {
         notifyAll();
         if (failure == null || closed) return;
         failed.add(timer);
-        long pauseMillis = Math.clamp(System.currentTimeMillis() - timer.dueMillis(), MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
+        long pauseMillis =
+                Math.clamp(System.currentTimeMillis() - timer.dueMillis(), MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
         LOG.warn(
                 "Timer '{}' of {} failed. It fires again in {} s",
                 PrintableText.of(timer.timer()),
                 shard.describe(timer.key()),
                 pauseMillis / 1_000,
                 failure);
-        var _ = shard.session().runtime().process().timers().after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> sendAgain(timer));
+        var _ = shard.session()
+                .runtime()
+                .process()
+                .timers()
+                .after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> sendAgain(timer));
     }
 
     private synchronized void sendAgain(ShardRequest.Fire timer) {

@@ -1,7 +1,5 @@
 package io.mobula.session.state;
 
-import java.util.Spliterators;
-import java.util.Spliterator;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SavedValue;
@@ -23,6 +21,8 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;

@@ -1,12 +1,12 @@
 package io.mobula.session.state;
 
-import java.util.function.Supplier;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The saved maps of one actor or key. Thread safety: any thread. */
 public final class SavedMaps {
@@ -39,7 +39,9 @@ public final class SavedMaps {
      * <p>Failure: {@code ValueException} if a value cannot be saved. The maps then still have their changes.
      */
     public synchronized Runnable addChanges(Object actor, Changes changes) {
-        var applied = maps.values().stream().map(map -> map.addChanges(actor, changes)).toList();
+        var applied = maps.values().stream()
+                .map(map -> map.addChanges(actor, changes))
+                .toList();
         return () -> applied.forEach(Runnable::run);
     }
 

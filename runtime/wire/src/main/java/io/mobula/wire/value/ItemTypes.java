@@ -34,7 +34,9 @@ public final class ItemTypes {
         Type declared = actor.getClass().getMethod("snapshot").getGenericReturnType();
         if (!fits(snapshot, declared))
             throw EarlierForm.refusal(
-                    actor.getClass(), "its snapshot does not fit the type " + declared.getTypeName(), "Restore the type");
+                    actor.getClass(),
+                    "its snapshot does not fit the type " + declared.getTypeName(),
+                    "Restore the type");
     }
 
     private static boolean isContainer(Class<?> type) {

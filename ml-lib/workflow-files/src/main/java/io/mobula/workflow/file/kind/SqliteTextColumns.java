@@ -50,8 +50,7 @@ final class SqliteTextColumns {
     private static final String IS_TEXT =
             "c.type NOT LIKE '%int%' AND (c.type LIKE '%char%' OR c.type LIKE '%clob%' OR c.type LIKE '%text%')";
 
-    private static final String IS_REAL =
-            "upper(substr(c.type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB', 'NUME', 'DECI')";
+    private static final String IS_REAL = "upper(substr(c.type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB', 'NUME', 'DECI')";
 
     private static final Set<String> INFINITIES = Set.of("Infinity", "-Infinity");
 
@@ -69,7 +68,8 @@ final class SqliteTextColumns {
      * @param neighbours the name of the column beside the parameter
      * @param calls the name of the function beside the parameter, if that gives a text
      */
-    private record Places(Set<Integer> inserted, Set<Integer> reals, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
+    private record Places(
+            Set<Integer> inserted, Set<Integer> reals, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
 
     /** Names in lower case. */
     private record Columns(List<String> all, Set<String> matching) {}
