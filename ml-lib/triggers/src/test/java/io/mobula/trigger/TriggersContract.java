@@ -1,5 +1,6 @@
 package io.mobula.trigger;
 
+import java.nio.file.attribute.FileTime;
 import static io.mobula.trigger.TriggerRig.ECHO;
 import static io.mobula.trigger.TriggerRig.WAITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -125,7 +126,8 @@ abstract class TriggersContract {
 
     @Test
     void aNewFileStartsARun(@TempDir Path inbox) throws IOException {
-        Files.writeString(inbox.resolve("old.csv"), "1");
+        // A file of the last few milliseconds would count as new, because the clock of files lags.
+        Files.setLastModifiedTime(Files.writeString(inbox.resolve("old.csv"), "1"), FileTime.fromMillis(0));
         Trigger files = Trigger.files("deliveries", inbox.toString()).matching("*.csv");
         Triggers.on(mobula).set(files.pollEvery(Duration.ofSeconds(1)), echo("delivered"));
         Files.writeString(inbox.resolve("other.txt"), "2");
