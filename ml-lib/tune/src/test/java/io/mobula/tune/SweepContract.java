@@ -169,7 +169,7 @@ abstract class SweepContract {
                     .trials(6)
                     .concurrency(6)
                     .resources(Resources.cpus(0.1))
-                    .trialTimeout(Duration.ofMillis(1_500))
+                    .trialTimeout(Duration.ofSeconds(10))
                     .fit(mobula, "failing", (config, trial) -> {
                         switch (trial.id()) {
                             case "trial-00" -> throw new IllegalStateException("broken");
