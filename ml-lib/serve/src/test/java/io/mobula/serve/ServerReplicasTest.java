@@ -115,7 +115,7 @@ class ServerReplicasTest extends ServeFixture {
         Path file = directory.resolve("pid");
         Server deaf = Server.command("sh", "-c", "sleep 600 & echo $! >\"$0\"; wait", file.toString());
         var failure = assertThrows(
-                ServeException.class, serve.server("deaf", deaf).deployTimeout(Duration.ofSeconds(2))::deploy);
+                ServeException.class, serve.server("deaf", deaf).deployTimeout(Duration.ofSeconds(10))::deploy);
         assertHas("the port $PORT", failure.getMessage());
         long child = Long.parseLong(Files.readString(file).strip());
         until(() -> isGone(child));
