@@ -18,11 +18,17 @@ final class NestedCalls {
 
     /**
      * The level for the next call: one deeper than the running call, so that it never waits behind calls that wait for it.
-     * While calls are open their level stays, because only calls of one level keep their order (KEY-6).
+     * While calls are open their level stays, because only calls of one level keep their order (KEY-6). A leaving shard
+     * admits the level until {@link #release}.
      */
-    synchronized int level(int ofRunningCall) {
+    synchronized int reserveLevel(int ofRunningCall) {
         if (open.isEmpty()) level = ShardActors.levelBelow(ofRunningCall);
+        queues.nestedCallOpened(level);
         return level;
+    }
+
+    void release(int reserved) {
+        queues.nestedCallEnded(reserved);
     }
 
     void opened(Cell call, int ofCall, GroupName group, String key) {

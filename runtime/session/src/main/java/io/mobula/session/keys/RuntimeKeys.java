@@ -47,8 +47,9 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public <R extends @Nullable Object> CellRef<R> call(Target target, Serializable body) {
-        var call = new OutgoingCall(target);
+        try (var call = new OutgoingCall(target)) {
         return call.submit(new ShardRequest.Call(target.key(), call.level, body), Body.of(body));
+}
     }
 
     @Override
@@ -58,17 +59,19 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public <T> ObjectStream<T> stream(Target target, ActorStream<?, T> body) {
-        var call = new OutgoingCall(target);
+        try (var call = new OutgoingCall(target)) {
         var request =
                 new ShardRequest.Call(target.key(), call.level, new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
         return call.route.stream(call.of(request, Body.of(body)), call::opened);
+}
     }
 
     @Override
     public ObjectRef<Void> delete(Target target) {
         ActorCall<KeyHandle<?>, ?> named = KeyHandle::delete;
-        var call = new OutgoingCall(target);
+        try (var call = new OutgoingCall(target)) {
         return call.submit(new ShardRequest.Delete(target.key(), call.level), Body.of(named));
+}
     }
 
     @Override
@@ -95,7 +98,7 @@ public final class RuntimeKeys implements KeyService {
     }
 
     /** Sends one request to a key, at the level of the calling thread. */
-    private static final class OutgoingCall {
+    private static final class OutgoingCall implements AutoCloseable {
         final Target target;
         final MobulaSession session;
         final GroupName group;
@@ -113,7 +116,7 @@ public final class RuntimeKeys implements KeyService {
             RunningTask running = RunningTask.current();
             if (running != null && running.actor() instanceof KeyTurn turn) {
                 this.nested = turn.nestedCalls();
-                this.level = nested.level(turn.level());
+                this.level = nested.reserveLevel(turn.level());
             } else {
                 this.nested = null;
                 this.level = running == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL;
@@ -132,6 +135,11 @@ public final class RuntimeKeys implements KeyService {
         <R extends @Nullable Object> CellRef<R> opened(CellRef<R> call) {
             if (nested != null) nested.opened(call.cell, level, group, target.key());
             return call;
+        }
+
+        @Override
+        public void close() {
+            if (nested != null) nested.release(level);
         }
     }
 }
