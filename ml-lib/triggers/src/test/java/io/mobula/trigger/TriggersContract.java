@@ -1,6 +1,5 @@
 package io.mobula.trigger;
 
-import java.nio.file.attribute.FileTime;
 import static io.mobula.trigger.TriggerRig.ECHO;
 import static io.mobula.trigger.TriggerRig.WAITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,6 +24,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -48,8 +48,8 @@ public final class RuntimeKeys implements KeyService {
     @Override
     public <R extends @Nullable Object> CellRef<R> call(Target target, Serializable body) {
         try (var call = new OutgoingCall(target)) {
-        return call.submit(new ShardRequest.Call(target.key(), call.level, body), Body.of(body));
-}
+            return call.submit(new ShardRequest.Call(target.key(), call.level, body), Body.of(body));
+        }
     }
 
     @Override
@@ -60,18 +60,18 @@ public final class RuntimeKeys implements KeyService {
     @Override
     public <T> ObjectStream<T> stream(Target target, ActorStream<?, T> body) {
         try (var call = new OutgoingCall(target)) {
-        var request =
-                new ShardRequest.Call(target.key(), call.level, new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
-        return call.route.stream(call.of(request, Body.of(body)), call::opened);
-}
+            var request = new ShardRequest.Call(
+                    target.key(), call.level, new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
+            return call.route.stream(call.of(request, Body.of(body)), call::opened);
+        }
     }
 
     @Override
     public ObjectRef<Void> delete(Target target) {
         ActorCall<KeyHandle<?>, ?> named = KeyHandle::delete;
         try (var call = new OutgoingCall(target)) {
-        return call.submit(new ShardRequest.Delete(target.key(), call.level), Body.of(named));
-}
+            return call.submit(new ShardRequest.Delete(target.key(), call.level), Body.of(named));
+        }
     }
 
     @Override
