@@ -25,6 +25,12 @@ import org.slf4j.LoggerFactory;
  * For the same reason, the lease of a step's run only pauses the run once the step's task is cancelled.
  */
 public final class RunLease {
+    /**
+     * The clock of a file system may be behind by one tick of the kernel. A run ends more than this time after its work, so
+     * the time of a file tells whether the run or a later edit has written it.
+     */
+    public static final long FILE_TICK_MILLIS = 10;
+
     private static final long RETRY_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(RunLease.class);
 
@@ -131,6 +137,7 @@ public final class RunLease {
             Threads.start(this::pause); // the step's own thread may be interrupted
             return;
         }
+        if (state.hasEnded()) Threads.pause(FILE_TICK_MILLIS + 1);
         boolean interrupted = Thread.interrupted(); // an interrupt must not keep the state from being saved
         try {
             try {

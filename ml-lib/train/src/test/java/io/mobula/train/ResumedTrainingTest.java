@@ -41,6 +41,10 @@ class ResumedTrainingTest {
     @TempDir
     private Path folder;
 
+    /** The work captures this folder, so the journal must not lie in it. */
+    @TempDir
+    private Path notes;
+
     private Trace trace;
     private Mobula mobula;
 
@@ -80,7 +84,7 @@ class ResumedTrainingTest {
 
     @BeforeEach
     void open() {
-        trace = Trace.in(folder);
+        trace = Trace.in(notes);
         mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")));
     }
 

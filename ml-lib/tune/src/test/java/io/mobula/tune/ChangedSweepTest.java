@@ -44,8 +44,8 @@ class ChangedSweepTest {
     private Mobula mobula;
 
     @BeforeEach
-    void open() {
-        trace = Trace.in(folder);
+    void open() throws IOException {
+        trace = Trace.in(Files.createDirectories(folder.resolve("notes")));
         mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")));
     }
 
@@ -83,11 +83,11 @@ class ChangedSweepTest {
     /** Returns the number of trials that have run. */
     private long assertRepeatsLikeANewSweep(Tuner<Config, Epoch> tuner, Trainable<Config, Epoch> trainable) {
         var expected = outcome(tuner.fit(mobula, "plain", trainable));
-        long before = trace.count("trial");
+        trace.clear(); // the trials capture its folder, so the notes of another sweep would be new data
         assertEquals(expected, outcome(tuner.ifChanged(IfChanged.REPEAT).fit(mobula, "s", trainable)));
         assertEquals(expected, outcome(tuner.resume().fit(mobula, "s", trainable)));
         assertEquals(expected, outcome(tuner.find(mobula, "s").orElseThrow().results()));
-        return trace.count("trial") - before;
+        return trace.count("trial");
     }
 
     @Test
@@ -110,7 +110,7 @@ class ChangedSweepTest {
     }
 
     @Test
-    void moreTrialsAndOtherLimitsInANewSessionAreNoChange() {
+    void moreTrialsAndOtherLimitsInANewSessionAreNoChange() throws IOException {
         Sweeps.tuner().trials(2).resume().fit(mobula, "s", reading(mobula.put(new double[] {3}), Set.of("a", "b")));
         close();
         open();
@@ -211,8 +211,8 @@ class ChangedSweepTest {
         Path results = Files.createDirectory(folder.resolve("results"));
         Files.setLastModifiedTime(Files.writeString(results.resolve("old.bin"), "0"), FileTime.fromMillis(0));
         Trainable<Config, Epoch> code = (_, trial) -> {
-            Files.setLastModifiedTime(Files.writeString(results.resolve("new.bin"), "1"), FileTime.fromMillis(1));
             trial.report(new Epoch(0, 1.0));
+            Files.writeString(results.resolve("new.bin"), "1");
         };
         grid(1).resume().fit(mobula, "s", code);
         Files.writeString(results.resolve("best.bin"), "1");

@@ -52,12 +52,16 @@ class ResumedSweepTest {
     @TempDir
     private Path folder;
 
+    /** The work captures this folder, so the journal must not lie in it. */
+    @TempDir
+    private Path notes;
+
     private Trace trace;
     private Mobula mobula;
 
     @BeforeEach
     void open() {
-        trace = Trace.in(folder);
+        trace = Trace.in(notes);
         mobula = connect();
     }
 

@@ -31,6 +31,10 @@ class SweepInStepTest {
     @TempDir
     private Path folder;
 
+    /** The work captures this folder, so the journal must not lie in it. */
+    @TempDir
+    private Path notes;
+
     private Trace trace;
     private Mobula mobula;
 
@@ -57,7 +61,7 @@ class SweepInStepTest {
 
     @BeforeEach
     void open() {
-        trace = Trace.in(folder);
+        trace = Trace.in(notes);
         mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")));
     }
 

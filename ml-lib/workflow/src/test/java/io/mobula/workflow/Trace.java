@@ -32,6 +32,14 @@ public record Trace(String folder) {
         }
     }
 
+    public void clear() {
+        try {
+            Files.deleteIfExists(Path.of(folder, "trace"));
+        } catch (IOException undeletable) {
+            throw new UncheckedIOException(undeletable);
+        }
+    }
+
     public long count(String word) {
         return words().stream().filter(word::equals).count();
     }

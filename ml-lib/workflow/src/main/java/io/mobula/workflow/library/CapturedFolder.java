@@ -1,6 +1,7 @@
 package io.mobula.workflow.library;
 
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.RunLease;
 import io.mobula.run.log.ValueText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,9 +27,6 @@ import java.util.stream.Stream;
 final class CapturedFolder {
     private static final int MAX_ENTRIES = 20_000;
     private static final int MAX_TYPES = 50;
-
-    /** The clock of a file system may be behind by one tick of the kernel. */
-    private static final long TICK_MILLIS = 10;
 
     record Entry(String name, long sizeBytes, long changedMillis) {
         /** The suffix of the name, such as {@code .csv}; only the dot if the name has none. */
@@ -87,7 +85,7 @@ final class CapturedFolder {
         List<String> words = List.of(text.split(" ", -1));
         if (words.size() < 3) return true; // it was a file
         long newestMillis = Long.parseLong(words.get(1));
-        long lastWriteMillis = endMillis.orElse(Long.MAX_VALUE) - TICK_MILLIS;
+        long lastWriteMillis = endMillis.orElse(Long.MAX_VALUE) - RunLease.FILE_TICK_MILLIS;
         List<String> types = words.subList(2, words.size());
         boolean getsResults = ofTypes(types).stream()
                 .anyMatch(file -> file.changedMillis > newestMillis && file.changedMillis <= lastWriteMillis);
