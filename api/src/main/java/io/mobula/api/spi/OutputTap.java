@@ -52,6 +52,17 @@ public final class OutputTap {
             write(new byte[] {(byte) one}, 0, 1);
         }
 
+        /** The inherited method writes the line feed by itself, so a line of another thread could come between. */
+        @Override
+        public void println(@Nullable String line) {
+            print(line + System.lineSeparator());
+        }
+
+        @Override
+        public void println(@Nullable Object line) {
+            println(String.valueOf(line));
+        }
+
         /** All methods that print end here. */
         @Override
         public void write(byte[] bytes, int offset, int length) {

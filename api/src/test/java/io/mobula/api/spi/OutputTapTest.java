@@ -1,5 +1,7 @@
 package io.mobula.api.spi;
 
+import java.util.List;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,6 +36,24 @@ class OutputTapTest {
     private static int print(String text) {
         System.out.print(text);
         return text.length();
+    }
+
+    @Test
+    void aLineIsOneWriteSoThatNoOtherThreadCanSplitIt() throws Exception {
+        var writes = new ArrayList<String>();
+        var log = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                writes.add(new String(bytes, offset, length, UTF_8));
+            }
+        };
+        OutputTap.call(log, () -> {
+            System.out.println("text");
+            IO.println(List.of(1));
+            return null;
+        });
+
+        assertEquals(List.of("text\n", "[1]\n"), writes);
     }
 
     @Test
