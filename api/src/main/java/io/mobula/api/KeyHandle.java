@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Delivery: the calls of a key run one at a time, and those of one thread, task or actor in the order in which they
  * were made. A call is answered when the key's state is saved, also if the call has thrown. If a node dies, its calls are
- * repeated, and each changes the state once. Anything else that a repeated call does may happen twice, also its calls to
- * other keys. A call that needs the value of a ref waits for it in its turn.
+ * repeated, and each changes the state once. So do its calls to other keys; anything else that it does may happen
+ * twice. A call that needs the value of a ref waits for it in its turn.
  *
  * <p>Failure: {@code TaskFailedException} if the method throws, or the key cannot wake or cannot be saved. In the last two
  * cases the saved state is unchanged. The methods throw {@code ActorDiedException} if the actors are not defined.

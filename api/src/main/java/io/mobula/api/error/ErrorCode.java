@@ -34,6 +34,7 @@ public enum ErrorCode {
     ACTOR_QUEUE_FULL(ActorQueueFullException.class),
     ACTOR_NAME_TAKEN(ActorNameTakenException.class),
     KEYS_NOT_DEFINED(ActorDiedException.class),
+    KEY_CALL_HAS_RUN(ActorUnavailableException.class),
     KEY_DEADLOCK(ActorUnavailableException.class),
     PLACEMENT_INFEASIBLE(PlacementException.class),
     PLACEMENT_TIMED_OUT(PlacementException.class),

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.List;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorFactory;
 import java.io.Serializable;
@@ -42,14 +43,26 @@ public sealed interface ShardRequest {
         String key();
     }
 
+    /** Runs an {@code ActorCall} or an {@code ActorAction} on the key's object. The entries of shards store it. */
+    record Call(String key, Serializable body) implements InTurn {}
+
+    /** The entries of shards store it. */
+    record Delete(String key) implements InTurn {}
+
     /**
-     * Runs an {@code ActorCall} or an {@code ActorAction} on the key's object.
+     * A request from another key. It runs once, however often it is sent with this id (KEY-9).
      *
      * @param level how deeply the call is nested in others (KEY-6)
      */
-    record Call(String key, int level, Serializable body) implements InTurn {}
+    record Once(String id, int level, InTurn request) implements InTurn {
+        @Override
+        public String key() {
+            return request.key();
+        }
+    }
 
-    record Delete(String key, int level) implements InTurn {}
+    /** Tells that no request will come with these ids again. */
+    record Release(List<String> ids) implements ShardRequest {}
 
     /** Runs a timer, if it is still set for this time. */
     record Fire(String key, String timer, long dueMillis) implements InTurn {}

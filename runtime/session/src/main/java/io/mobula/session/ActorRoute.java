@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import java.util.function.Function;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.spi.Body;
@@ -38,6 +39,11 @@ public final class ActorRoute {
      * @param timeoutNanos {@link Long#MAX_VALUE} without a limit
      */
     public record Call(MobulaSession from, int lane, Body body, Body named, long timeoutNanos) {}
+
+    /** A way to submit a call: for one result, or for a stream. */
+    public interface Submit<R extends @Nullable Object> {
+        CellRef<R> submit(ActorRoute route, Call call);
+    }
 
     private record Lane(CallOptions options, Optional<CallTicket> ticket) {}
 
@@ -107,11 +113,10 @@ public final class ActorRoute {
     /**
      * The call is repeated only as long as no element has arrived.
      *
-     * @param submitted is shown the ref of the stream's end
+     * @param start submits the call in the way that it is given, and returns the ref of the stream's end
      */
-    public <T> ObjectStream<T> stream(Call call, UnaryOperator<CellRef<Long>> submitted) {
-        return call.from.multiResultTasks().stream(
-                StreamBuffer.DEFAULT, Replay.NEVER, sink -> submitted.apply(submit(call, Optional.of(sink))));
+    public static <T> ObjectStream<T> stream(MobulaSession from, Function<Submit<Long>, CellRef<Long>> start) {
+        return from.multiResultTasks().stream(StreamBuffer.DEFAULT, Replay.NEVER, sink -> start.apply((route, call) -> route.submit(call, Optional.of(sink))));
     }
 
     private <R extends @Nullable Object> CellRef<R> submit(Call call, Optional<Submission.ElementSink> sink) {

@@ -43,13 +43,15 @@ class BusyKeysProcessIT {
     }
 
     @Test
-    void aNewVersionAndADrainNeitherRepeatNorLoseCallsBetweenKeys() throws Exception {
+    void aNewVersionAKillAndADrainNeitherRepeatNorLoseCallsBetweenKeys() throws Exception {
         try (LocalCluster cluster = LocalCluster.start(2, List.of("api.port=off", "executor.spares=0"));
                 Mobula mobula = cluster.connect()) {
             define(cluster, 1);
             ActorsByKey<Count> counts = mobula.byKey(Count.class, "counts");
             var changes = new FutureTask<>(() -> {
                 define(cluster, 2);
+                cluster.replace("node-2");
+                define(cluster, 3);
                 return CommandLine.run(cluster, 0, "drain", "node-2");
             });
             Thread.ofPlatform().start(changes);

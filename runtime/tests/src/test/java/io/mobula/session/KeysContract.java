@@ -265,21 +265,26 @@ interface KeysContract extends ContractBase {
     }
 
     @Test
-    default void aKeyStaysAwakeWhileItHasOpenCalls() throws InterruptedException {
+    default void theCallsOfAKeyKeepTheirOrderWhileItSleeps() throws InterruptedException {
         ActorsByKey<Notes> notes = notes();
         KeyHandle<Notes> receiver = notes.of("receiver");
         KeyHandle<Notes> sender = notes.of("sender");
         Gate gate = gate();
-        sender.run(n -> {
-                    n.pages.put("sent", List.of(System.identityHashCode(n)));
+        int moreThanAShardTakes = 1_100;
+        sender.run(_ -> {
                     receiver.send(_ -> gate.pass());
+                    for (int i = 0; i < moreThanAShardTakes; i++) receiver.send(n -> n.pages.merge("count", List.of(1), (count, _) -> List.of(count.getFirst() + 1)));
                 })
                 .get();
-        for (int look = 0; look < 2; look++) awaitSleep(notes.of("bystander"));
-        boolean isSameObject = sender.call(n -> n.pages.get("sent").contains(System.identityHashCode(n)))
-                .get();
-        gate.open();
-        assertTrue(isSameObject);
+        awaitSleep(sender);
+
+        // One level deeper than before.
+        ObjectRef<List<Integer>> count = notes.of("outer sender").call(_ -> sender.call(_ -> {
+            ObjectRef<List<Integer>> last = receiver.call(n -> n.pages.get("count"));
+            gate.open();
+            return last.get();
+        }).get());
+        assertEquals(List.of(moreThanAShardTakes), count.get());
     }
 
     @Test

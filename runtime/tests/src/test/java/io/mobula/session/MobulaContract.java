@@ -30,6 +30,7 @@ abstract class MobulaContract
                 ActorHandlesContract,
                 ActorOptionsContract,
                 KeysContract,
+                NestedKeysContract,
                 KeyAdminContract,
                 GroupsContract,
                 RunStorageContract,

@@ -379,7 +379,8 @@ public final class HostTasks {
         if (owner == null) return;
         owner.shapes.dropWaiting();
         loadTracker.forget(owner.shapes.load);
-        owner.tasks.inOrder().forEach(task -> {
+        // The last first: the end of an interrupted call of a key must not give the turn to a later one (KEY-10).
+        owner.tasks.inOrder().reversed().forEach(task -> {
             if (task.state == State.RUNNING) {
                 task.become(State.ABANDONED);
                 abandoned++;

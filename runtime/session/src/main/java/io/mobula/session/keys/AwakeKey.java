@@ -35,7 +35,6 @@ final class AwakeKey {
 
     // A million keys may be awake, and most use none of these.
     private @Nullable SavedMaps maps;
-    private @Nullable NestedCalls nested;
     private @Nullable Map<String, OptionalLong> timers;
 
     AwakeKey(String key, KeyShard shard, OpenShard open) {
@@ -82,15 +81,6 @@ final class AwakeKey {
     synchronized SavedMaps maps() {
         if (maps == null) maps = new SavedMaps(open.store(), KeyEntries.parts(key), shard.session());
         return maps;
-    }
-
-    synchronized NestedCalls nestedCalls() {
-        if (nested == null) nested = new NestedCalls(shard.queues());
-        return nested;
-    }
-
-    synchronized boolean hasOpenCalls() {
-        return nested != null && !nested.isEmpty();
     }
 
     /** @param dueMillis empty removes the timer */

@@ -1,5 +1,7 @@
 package io.mobula.session.keys;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ShardRequest;
@@ -18,11 +20,17 @@ import java.util.Optional;
  *   <li>{@code K} and a key: its parts, which are its saved maps, and under {@code T} the time of each timer.
  *   <li>{@code D}, a time, a key and a timer: all timers, in the order in which they are due.
  *   <li>{@code A}: the {@link SavedAnswers}.
+ *   <li>{@code O} and a number: the open calls of the {@link Outbox}, in their order.
+ *   <li>{@code E}, a time and an id: the calls to other keys that have ended, for {@link ReceiptReleases}.
+ *   <li>{@code R} and an id: the {@link Receipts}.
  * </ul>
  */
 final class KeyEntries {
     static final byte[] DUE_TIMERS = {'D'};
     static final byte[] ANSWERS = {'A'};
+    static final byte[] OPEN_CALLS = {'O'};
+    static final byte[] ENDED_CALLS = {'E'};
+    static final byte[] RECEIPTS = {'R'};
     private static final byte[] ROOT = {};
 
     private KeyEntries() {}
@@ -40,17 +48,43 @@ final class KeyEntries {
     }
 
     static byte[] due(ShardRequest.Fire timer) {
-        byte[] time = ByteBuffer.allocate(1 + Long.BYTES)
-                .put(DUE_TIMERS)
-                .putLong(timer.dueMillis())
-                .array();
+        byte[] time = numbered(DUE_TIMERS, timer.dueMillis());
         return EntryNames.leaf(EntryNames.branch(time, 'K', timer.key()), 'T', timer.timer());
+    }
+
+    static byte[] openCall(long number) {
+        return numbered(OPEN_CALLS, number);
+    }
+
+    static byte[] endedCall(long dueMillis, String id) {
+        return EntryNames.leaf(numbered(ENDED_CALLS, dueMillis), 'I', id);
+    }
+
+    static byte[] receipt(String id) {
+        return EntryNames.leaf(ROOT, 'R', id);
+    }
+
+    private static byte[] numbered(byte[] letter, long number) {
+        return ByteBuffer.allocate(1 + Long.BYTES).put(letter).putLong(number).array();
+    }
+
+    /** The number or the time after the first letter of a name. */
+    static long numberIn(byte[] name) {
+        return ByteBuffer.wrap(name).getLong(1);
+    }
+
+    static <T> T parse(Parser<T> parser, byte[] value) {
+        try {
+            return parser.parseFrom(value);
+        } catch (InvalidProtocolBufferException damaged) {
+            throw new IllegalStateException("An entry of actors by key is damaged", damaged);
+        }
     }
 
     /** The timer of a {@link #due} name. */
     static ShardRequest.Fire timerOf(byte[] due) {
         ByteBuffer bytes = ByteBuffer.wrap(due);
-        long millis = bytes.getLong(1);
+        long millis = numberIn(due);
         int keyAt = 1 + Long.BYTES + 1 + Short.BYTES;
         int keyBytes = bytes.getShort(keyAt - Short.BYTES);
         int nameAt = keyAt + keyBytes + 1;
@@ -71,14 +105,12 @@ final class KeyEntries {
                 .toList();
     }
 
-    /** The changes that delete everything of a key. */
-    static Changes removal(EntryStore store, String key) {
-        var changes = new Changes();
+    /** Adds the changes that delete everything of a key. */
+    static void addRemoval(EntryStore store, String key, Changes changes) {
         changes.remove(state(key));
         store.withPrefix(timer(key, ""))
                 .flatMap(timer -> findTimer(store, key, EntryNames.text(parts(key), timer.name())).stream())
                 .forEach(timer -> changes.remove(due(timer)));
         store.withPrefix(parts(key)).forEach(part -> changes.remove(part.name()));
-        return changes;
     }
 }

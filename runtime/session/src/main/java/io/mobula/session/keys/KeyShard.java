@@ -1,5 +1,9 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.error.ValueException;
+import io.mobula.api.error.CaptureException;
+import io.mobula.api.spi.SavedValue;
+import com.google.protobuf.ByteString;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.ShardRequest;
@@ -51,6 +55,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
 
     final ShardRequest.Start start;
     private final KeyQueues queues = new KeyQueues();
+    private final NestedCalls nestedCalls = new NestedCalls(queues);
     private final Set<KeyTurn> unanswered = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean leaving = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -99,15 +104,15 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     }
 
     private void opened(EntryLog log) {
-        StateStorage storage = StateStorage.of(session().runtime());
         var commits = new ShardCommits(log, this::abort);
         var answers =
-                new SavedAnswers(log.store(), storage.isEmbedded() ? storage.program() : "", commits::removeLater);
-        var parts = new OpenShard(commits, answers, new ShardTimers(this, log.store()));
+                new SavedAnswers(log.store(), callers(), commits::removeLater);
+        var parts = new OpenShard(commits, answers, new ShardTimers(this, log.store()), new Outbox(this, commits), new Receipts(this, commits));
         open = parts;
         opening.complete(Optional.of(parts));
         if (ended.get()) parts.close();
         else parts.timers().start();
+        parts.outbox().tend();
     }
 
     @Override
@@ -134,16 +139,14 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
         }
         if (request instanceof ShardRequest.FindWait find) return turn.value(Deadlocks.next(this, find.of()));
         unanswered.add(turn);
-        if (request instanceof ShardRequest.ListKeys page) {
-            // The commit shows that this life still owns the keys.
-            turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
-            if (hasEnded()) turn.answer(repeat());
-        } else if (request instanceof ShardRequest.Inspect(String key)) {
-            turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
-            if (hasEnded()) turn.answer(repeat());
-        } else {
-            enter(turn, call, run);
+        // The commit of a question shows that this life still owns the keys.
+        switch (request) {
+            case ShardRequest.ListKeys page -> turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
+            case ShardRequest.Inspect(String key) -> turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
+            case ShardRequest.Release release -> turn.commit(Receipts.removal(release), turn.value(null));
+            default -> enter(turn, call, run);
         }
+        if (!(request instanceof ShardRequest.InTurn) && hasEnded()) turn.answer(repeat());
         return null;
     }
 
@@ -211,13 +214,6 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
 
     private void leaveLate(HostEvent how) {
         if (ended.get()) return;
-        int nestedCalls = queues.nestedCalls();
-        if (nestedCalls > 0)
-            LOG.warn(
-                    "{} leaves after {} s, although calls from its keys to other keys are still open: {}. Each may be lost or made again",
-                    name(),
-                    MAX_LEAVING.toSeconds(),
-                    nestedCalls);
         tellWhenMade(how);
         abort("a call kept it from moving");
     }
@@ -257,7 +253,10 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     void tidy(long idleSinceNanos) {
         sleep(queues.takeIdleSince(idleSinceNanos));
         OpenShard parts = open;
-        if (parts != null) parts.answers().dropThoseOf(life().isDead());
+        if (parts == null) return;
+        parts.answers().dropThoseOf(life().isDead());
+        parts.receipts().removeExpired();
+        parts.outbox().tend();
     }
 
     void sleepOldest() {
@@ -267,8 +266,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     private void sleep(List<KeyQueues.Slot> slots) {
         for (KeyQueues.Slot slot : slots) {
             Runnable sleep = () -> {
-                // The object knows the level of its open calls, which keeps their order (KEY-6).
-                if (slot.awake == null || !slot.awake.hasOpenCalls()) closeObject(slot);
+                closeObject(slot);
                 pass(slot);
             };
             if (slot.awake != null && slot.awake.isCloseable())
@@ -289,6 +287,32 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
 
     KeyQueues queues() {
         return queues;
+    }
+
+    NestedCalls nestedCalls() {
+        return nestedCalls;
+    }
+
+    StateStorage storage() {
+        return StateStorage.of(session().runtime());
+    }
+
+    /** Names the set of processes in which ids are unique: each embedded program counts its own from one. */
+    String callers() {
+        return storage().isEmbedded() ? storage().program() : "";
+    }
+
+    /** Empty for a value that cannot outlive this process, such as one with a ref. */
+    Optional<ByteString> tryToEncode(Object value) {
+        try {
+            return Optional.of(ByteString.copyFrom(storage().encodeState(value)));
+        } catch (ValueException | CaptureException cannotBeSaved) {
+            return Optional.empty();
+        }
+    }
+
+    Object decode(ByteString saved) {
+        return Objects.requireNonNull(storage().loadState(new SavedValue(saved.toByteArray(), List.of()), session()));
     }
 
     boolean isLeaving() {

@@ -1,5 +1,8 @@
 package io.mobula.session.keys;
 
+import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.HexFormat;
 import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorContext;
@@ -38,11 +41,18 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     /** Set before the turn is shown to other threads. */
     private @Nullable ShardRequest request;
 
+    /** The answer of the body, until it is committed. Only the thread of the turn uses it. */
+    private @Nullable Outcome result;
+
+    /** Whether a receipt has the answer, which then need not be saved again. */
+    private volatile boolean isInReceipt;
+
     private KeyQueues.@Nullable Slot slot;
     private volatile @Nullable BodyRun body;
     private volatile @Nullable RunningTask running;
     private volatile @Nullable AwakeKey awake;
     private volatile @Nullable Outcome outcome;
+    private volatile @Nullable TurnCalls calls;
     private volatile boolean interrupted;
     private volatile boolean deletesKey;
 
@@ -65,12 +75,26 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         return ((ShardRequest.InTurn) Objects.requireNonNull(request)).key();
     }
 
+    /** The calls of programs count like those of tasks, because no key waits for either. */
     int level() {
+        return request instanceof ShardRequest.Once once ? once.level() : ShardActors.TASK_LEVEL;
+    }
+
+    /** Stays the same when the request is repeated in another life. A timer that fires again after a failure is a new request. */
+    String id() {
         return switch (Objects.requireNonNull(request)) {
-            case ShardRequest.Call called -> called.level();
-            case ShardRequest.Delete deletion -> deletion.level();
-            default -> ShardActors.TASK_LEVEL;
+            case ShardRequest.Once once -> once.id();
+            case ShardRequest.Fire timer when !open.timers().hasFailed(timer) -> idOf(shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
+            default -> idOf(shard.callers() + " " + call.owner + " " + call.push.task() + " " + call.push.id());
         };
+    }
+
+    static String idOf(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
+    }
+
+    static boolean isStream(ShardRequest request) {
+        return request instanceof ShardRequest.Once once ? isStream(once.request()) : request instanceof ShardRequest.Call called && called.body() instanceof Bodies.StreamedCall;
     }
 
     void enter(KeyQueues.Slot ofKey) {
@@ -97,56 +121,94 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         var task = RunningTask.ofCall(call, this, runtime, shard.node(), run);
         running = task;
         var changes = new Changes();
-        Outcome result = null;
         Runnable applied = () -> {};
+        boolean mayRunAgain = false;
         try {
-            result = task.in(this::perform);
-            if (deletesKey) changes = KeyEntries.removal(open.store(), key());
-            else if (awake != null) applied = awake.addChanges(changes);
+            applied = request instanceof ShardRequest.Once once ? runOnce(task, once, changes) : runAndSave(task, Objects.requireNonNull(request), changes).applied;
         } catch (Throwable notSaved) {
             changes = new Changes();
             discard(result);
             result = failed(notSaved);
+            mayRunAgain = request instanceof ShardRequest.Once;
             sleep();
         }
         if (deletesKey) sleep();
-        commit(changes, result);
+        // A request that may run again needs the receipts of its calls, which the outbox would release.
+        Runnable callsApplied = calls == null || mayRunAgain ? () -> {} : open.outbox().addChanges(calls().sent(), changes);
+        commit(changes, Objects.requireNonNull(result));
         applied.run();
+        callsApplied.run();
     }
 
+    /** @param applied must run when the store has the changes */
+    private record Ran(Receipts.Result end, Runnable applied) {}
+
     /** An exception means that the key's object must not be saved. */
-    private Outcome perform() throws Exception {
-        return switch (Objects.requireNonNull(request)) {
-            case ShardRequest.Call called -> invoke(called.body());
-            case ShardRequest.Fire timer -> fire(timer);
-            default -> {
-                deletesKey = true;
-                yield value(null);
-            }
-        };
+    private Ran runAndSave(RunningTask task, ShardRequest asked, Changes changes) throws Throwable {
+        Receipts.Result end = task.in(() -> setResult(perform(asked)));
+        if (deletesKey) KeyEntries.addRemoval(open.store(), key(), changes);
+        return new Ran(end, deletesKey || awake == null ? () -> {} : awake.addChanges(changes));
+    }
+
+    private Runnable runOnce(RunningTask task, ShardRequest.Once once, Changes changes) throws Throwable {
+        String values = open.receipts().hashOfValues(once.request());
+        Optional<Receipts.Result> earlier = open.receipts().find(once, values);
+        if (earlier.isPresent()) {
+            var _ = task.in(() -> setResult(earlier.get()));
+            isInReceipt = true;
+            return () -> {};
+        }
+        Ran ran = runAndSave(task, once.request(), changes);
+        boolean hasEffects = !changes.isEmpty() || calls != null;
+        // A large value is cheaper to read again than to save.
+        boolean isKept = !isStream(once) && (hasEffects || !(result instanceof Outcome.Stored));
+        isInReceipt = open.receipts().add(once, values, Optional.of(ran.end).filter(_ -> isKept), hasEffects, changes);
+        return ran.applied;
+    }
+
+    /** Returns the end as the caller gets it: a value that cannot travel becomes an exception. */
+    private Receipts.Result setResult(Receipts.Result end) {
+        Throwable thrown = end.thrown();
+        if (thrown != null) {
+            result = failed(thrown);
+            return end;
+        }
+        try {
+            result = value(end.value());
+            return end;
+        } catch (RuntimeException notSent) {
+            if (Objects.requireNonNull(body).isInterrupted()) throw notSent;
+            return setResult(new Receipts.Result(null, notSent));
+        }
+    }
+
+    private Receipts.Result perform(ShardRequest asked) throws Exception {
+        if (asked instanceof ShardRequest.Call called) return invoke(called.body());
+        if (asked instanceof ShardRequest.Fire timer) fire(timer);
+        else deletesKey = true;
+        return Receipts.Result.NONE;
     }
 
     /** After an exception nothing is saved, so the timer stays set and fires again (KEY-5). */
-    private Outcome fire(ShardRequest.Fire timer) throws Exception {
-        if (!KeyEntries.findTimer(open.store(), key(), timer.timer()).equals(Optional.of(timer))) return value(null);
+    private void fire(ShardRequest.Fire timer) throws Exception {
+        if (!KeyEntries.findTimer(open.store(), key(), timer.timer()).equals(Optional.of(timer))) return;
         // A timer that the factory sets under this name is the one that fires now.
         wake().setTimer(timer.timer(), OptionalLong.empty());
         ((TimerListener) wake().object()).onTimer(timer.timer());
-        return value(null);
     }
 
     @SuppressWarnings("unchecked") // a wrong class fails in the body
-    private Outcome invoke(Serializable function) throws Exception {
+    private Receipts.Result invoke(Serializable function) throws Exception {
         Object object = wake().object();
         try {
             if (function instanceof ActorCall<?, ?> withResult)
-                return value(((ActorCall<Object, ?>) withResult).on(object));
+                return new Receipts.Result(((ActorCall<Object, ?>) withResult).on(object), null);
             ((ActorAction<Object>) function).on(object);
-            return value(null);
+            return Receipts.Result.NONE;
         } catch (Throwable thrown) {
             // An interrupt can stop the body at any wait, so its changes may be half done.
             if (Objects.requireNonNull(body).isInterrupted()) throw thrown;
-            return failed(thrown);
+            return new Receipts.Result(null, thrown);
         }
     }
 
@@ -180,17 +242,15 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     }
 
     /** Answers when these changes and all earlier ones are saved. */
-    void commit(Changes changes, Outcome result) {
-        outcome = result;
-        if (result instanceof Outcome.Failed(Failure.MayHaveRun lost)) shard.abort(lost.why());
+    void commit(Changes changes, Outcome answer) {
+        outcome = answer;
+        if (answer instanceof Outcome.Failed(Failure.MayHaveRun lost)) shard.abort(lost.why());
         if (shard.hasEnded() || answered.get()) {
-            discard(result);
+            discard(answer);
             return;
         }
-        if (request instanceof ShardRequest.InTurn) {
-            boolean isStream = request instanceof ShardRequest.Call c && c.body() instanceof Bodies.StreamedCall;
-            open.answers().add(call, result, !isStream || result instanceof Outcome.Failed, changes);
-        }
+        if (request instanceof ShardRequest.InTurn && !isInReceipt)
+            open.answers().add(call, answer, !isStream(request) || answer instanceof Outcome.Failed, changes);
         open.commits().add(changes, this);
     }
 
@@ -234,8 +294,10 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         deletesKey = true;
     }
 
-    NestedCalls nestedCalls() {
-        return Objects.requireNonNull(awake).nestedCalls();
+    synchronized TurnCalls calls() {
+        TurnCalls known = calls;
+        if (known == null) calls = known = new TurnCalls(this, shard, open.outbox());
+        return known;
     }
 
     /** Whether this is the call that another key waits for. */
@@ -245,11 +307,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
 
     /** The call to another key for which this one waits now. */
     Optional<ShardRequest.Wait> awaited() {
-        RunningTask task = running;
-        AwakeKey key = awake;
-        return task == null || key == null
-                ? Optional.empty()
-                : task.awaited().flatMap(cell -> key.nestedCalls().find(cell));
+        return Optional.ofNullable(running).flatMap(RunningTask::awaited).flatMap(shard.nestedCalls()::find);
     }
 
     @Override

@@ -2,55 +2,57 @@ package io.mobula.session.keys;
 
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.process.Cell;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-
-/** The open calls of one key to other keys. Thread safety: any thread. */
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import io.mobula.session.CellRef;
+import org.jspecify.annotations.Nullable;
+import io.mobula.entries.proto.OutboxCallProto;
+/** The open calls from the keys of a shard to other keys. Thread safety: any thread. */
 final class NestedCalls {
-    private final Map<Cell, ShardRequest.Wait> open = new HashMap<>(2);
+    private record Level(int number, int calls) {}
+
+    private final Map<String, Level> levels = new ConcurrentHashMap<>();
+    private final Map<Cell, ShardRequest.Wait> sent = new ConcurrentHashMap<>();
     private final KeyQueues queues;
-    private int level;
 
     NestedCalls(KeyQueues queues) {
         this.queues = queues;
     }
 
     /**
-     * The level for the next call: one deeper than the running call, so that it never waits behind calls that wait for it.
-     * While calls are open their level stays, because only calls of one level keep their order (KEY-6). A leaving shard
-     * admits the level until {@link #release}.
+     * Sends a call one level deeper than the running one, so that it never waits behind calls that wait for it. While a key
+     * has open calls their level stays, because only calls of one level keep their order (KEY-6).
+     *
+     * @param submit gets the level
      */
-    synchronized int reserveLevel(int ofRunningCall) {
-        if (open.isEmpty()) level = ShardActors.levelBelow(ofRunningCall);
+    <R extends @Nullable Object> CellRef<R> send(OutboxCallProto call, int runningLevel, IntFunction<CellRef<R>> submit) {
+        var first = new Level(ShardActors.levelBelow(runningLevel), 1);
+        int level = levels.merge(call.getFromKey(), first, (open, _) -> new Level(open.number, open.calls + 1)).number;
         queues.nestedCallOpened(level);
-        return level;
-    }
-
-    void release(int reserved) {
-        queues.nestedCallEnded(reserved);
-    }
-
-    void opened(Cell call, int ofCall, GroupName group, String key) {
-        queues.nestedCallOpened(ofCall);
-        synchronized (this) {
-            open.put(
-                    call,
-                    new ShardRequest.Wait(group.namespace(), group.name(), key, call.owner.toString(), call.number));
+        CellRef<R> ref;
+        try {
+            ref = submit.apply(level);
+        } catch (RuntimeException | Error notSent) {
+            ended(call.getFromKey(), level);
+            throw notSent;
         }
-        call.onEnd(_ -> {
-            synchronized (this) {
-                open.remove(call);
-            }
-            queues.nestedCallEnded(ofCall);
+        Cell cell = ref.cell;
+        sent.put(cell, new ShardRequest.Wait(call.getNamespace(), call.getName(), call.getKey(), cell.owner.toString(), cell.number));
+        cell.onEnd(_ -> {
+            sent.remove(cell);
+            ended(call.getFromKey(), level);
         });
+        return ref;
     }
 
-    synchronized boolean isEmpty() {
-        return open.isEmpty();
+    private void ended(String key, int level) {
+        levels.computeIfPresent(key, (_, open) -> open.calls == 1 ? null : new Level(level, open.calls - 1));
+        queues.nestedCallEnded(level);
     }
 
-    synchronized Optional<ShardRequest.Wait> find(Cell call) {
-        return Optional.ofNullable(open.get(call));
+    Optional<ShardRequest.Wait> find(Cell call) {
+        return Optional.ofNullable(sent.get(call));
     }
 }

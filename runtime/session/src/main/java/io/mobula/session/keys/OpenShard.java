@@ -3,7 +3,7 @@ package io.mobula.session.keys;
 import io.mobula.entries.EntryStore;
 
 /** The parts of a shard that exist once it owns its entries. */
-record OpenShard(ShardCommits commits, SavedAnswers answers, ShardTimers timers) {
+record OpenShard(ShardCommits commits, SavedAnswers answers, ShardTimers timers, Outbox outbox, Receipts receipts) {
     EntryStore store() {
         return commits.store();
     }

@@ -18,12 +18,17 @@ final class Questions {
 
     static <R extends @Nullable Object> CellRef<R> send(
             MobulaSession from, ActorRoute route, int lane, ShardRequest request) {
-        Body body = Body.of(new ShardRequest.Envelope(request));
-        return route.submit(new ActorRoute.Call(from, lane, body, nameOf(request), Long.MAX_VALUE));
+        return route.submit(call(from, lane, request, Long.MAX_VALUE));
+    }
+
+    static ActorRoute.Call call(MobulaSession from, int lane, ShardRequest request, long timeoutNanos) {
+        return new ActorRoute.Call(from, lane, Body.of(new ShardRequest.Envelope(request)), nameOf(request), timeoutNanos);
     }
 
     private static Body nameOf(ShardRequest request) {
         return switch (request) {
+            case ShardRequest.Once once -> nameOf(once.request());
+            case ShardRequest.Call call -> Body.of(call.body());
             case ShardRequest.Fire _ -> Names.TIMER;
             case ShardRequest.Delete _ -> Names.DELETION;
             default -> Names.QUESTION;

@@ -117,7 +117,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
                                 definition,
                                 shard,
                                 ShardActors.PROGRAM_LEVEL,
-                                new ShardRequest.Delete(key, ShardActors.PROGRAM_LEVEL))
+                                new ShardRequest.Delete(key))
                         .get();
                 return true;
             }

@@ -47,9 +47,7 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public <R extends @Nullable Object> CellRef<R> call(Target target, Serializable body) {
-        try (var call = new OutgoingCall(target)) {
-            return call.submit(new ShardRequest.Call(target.key(), call.level, body), Body.of(body));
-        }
+        return submit(target, new ShardRequest.Call(target.key(), body), Body.of(body));
     }
 
     @Override
@@ -59,19 +57,14 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public <T> ObjectStream<T> stream(Target target, ActorStream<?, T> body) {
-        try (var call = new OutgoingCall(target)) {
-            var request = new ShardRequest.Call(
-                    target.key(), call.level, new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
-            return call.route.stream(call.of(request, Body.of(body)), call::opened);
-        }
+        var request = new ShardRequest.Call(target.key(), new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
+        return ActorRoute.stream(session(target.group()), submit -> submit(target, request, Body.of(body), submit));
     }
 
     @Override
     public ObjectRef<Void> delete(Target target) {
         ActorCall<KeyHandle<?>, ?> named = KeyHandle::delete;
-        try (var call = new OutgoingCall(target)) {
-            return call.submit(new ShardRequest.Delete(target.key(), call.level), Body.of(named));
-        }
+        return submit(target, new ShardRequest.Delete(target.key()), Body.of(named));
     }
 
     @Override
@@ -97,49 +90,23 @@ public final class RuntimeKeys implements KeyService {
         throw new IllegalArgumentException(given + " is not a session of this runtime");
     }
 
+    private static <R extends @Nullable Object> CellRef<R> submit(Target target, ShardRequest.InTurn request, Body named) {
+        return submit(target, request, named, ActorRoute::<R>submit);
+    }
+
     /** Sends one request to a key, at the level of the calling thread. */
-    private static final class OutgoingCall implements AutoCloseable {
-        final Target target;
-        final MobulaSession session;
-        final GroupName group;
-        final ActorRoute route;
-        final @Nullable NestedCalls nested;
-        final int level;
-
-        OutgoingCall(Target target) {
-            this.target = target;
-            this.session = session(target.group());
-            this.group = new GroupName(session.namespace(), target.group().name());
-            KeyClient client = KeyClient.of(session, group);
-            client.checkIsA(target.group().type());
-            this.route = client.route(target.key());
-            RunningTask running = RunningTask.current();
-            if (running != null && running.actor() instanceof KeyTurn turn) {
-                this.nested = turn.nestedCalls();
-                this.level = nested.reserveLevel(turn.level());
-            } else {
-                this.nested = null;
-                this.level = running == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL;
-            }
-        }
-
-        ActorRoute.Call of(ShardRequest request, Body named) {
-            return new ActorRoute.Call(
-                    session, level, Body.of(new ShardRequest.Envelope(request)), named, target.timeoutNanos());
-        }
-
-        <R extends @Nullable Object> CellRef<R> submit(ShardRequest request, Body named) {
-            return opened(route.submit(of(request, named)));
-        }
-
-        <R extends @Nullable Object> CellRef<R> opened(CellRef<R> call) {
-            if (nested != null) nested.opened(call.cell, level, group, target.key());
-            return call;
-        }
-
-        @Override
-        public void close() {
-            if (nested != null) nested.release(level);
-        }
+    private static <R extends @Nullable Object> CellRef<R> submit(Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
+        MobulaSession session = session(target.group());
+        var group = new GroupName(session.namespace(), target.group().name());
+        KeyClient client = KeyClient.of(session, group);
+        client.checkIsA(target.group().type());
+        ActorRoute route = client.route(target.key());
+        RunningTask running = RunningTask.current();
+        KeyTurn turn = running != null && running.actor() instanceof KeyTurn own ? own : null;
+        // An interrupt may come after the turn's changes have entered a commit, and must not take its calls back then.
+        MobulaSession from = turn == null || KeyTurn.isStream(request) ? session : session.outlivingItsBody();
+        TurnCalls.Sender<R> sender = (sent, level) -> how.submit(route, new ActorRoute.Call(from, level, Body.of(new ShardRequest.Envelope(sent)), named, target.timeoutNanos()));
+        if (turn != null) return turn.calls().send(group, request, named, target.timeoutNanos(), sender);
+        return sender.submit(request, running == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL);
     }
 }

@@ -44,7 +44,7 @@ final class SavedAnswers {
     private final Map<HostedTask, byte[]> given = new ConcurrentHashMap<>();
 
     /**
-     * @param callers names the set of processes in which ids are unique: each embedded program counts its own from one
+     * @param callers see {@link KeyShard#callers}
      * @param remove removes an entry with the next commit
      */
     SavedAnswers(EntryStore store, String callers, Consumer<byte[]> remove) {

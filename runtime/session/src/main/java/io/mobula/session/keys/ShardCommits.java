@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import java.util.concurrent.CompletableFuture;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryLog;
@@ -53,6 +54,23 @@ final class ShardCommits {
             writing = true;
         }
         Threads.virtual("mobula-key-commits").start(this::writeAll);
+    }
+
+    /** Completes when the changes are saved. It may never complete after {@link #close}. */
+    CompletableFuture<Void> add(Changes changes) {
+        var saved = new CompletableFuture<Void>();
+        add(changes, new Held() {
+            @Override
+            public void saved() {
+                saved.complete(null);
+            }
+
+            @Override
+            public void refused(RuntimeException cause) {
+                saved.completeExceptionally(cause);
+            }
+        });
+        return saved;
     }
 
     /** Removes an entry with the next commit, without causing one. */

@@ -125,6 +125,10 @@ final class ShardTimers {
                 .after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> sendAgain(timer));
     }
 
+    synchronized boolean hasFailed(ShardRequest.Fire timer) {
+        return failed.contains(timer);
+    }
+
     private synchronized void sendAgain(ShardRequest.Fire timer) {
         if (!closed) Threads.virtual("mobula-key-timers").start(() -> send(timer));
     }

@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.entries.Changes;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.entries.EntryLog;
@@ -48,7 +49,9 @@ record StoredShard(StateStorage storage, Definition definition, int index) {
         if (token.isEmpty()) return false;
         EntryLog log = log(new Transaction.Expect(stream, token.getAsLong()));
         try (EntryStore store = log.store()) {
-            log.apply(KeyEntries.removal(store, key));
+            var changes = new Changes();
+            KeyEntries.addRemoval(store, key, changes);
+            log.apply(changes);
             return log.beginCommit().getAsBoolean();
         }
     }

@@ -5,9 +5,10 @@
  *
  * <p>A caller has a {@code KeyClient} with a route to each shard. A process that runs shards has a {@code ShardHost} for
  * each version of a definition. A {@code KeyShard} passes each call through {@code KeyQueues} to a {@code KeyTurn}, and its
- * changes to {@code ShardCommits}.
+ * changes to {@code ShardCommits}. A call to another key passes {@code TurnCalls} and the {@code Outbox}, and
+ * leaves an entry in the {@code Receipts} of the called shard.
  *
- * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-8 in
+ * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-10 in
  * {@code docs/protocols.md}.
  */
 @NullMarked

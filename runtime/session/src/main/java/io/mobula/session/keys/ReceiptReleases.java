@@ -1,0 +1,90 @@
+package io.mobula.session.keys;
+
+import io.mobula.entries.Changes;
+import io.mobula.session.ActorRoute;
+import java.util.ArrayList;
+import io.mobula.entries.Entry;
+import io.mobula.api.error.ActorDiedException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HashMap;
+import io.mobula.session.state.EntryNames;
+import java.util.concurrent.TimeUnit;
+import io.mobula.api.spi.ShardRequest;
+import java.util.List;
+import io.mobula.entries.proto.OutboxCallProto;
+/**
+ * Tells other shards which calls of this one will never be sent again, so that they can remove their {@link Receipts}.
+ *
+ * <p>Thread safety: any thread, but one at a time may send.
+ */
+final class ReceiptReleases {
+    /** A copy of a call from an earlier life may still be on its way. */
+    private static final long DELAY_MILLIS = 30_000;
+
+    private static final int MAX_CALLS_AT_ONCE = 1_024;
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+
+    private final KeyShard shard;
+    private final ShardCommits commits;
+
+    /** All entries before this name were removed. */
+    private volatile byte[] from = KeyEntries.ENDED_CALLS;
+
+    /** No entry is due before this time. */
+    private volatile long nextMillis;
+
+    ReceiptReleases(KeyShard shard, ShardCommits commits) {
+        this.shard = shard;
+        this.commits = commits;
+    }
+
+    /** Adds a call that cannot be repeated once these changes are saved. */
+    void add(OutboxCallProto call, Changes changes) {
+        byte[] name = KeyEntries.endedCall(System.currentTimeMillis() + DELAY_MILLIS, call.getId());
+        changes.put(name, call.toBuilder().clearRequest().build().toByteArray());
+    }
+
+    boolean isDue() {
+        return System.currentTimeMillis() >= nextMillis;
+    }
+
+    /** Blocks. After a failure, the rest is sent next time. */
+    void sendDue() {
+        long nowMillis = System.currentTimeMillis();
+        while (true) {
+            List<Entry> due = commits.store()
+                    .withPrefix(KeyEntries.ENDED_CALLS, from)
+                    .takeWhile(entry -> KeyEntries.numberIn(entry.name()) <= nowMillis)
+                    .limit(MAX_CALLS_AT_ONCE)
+                    .toList();
+            if (due.isEmpty()) break;
+            // The store also shows changes that are not saved, and never will be if another life has taken over.
+            commits.add(new Changes()).orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS).join();
+            send(due);
+            due.forEach(entry -> commits.removeLater(entry.name()));
+            from = EntryNames.after(due.getLast().name());
+        }
+        nextMillis = nowMillis + DELAY_MILLIS / 3;
+    }
+
+    /** A release that fails is not repeated, so that keys without a node hold up no others. Their receipts expire. */
+    private void send(List<Entry> due) {
+        var ids = new HashMap<ActorRoute, List<String>>();
+        var undefined = new HashSet<GroupName>();
+        for (Entry entry : due) {
+            OutboxCallProto call = Outbox.parse(entry.value());
+            GroupName group = Outbox.groupOf(call);
+            if (undefined.contains(group)) continue;
+            try {
+                ActorRoute route = KeyClient.of(shard.session(), group).route(call.getKey());
+                ids.computeIfAbsent(route, _ -> new ArrayList<>()).add(call.getId());
+            } catch (ActorDiedException noCode) {
+                undefined.add(group);
+            }
+        }
+        ids.forEach((route, released) -> {
+            var _ = route.submit(Questions.call(shard.session(), ShardActors.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));
+        });
+    }
+}

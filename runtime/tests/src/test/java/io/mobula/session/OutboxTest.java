@@ -1,0 +1,64 @@
+package io.mobula.session;
+
+import org.junit.jupiter.api.io.TempDir;
+import io.mobula.api.Mobula;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.BeforeEach;
+import io.mobula.api.KeyHandle;
+import io.mobula.api.ConnectOptions;
+import java.util.List;
+import java.nio.file.Path;
+import static io.mobula.session.NestedKeysContract.read;
+import io.mobula.session.NestedKeysContract.Numbers;
+
+/** Calls between keys that are still open when an embedded program ends. */
+@Timeout(120)
+class OutboxTest {
+    @TempDir
+    private Path folder;
+
+    private Mobula program() {
+        return Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+    }
+
+    @BeforeEach
+    void endAProgramWithOpenCalls() throws InterruptedException {
+        Gate gate = Gate.in(folder);
+        try (Mobula mobula = program()) {
+            KeyHandle<Numbers> receiver = Numbers.define(mobula, "receivers").of("ada");
+            Numbers.define(mobula, "senders").of("bob").run(_ -> {
+                var number = new int[1];
+                while (++number[0] <= 3)
+                    receiver.send(n -> {
+                        n.add(number[0]);
+                        if (number[0] == 2) gate.pass("waiting");
+                    });
+            }).get();
+            gate.until("waiting");
+        }
+        gate.open();
+    }
+
+    @Test
+    void theNextProgramSendsThemWithoutBeingAsked() {
+        try (Mobula mobula = program()) {
+            Numbers.define(mobula, "senders");
+            KeyHandle<Numbers> receiver = Numbers.define(mobula, "receivers").of("ada");
+
+            ContractBase.until("the calls arrive", () -> read(receiver).size() >= 3);
+            assertEquals(List.of(1, 2, 3), read(receiver));
+        }
+    }
+
+    @Test
+    void aNewCallOfTheSenderDoesNotOvertakeThem() {
+        try (Mobula mobula = program()) {
+            KeyHandle<Numbers> sender = Numbers.define(mobula, "senders").of("bob");
+            KeyHandle<Numbers> receiver = Numbers.define(mobula, "receivers").of("ada");
+
+            assertEquals(List.of(1, 2, 3), sender.call(_ -> read(receiver)).get());
+        }
+    }
+}
