@@ -81,8 +81,8 @@ abstract class JobRunStorage implements StateStorage {
     }
 
     @Override
-    public final byte[] encodeState(Object state) {
-        return sealed.saveInline(values.encodeState(state, fieldLists::write));
+    public final byte[] encodeState(Object state, Map<Object, String> mapValues) {
+        return sealed.saveInline(values.encodeState(state, mapValues, fieldLists::write));
     }
 
     @Override

@@ -161,6 +161,7 @@ final class ActorInstance implements RunningTask.Actor {
 
     private Snapshots restored(Restorable<?> actor, SnapshotStorage storage, RunningTask running)
             throws InterruptedException {
+        maps().ifPresent(all -> all.takeTypesFrom(actor));
         var kept = new Snapshots(this, actor, running.runtime(), storage);
         Restoration last = restoration;
         if (last == null) return kept;

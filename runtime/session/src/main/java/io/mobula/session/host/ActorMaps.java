@@ -32,6 +32,10 @@ final class ActorMaps {
         return maps.named(name);
     }
 
+    void takeTypesFrom(Object actor) {
+        maps.takeTypesFrom(actor);
+    }
+
     /** Call it only while no call of the actor runs. It may write a file. */
     Image image(Object actor) {
         var changes = new Changes();

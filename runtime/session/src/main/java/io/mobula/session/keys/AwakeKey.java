@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.ActorHandle;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
 import io.mobula.api.error.CodeException;
@@ -54,12 +55,36 @@ final class AwakeKey {
         if (!(made instanceof Restorable<?> restorable))
             throw new IllegalStateException("The factory returned " + made + " for " + shard.describe(key));
         object = restorable;
+        if (maps != null) maps.takeTypesFrom(restorable);
         byte[] state = open.store().get(KeyEntries.state(key));
         saved = state;
-        if (state != null) ((Restorable<Object>) restorable).restore(load(state));
+        if (state == null) return;
+        ((Restorable<Object>) restorable).restore(load(state));
+        // Other bytes alone are no change: another version may have stored the state, with fields that a write would
+        // drop. The state is loaded again, because restore may have changed the first copy.
+        Object snapshot = snapshot();
+        byte[] restored = encode(snapshot);
+        if (!Arrays.equals(restored, state) && digest(snapshot).equals(digest(load(state)))) saved = restored;
     }
 
-    private Object load(byte[] state) throws NoSuchMethodException {
+    private Object snapshot() {
+        return Objects.requireNonNull(object().snapshot(), "snapshot() returned null");
+    }
+
+    private byte[] encode(Object snapshot) {
+        return maps == null
+                ? storage().encodeState(snapshot)
+                : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot, maps().usedValues()));
+    }
+
+    private String digest(Object state) {
+        ClassLoader classes = object().getClass().getClassLoader();
+        return storage()
+                .digest(state, classes, part -> part instanceof ActorHandle<?> actor ? actor.id() : part)
+                .sha256();
+    }
+
+    private Object load(byte[] state) {
         try {
             Object loaded =
                     Objects.requireNonNull(storage().loadState(new SavedValue(state, List.of()), shard.session()));
@@ -94,10 +119,7 @@ final class AwakeKey {
      * result. After a failure, call {@link #close}.
      */
     synchronized Runnable addChanges(Changes changes) {
-        Object snapshot = Objects.requireNonNull(object().snapshot(), "snapshot() returned null");
-        byte[] state = maps == null
-                ? storage().encodeState(snapshot)
-                : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot));
+        byte[] state = encode(snapshot());
         if (!Arrays.equals(state, saved)) {
             changes.put(KeyEntries.state(key), state);
             saved = state;

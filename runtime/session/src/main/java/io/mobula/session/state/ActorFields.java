@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the values that an actor keeps in its own fields. */
 final class ActorFields {
@@ -23,10 +24,10 @@ final class ActorFields {
     private ActorFields() {}
 
     @SuppressWarnings("ReferenceEquality") // only the object itself can change the map
-    static boolean hold(Object actor, Object value) {
+    static Optional<Field> holding(Object actor, Object value) {
         try {
-            for (Field field : FIELDS.get(actor.getClass())) if (field.get(actor) == value) return true;
-            return false;
+            for (Field field : FIELDS.get(actor.getClass())) if (field.get(actor) == value) return Optional.of(field);
+            return Optional.empty();
         } catch (IllegalAccessException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -7,11 +7,14 @@ import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
+import io.mobula.wire.value.ItemTypes;
 import java.io.Serializable;
+import java.lang.reflect.Field;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,11 +47,20 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
         @Nullable
         V value;
 
-        /** The value in the store; null if it has none. */
+        /** An encoding of the value in the store; null if the store has none. */
         byte @Nullable [] saved;
+
+        /** The object that was decoded from the store, until the next save. */
+        @Nullable
+        V loaded;
 
         /** The calls that may still change the value. */
         final List<RunningTask> calls = new ArrayList<>(1);
+
+        void savedAs(byte @Nullable [] bytes) {
+            saved = bytes;
+            loaded = null;
+        }
     }
 
     private final String name;
@@ -57,6 +69,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     private final transient MobulaSession session;
     private final transient StateStorage storage;
     private final transient TreeMap<byte[], Used<V>> used = new TreeMap<>(io.mobula.entries.Entry.ORDER);
+    private transient Optional<Field> field = Optional.empty();
     private long size;
     private long savedSize;
     private boolean closed;
@@ -169,15 +182,44 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
         return before;
     }
 
-    @SuppressWarnings("unchecked") // the actor knows the type of its values
     private Used<V> find(byte[] entry) {
         Used<V> known = used.get(entry);
         if (known != null) return known;
         var read = new Used<V>();
         byte[] saved = store.get(entry);
         read.saved = saved;
-        if (saved != null) read.value = (V) storage.loadState(new SavedValue(saved, List.of()), session);
+        if (saved != null) read.value = read.loaded = load(saved);
         return read;
+    }
+
+    @SuppressWarnings("unchecked") // checked if a field declares the type
+    private V load(byte[] saved) {
+        Object value = Objects.requireNonNull(storage.loadState(new SavedValue(saved, List.of()), session));
+        field.ifPresent(declared -> ItemTypes.checkMapValue(declared, value));
+        return (V) value;
+    }
+
+    /** Loads the used values again to check them, because the factory may have added items of the new type. */
+    synchronized void takeTypeFrom(Object actor) {
+        field = ActorFields.holding(actor, this);
+        for (Used<V> each : used.values())
+            if (each.saved != null) {
+                var _ = load(each.saved);
+            }
+    }
+
+    synchronized void addUsedValues(IdentityHashMap<Object, String> values) {
+        for (Used<V> each : used.values())
+            if (each.value != null && !isConstant(each.value)) values.put(each.value, name);
+    }
+
+    /** Other bytes alone are no change: another version may have stored the value, with fields that a write would drop. */
+    @SuppressWarnings("ReferenceEquality") // whether a put has replaced the value
+    private boolean hasChanged(Used<V> each, byte[] bytes) {
+        if (Arrays.equals(bytes, each.saved)) return false;
+        return each.saved == null
+                || each.value != each.loaded
+                || !Arrays.equals(bytes, storage.encodeState(load(each.saved)));
     }
 
     private void keep(byte[] entry, Used<V> value) {
@@ -195,9 +237,11 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
             V value = each.value;
             byte[] bytes = value == null ? null : storage.encodeState(value);
             if (bytes == null && each.saved != null) changes.remove(entry);
-            if (bytes != null && !Arrays.equals(bytes, each.saved)) changes.put(entry, bytes);
-            boolean isInField = value != null && !isConstant(value) && ActorFields.hold(actor, value);
-            encoded.add(isInField ? () -> each.saved = bytes : () -> applied(entry, each, value, bytes));
+            if (bytes != null && hasChanged(each, bytes)) changes.put(entry, bytes);
+            boolean isInField = value != null
+                    && !isConstant(value)
+                    && ActorFields.holding(actor, value).isPresent();
+            encoded.add(isInField ? () -> each.savedAs(bytes) : () -> applied(entry, each, value, bytes));
         });
         long newSize = size;
         byte[] sizeName = EntryNames.leaf(branch, SIZE, "");
@@ -213,7 +257,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
 
     @SuppressWarnings("ReferenceEquality") // another thread of the actor may have put a value since
     private void applied(byte[] entry, Used<V> each, @Nullable V value, byte @Nullable [] bytes) {
-        each.saved = bytes;
+        each.savedAs(bytes);
         if (each.value == value && each.calls.isEmpty()) used.remove(entry);
     }
 

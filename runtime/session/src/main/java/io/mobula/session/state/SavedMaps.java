@@ -5,6 +5,7 @@ import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -34,6 +35,15 @@ public final class SavedMaps {
     }
 
     /**
+     * Call it when the factory has made the actor. The actor's fields declare the types of the maps' values.
+     *
+     * <p>Failure: {@code CodeException} if the factory has read a value of another type.
+     */
+    public synchronized void takeTypesFrom(Object actor) {
+        maps.values().forEach(map -> map.takeTypeFrom(actor));
+    }
+
+    /**
      * Adds the changes since the last call, which the caller must apply to the store before it runs the result (MAP-1).
      *
      * <p>Failure: {@code ValueException} if a value cannot be saved. The maps then still have their changes.
@@ -43,6 +53,13 @@ public final class SavedMaps {
                 .map(map -> map.addChanges(actor, changes))
                 .toList();
         return () -> applied.forEach(Runnable::run);
+    }
+
+    /** The values that belong to the maps now, by identity, each with the name of its map. */
+    public synchronized IdentityHashMap<Object, String> usedValues() {
+        var values = new IdentityHashMap<Object, String>(4);
+        maps.values().forEach(map -> map.addUsedValues(values));
+        return values;
     }
 
     /** Runs the encoding of a snapshot. It fails at a saved map, of which {@code restore} would get only a copy. */

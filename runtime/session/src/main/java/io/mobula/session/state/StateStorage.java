@@ -5,6 +5,7 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.durable.DurableValues;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The further services that the runtime's {@link RunStorage} has for the state of actors. Thread safety: any thread. */
@@ -23,7 +24,12 @@ public interface StateStorage extends RunStorage {
      * <p>Failure: {@code ValueException} if the value cannot travel, or contains refs or handles of actors that are not
      * detached.
      */
-    byte[] encodeState(Object state);
+    default byte[] encodeState(Object state) {
+        return encodeState(state, Map.of());
+    }
+
+    /** Also fails if the state contains one of these {@link SavedMaps#usedValues}, unless that value is immutable. */
+    byte[] encodeState(Object state, Map<Object, String> mapValues);
 
     /** Decodes with the classes of the job's actors. Sessions within the value become this one. */
     @Nullable

@@ -151,8 +151,20 @@ final class RefPorts {
      * are handles to actors that are not detached.
      */
     static final class ActorState extends Exporting {
+        private final Map<Object, String> savedMapValues;
+
         ActorState(JobRuntime runtime) {
+            this(runtime, Map.of());
+        }
+
+        ActorState(JobRuntime runtime, Map<Object, String> savedMapValues) {
             super(runtime);
+            this.savedMapValues = savedMapValues;
+        }
+
+        @Override
+        public Map<Object, String> savedMapValues() {
+            return savedMapValues;
         }
 
         @Override

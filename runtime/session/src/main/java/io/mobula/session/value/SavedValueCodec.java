@@ -123,8 +123,8 @@ public final class SavedValueCodec {
     }
 
     /** Encodes the state of an actor, whatever its size, as the bytes of a saved value without files. */
-    public byte[] encodeState(Object state, Consumer<FieldList> classes) {
-        Layout layout = codec(actorClasses()).layOut(state, new RefPorts.ActorState(runtime));
+    public byte[] encodeState(Object state, Map<Object, String> mapValues, Consumer<FieldList> classes) {
+        Layout layout = codec(actorClasses()).layOut(state, new RefPorts.ActorState(runtime, mapValues));
         layout.forEachFieldList(classes);
         return layout.encoded().bytes();
     }

@@ -4,13 +4,16 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.PlacementGroup;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.code.ReachedSnippets;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.RefKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,7 @@ final class Encoder {
     private final ProgramForms forms;
     private final boolean keepsIdentity;
     private final RefsPort port;
+    private final Map<Object, String> mapValues;
     private int depth;
 
     /** Collects the snippets that the value uses; null unless the program runs in jshell. */
@@ -51,6 +55,7 @@ final class Encoder {
         this.forms = forms;
         this.keepsIdentity = forms.keepsIdentity();
         this.port = port;
+        this.mapValues = port.savedMapValues();
         sink.u8(Tag.VERSION);
     }
 
@@ -82,6 +87,7 @@ final class Encoder {
             sink.u8(tag);
             return true;
         }
+        if (!mapValues.isEmpty()) checkNotInSavedMap(value);
         if (objects == null) objects = new IdentityNumbers();
         int number = objects.numberOrAdd(value);
         if (number < 0) {
@@ -92,6 +98,16 @@ final class Encoder {
         sink.u8(Tag.BACK);
         sink.count(number);
         return false;
+    }
+
+    /** A value that needs no copy cannot change, so it may be in both places. */
+    private void checkNotInSavedMap(Object value) {
+        String map = mapValues.get(value);
+        if (map != null && new Copier(forms).copy(value) != value)
+            throw Unshippable.of(
+                    "the snapshot contains a value of the saved map '%s', and later changes to it would not reach the map"
+                            .formatted(PrintableText.of(map)),
+                    "Keep the value's key instead, or a copy of the value");
     }
 
     static Unshippable cycle(Object value) {

@@ -1,6 +1,7 @@
 package io.mobula.wire.value;
 
 import io.mobula.api.Restorable;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
@@ -13,6 +14,17 @@ import java.util.Optional;
  * do not show a change from {@code Set<Integer>} to {@code Set<Long>}, after which no lookup would find anything.
  */
 public final class ItemTypes {
+    private static final ClassValue<Type> SNAPSHOT_TYPES = new ClassValue<>() {
+        @Override
+        protected Type computeValue(Class<?> actor) {
+            try {
+                return actor.getMethod("snapshot").getGenericReturnType();
+            } catch (NoSuchMethodException impossible) {
+                throw new IllegalStateException(impossible);
+            }
+        }
+    };
+
     private ItemTypes() {}
 
     static void check(FieldsForm form, Object object) {
@@ -29,14 +41,25 @@ public final class ItemTypes {
     }
 
     /** Checks a snapshot that is itself a collection, against the type that the actor's {@code snapshot()} declares. */
-    public static void checkSnapshot(Restorable<?> actor, Object snapshot) throws NoSuchMethodException {
+    public static void checkSnapshot(Restorable<?> actor, Object snapshot) {
         if (!(snapshot instanceof Collection || snapshot instanceof Map || snapshot instanceof Optional)) return;
-        Type declared = actor.getClass().getMethod("snapshot").getGenericReturnType();
+        Type declared = SNAPSHOT_TYPES.get(actor.getClass());
         if (!fits(snapshot, declared))
             throw EarlierForm.refusal(
                     actor.getClass(),
                     "its snapshot does not fit the type " + declared.getTypeName(),
                     "Restore the type");
+    }
+
+    /** Checks a value of a saved map against the type of the actor's field that holds the map. */
+    public static void checkMapValue(Field map, Object value) {
+        if (map.getGenericType() instanceof ParameterizedType declared
+                && !fits(value, declared.getActualTypeArguments()[1]))
+            throw EarlierForm.refusal(
+                    map.getDeclaringClass(),
+                    "a value of the saved map in its field %s does not fit the type %s"
+                            .formatted(map.getName(), declared.getActualTypeArguments()[1].getTypeName()),
+                    "Restore the type, and add a saved map with another name for the new one");
     }
 
     private static boolean isContainer(Class<?> type) {

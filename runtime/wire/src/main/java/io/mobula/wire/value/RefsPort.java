@@ -8,6 +8,7 @@ import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.RefKey;
+import java.util.Map;
 
 /**
  * Lets the session convert the refs, actor handles, groups and sessions inside a value to descriptions and back. Called
@@ -75,5 +76,10 @@ public interface RefsPort {
                 "A value with " + what + " inside was encoded or decoded outside of a call: its owner would not learn"
                         + " who holds it. Return it from a task or put it",
                 null);
+    }
+
+    /** The objects that a snapshot must not contain if they can change, by identity, each with the name of its saved map. */
+    default Map<Object, String> savedMapValues() {
+        return Map.of();
     }
 }
