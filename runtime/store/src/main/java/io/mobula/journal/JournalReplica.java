@@ -27,6 +27,7 @@ public final class JournalReplica implements Closeable {
     /** The leader has refused a transaction for lack of disk space, and has accepted none that grows since. */
     private boolean spaceIsShort;
 
+    private int firstSegmentOfSnapshot;
     private boolean closed;
 
     private JournalReplica(Path folder, SpaceRule rule, SegmentStore store, ClientTable clients) {
@@ -34,6 +35,7 @@ public final class JournalReplica implements Closeable {
         this.rule = rule;
         this.store = store;
         this.clients = clients;
+        this.firstSegmentOfSnapshot = store.firstSegment();
     }
 
     /** @param folder the working folder, which must be empty */
@@ -101,13 +103,23 @@ public final class JournalReplica implements Closeable {
 
     /** Writes the state into an empty folder. The caller forces the files to disk. */
     public synchronized void snapshot(Path target) throws IOException {
+        copyState(target);
+        firstSegmentOfSnapshot = store.firstSegment();
+    }
+
+    /** Whether a segment was deleted since the last snapshot. Its space is free only after the next snapshot. */
+    public synchronized boolean hasReclaimedSinceSnapshot() {
+        return !closed && store.firstSegment() > firstSegmentOfSnapshot;
+    }
+
+    private void copyState(Path target) throws IOException {
         copySegments(folder, target);
         clients.save(target);
     }
 
     /** Writes the files of a {@link JournalExport}. No entry is applied meanwhile, so both logs are of one moment. */
     synchronized void export(Path target, JournalExports.ControlLog control) throws IOException {
-        snapshot(target);
+        copyState(target);
         var kept = new Encoder();
         kept.putList(List.copyOf(store.keptFiles()), kept::putFile);
         Files.write(target.resolve(JournalExport.KEPT_FILES), kept.toBytes());

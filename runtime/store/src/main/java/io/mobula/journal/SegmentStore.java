@@ -219,6 +219,10 @@ final class SegmentStore implements Closeable {
         return new Head(segments.firstKey(), end);
     }
 
+    int firstSegment() {
+        return head().firstSegment();
+    }
+
     synchronized long lastTransaction() {
         return lastTransaction;
     }
@@ -287,7 +291,7 @@ final class SegmentStore implements Closeable {
      */
     void reclaim(int bytes) throws IOException {
         var copies = new Frame();
-        int number = head().firstSegment();
+        int number = firstSegment();
         long from = Math.max(reclaimedUpTo, Segment.start(number));
         long position = from;
         boolean finished = false;

@@ -2,6 +2,7 @@ package io.mobula.journal;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.Transaction;
@@ -20,8 +21,11 @@ class JournalReplicaCompactionTest {
             replica.amend(new Transaction().append("kept", new byte[] {7}));
             replica.amend(new Transaction().append("old", new byte[500_000]));
             replica.amend(new Transaction().delete("old"));
+            assertFalse(replica.hasReclaimedSinceSnapshot());
             replica.compactIfSmall();
+            assertTrue(replica.hasReclaimedSinceSnapshot());
             replica.snapshot(snapshot);
+            assertFalse(replica.hasReclaimedSinceSnapshot());
         }
         try (var files = Files.list(snapshot);
                 var replica = JournalReplica.open(again, Optional.of(snapshot))) {

@@ -28,10 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class JournalSnapshots implements StateMachineStorage {
     private static final Pattern NAME = Pattern.compile("term-(\\d+)-index-(\\d+)");
 
-    /** Older snapshots stay for a while, because Ratis may be about to send one. */
+    /** Older snapshots stay briefly, because Ratis may be about to send one. They keep deleted segments on the disk. */
     private static final int MOST_KEPT = 3;
 
-    private static final Duration OLDER_KEPT_FOR = Duration.ofMinutes(5);
+    private static final Duration OLDER_KEPT_FOR = Duration.ofSeconds(10);
+
+    /** Ratis has finished or given up sending a snapshot when it has read no chunk for this long. */
+    private static final Duration MAX_SENDING_PAUSE = Duration.ofMinutes(5);
 
     private final Path folder;
     private final LongSupplier nanoClock;
@@ -89,7 +92,7 @@ final class JournalSnapshots implements StateMachineStorage {
     /** Deletes old snapshots, except those that are being sent, however long that takes. */
     synchronized void deleteOld() throws IOException {
         long now = nanoClock.getAsLong();
-        readNanos.values().removeIf(read -> now - read >= OLDER_KEPT_FOR.toNanos());
+        readNanos.values().removeIf(read -> now - read >= MAX_SENDING_PAUSE.toNanos());
         int kept = now - latestSinceNanos < OLDER_KEPT_FOR.toNanos() ? MOST_KEPT : 1;
         List<TermIndex> all = list();
         for (int i = 0; i < all.size() - kept; i++)

@@ -30,6 +30,9 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private static final long QUIET_BYTES = 1 << 20;
 
+    /** A busy journal deletes segments all the time. It gets a snapshot for them at most this often. */
+    private static final Duration BUSY_INTERVAL = Duration.ofSeconds(30);
+
     private final Path folder;
     private final JournalSnapshots snapshots;
     private final SnapshotRule rule;
@@ -40,10 +43,10 @@ final class JournalStateMachine extends BaseStateMachine {
     private volatile Optional<AppliedMark> mark = Optional.empty();
     private volatile OptionalLong appliedBeforeStart = OptionalLong.empty();
 
-    // Since the last snapshot. Used only by the thread that applies entries.
+    // Since the last snapshot. Written only by the thread that applies entries.
     private long bytesSince;
     private long entriesSince;
-    private long snapshotNanos = System.nanoTime();
+    private volatile long snapshotNanos = System.nanoTime();
 
     JournalStateMachine(Path folder, SnapshotRule rule, LogHealth health, Runnable snapshotDue) {
         this.folder = folder;
@@ -146,7 +149,12 @@ final class JournalStateMachine extends BaseStateMachine {
         Optional<JournalReplica> open = replica;
         if (open.isEmpty()) return;
         snapshots.deleteOld();
-        if (!open.get().reclaim()) return;
+        if (!open.get().reclaim()) {
+            // Each applied entry also reclaims, and may have taken the last step.
+            if (open.get().hasReclaimedSinceSnapshot() && System.nanoTime() - snapshotNanos > BUSY_INTERVAL.toNanos())
+                snapshotDue.run();
+            return;
+        }
         for (long end = System.nanoTime() + limit.toNanos(); System.nanoTime() - end < 0; ) {
             if (open.get().reclaim()) continue;
             snapshotDue.run(); // the latest snapshot still has links to the deleted segments

@@ -27,6 +27,21 @@ class JournalSnapshotsTest {
     }
 
     @Test
+    void aReplacedSnapshotIsDeletedSoonAlthoughNewOnesKeepComing() throws IOException {
+        var snapshots = new JournalSnapshots(folder, () -> nowNanos);
+        Path replaced = add(snapshots, 1);
+        for (int index = 2; index < 5; index++) {
+            Path latest = add(snapshots, index);
+            assertTrue(Files.exists(replaced));
+
+            nowNanos += Duration.ofSeconds(10).toNanos();
+            snapshots.deleteOld();
+            assertFalse(Files.exists(replaced));
+            replaced = latest;
+        }
+    }
+
+    @Test
     void aSnapshotStaysForAsLongAsItIsBeingSent() throws IOException {
         var snapshots = new JournalSnapshots(folder, () -> nowNanos);
         Path first = add(snapshots, 1);
