@@ -46,6 +46,7 @@ public final class KeySoak implements Soak.Load {
         service = new KeySoakService(mobula.byKey(KeySoakService.Session.class, "sessions"));
         service.deploy(serve, version);
         clients = new KeySoakClients(service, serve.uri());
+        events.put(0.1 / 3, new Event("Ended the burst", clients::endBurst));
         for (int third = 0; third < 3; third++) {
             events.put(
                     (third + 0.12) / 3,
@@ -56,7 +57,8 @@ public final class KeySoak implements Soak.Load {
     }
 
     public static void main(String[] arguments) throws InterruptedException {
-        var options = List.of("--control", Integer.toString(NODES), "--set", "api.port=off");
+        String flags = "node.flags=[\"" + SoakMemory.TRACKING_FLAG + "\"]";
+        var options = List.of("--control", Integer.toString(NODES), "--set", "api.port=off", "--set", flags);
         Soak.runAndExit(NODES, options, KeySoak::new, arguments);
     }
 

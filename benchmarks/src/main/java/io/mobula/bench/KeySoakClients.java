@@ -19,12 +19,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The clients of a {@link KeySoak}. They count the turns of each session, and compare every answer with that count. */
 final class KeySoakClients implements AutoCloseable {
-    private static final int CLIENTS = 3;
-    private static final int SESSIONS_PER_CLIENT = 8;
+    private static final int CLIENTS = 6;
+
+    /** With this many, a session often falls asleep between two turns. */
+    private static final int SESSIONS_PER_CLIENT = 10;
+
     private static final int TURNS_PER_SESSION = 10;
     private static final int MODELS_IN_USE = 20;
     private static final int SECONDS_PER_NEW_MODEL = 5;
     private static final double SHARE_OF_DIRECT_CALLS = 0.25;
+    private static final Duration TURN_PAUSE = Duration.ofMillis(600);
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -41,6 +45,7 @@ final class KeySoakClients implements AutoCloseable {
     private final Map<String, Integer> turns = new ConcurrentHashMap<>();
 
     private volatile int minVersion;
+    private volatile Duration turnPause = Duration.ZERO;
 
     KeySoakClients(KeySoakService service, URI listener) {
         this.service = service;
@@ -49,7 +54,8 @@ final class KeySoakClients implements AutoCloseable {
         for (int client = 0; client < CLIENTS; client++) {
             String name = "client-" + client;
             var endedSessions = new int[SESSIONS_PER_CLIENT];
-            work.repeat("turns", PAUSE, () -> {
+            work.repeat("turns", Duration.ofMillis(1), () -> {
+                Thread.sleep(turnPause);
                 int slot = random.nextInt(SESSIONS_PER_CLIENT);
                 String session = name + "/" + slot + "/" + endedSessions[slot];
                 if (turns.getOrDefault(session, 0) >= TURNS_PER_SESSION) {
@@ -60,6 +66,11 @@ final class KeySoakClients implements AutoCloseable {
                 takeTurn(session);
             });
         }
+    }
+
+    /** Until now the clients have run at full speed, so that the JVMs compile the code of a turn early. */
+    void endBurst() {
+        turnPause = TURN_PAUSE;
     }
 
     /** Requests that begin from now on must reach this version of the models and sessions. */

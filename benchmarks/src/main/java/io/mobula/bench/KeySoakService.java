@@ -23,8 +23,9 @@ record KeySoakService(ActorsByKey<Session> sessions) {
     static final String LARGE_SESSION = "large";
 
     /** Each turn saves a page. With this size, the log of each shard is full and replaced about every six minutes. */
-    private static final int PAGE_BYTES = 64 << 10;
+    private static final int PAGE_BYTES = 8 << 10;
 
+    private static final int PAGE_BYTES_OF_LARGE_SESSION = 64 << 10;
     private static final int PAGES = 2;
     private static final int PAGES_OF_LARGE_SESSION = 20;
     private static final int MODELS_PER_REPLICA = 4;
@@ -85,7 +86,7 @@ record KeySoakService(ActorsByKey<Session> sessions) {
         }
 
         private byte[] page(int turn) {
-            var bytes = new byte[PAGE_BYTES];
+            var bytes = new byte[key.equals(LARGE_SESSION) ? PAGE_BYTES_OF_LARGE_SESSION : PAGE_BYTES];
             new Random(Objects.hash(key, turn)).nextBytes(bytes);
             return bytes;
         }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -79,6 +80,9 @@ public final class Soak {
     private final Map<String, ResourceUse> halfway = new TreeMap<>();
 
     private final Map<String, ResourceUse> latest = new TreeMap<>();
+
+    /** The samples of each process that has native memory tracking. */
+    private final Map<String, List<SoakMemory>> memories = new TreeMap<>();
 
     /** The highest size of each folder since the last sample, in MiB. */
     private final Map<String, Double> folderPeaks = new TreeMap<>();
@@ -167,14 +171,24 @@ public final class Soak {
         ResourceUse.trim(process.pid());
         // The share of mapped jars would vary with the other JVMs of the machine.
         double resident = ProcessMemory.proportionalKib(process.pid(), ProcessMemory.Pages.WITHOUT_FILES) / 1024.0;
+        Optional<SoakMemory> memory = SoakMemory.of(process.pid(), resident);
+        if (memory.isPresent()) resident = memory.get().totalMib();
         ResourceUse use = ResourceUse.of(process.pid());
         latest.put(name, use);
         add(name + ": heap, MiB", load.memoryNoiseMib(), use.heapBytes() / MIB);
         add(name + ": resident, MiB", load.memoryNoiseMib(), resident);
         add(name + ": threads", NOISE_THREADS, use.threads());
+        add(name + ": descriptors", 0, use.descriptors());
         long cpuSeconds =
                 process.info().totalCpuDuration().orElse(Duration.ZERO).toSeconds();
         console.line("  %s: %s, resident %.1f MiB, %d s of CPU".formatted(name, use, resident, cpuSeconds));
+        memory.ifPresent(parts -> addMemory(name, parts));
+    }
+
+    private void addMemory(String name, SoakMemory memory) {
+        List<SoakMemory> samples = memories.computeIfAbsent(name, _ -> new ArrayList<>());
+        if (!samples.isEmpty()) console.line("    changes in MiB: " + memory.changesSince(samples.getLast()));
+        samples.add(memory);
     }
 
     /** Takes the mean of the nodes, because a file may have its copies on any of them. */
@@ -235,6 +249,8 @@ public final class Soak {
                         trend.isLevel() ? "level" : "GROWING")));
         latest.forEach((name, use) -> console.line("\nHeap of the %s in the second half: %s"
                 .formatted(name, use.grownSince(halfway.getOrDefault(name, use)))));
+        memories.forEach((name, samples) -> console.line("\nResident memory of the %s in the last third, MiB: %s"
+                .formatted(name, samples.getLast().changesSince(samples.get(2 * samples.size() / 3 - 1)))));
         return trends.values().stream().allMatch(Trend::isLevel);
     }
 }

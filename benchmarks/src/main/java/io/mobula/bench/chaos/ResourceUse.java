@@ -63,7 +63,7 @@ public record ResourceUse(int threads, int descriptors, long heapBytes, Map<Stri
     }
 
     /** Runs {@code jcmd} and returns its output. Uses a file, because a process that inspects itself is paused until all output is written, and could not read a pipe. */
-    private static String jcmd(long pid, String command) throws IOException, InterruptedException {
+    public static String jcmd(long pid, String command) throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         Path answer = Files.createTempFile("mobula-jcmd", ".txt");
         try {

@@ -52,8 +52,8 @@ final class Benchmarks {
                   --search FOLDER  Instead, measure how good the searches and schedulers of tune are, on test functions and on the
                                    tables mixed.csv, curves.csv and orders.csv in FOLDER.
                   --soak MINUTES   Instead, keep a node under a light load of triggers, short programs and HTTP requests. Prints
-                                   whether the heap, resident memory and threads of each process, and each folder, have levelled
-                                   off. Fails if one has not, or if any work fails. An hour is enough. Needs Linux.
+                                   whether the heap, resident memory, threads and descriptors of each process, and each folder, have
+                                   levelled off. Fails if one has not, or if any work fails. An hour is enough. Needs Linux.
                   --soak-keys MINUTES
                                    Like --soak, but on three nodes, with changing models and actors by key, six killed nodes and
                                    two updates. Also fails if a call is lost or counts twice.
