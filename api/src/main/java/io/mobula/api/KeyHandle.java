@@ -25,7 +25,7 @@ public interface KeyHandle<A> {
     @CanIgnoreReturnValue
     ObjectRef<Void> run(ActorAction<? super A> action);
 
-    /** Calls a method without waiting for its end. If the call fails, this process logs the failure. */
+    /** Calls a method without waiting for its end. If the call fails, this process logs the failure. A key sends the call when its own state is saved. */
     void send(ActorAction<? super A> action);
 
     /**

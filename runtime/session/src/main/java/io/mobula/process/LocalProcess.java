@@ -58,6 +58,7 @@ public final class LocalProcess implements AutoCloseable {
     private final RefNumbers numbers = new RefNumbers();
     private final AtomicReference<CompletableFuture<Void>> nextDeaths =
             new AtomicReference<>(new CompletableFuture<>());
+    private volatile boolean closing;
 
     public LocalProcess(
             ProcessCore.Settings settings,
@@ -322,8 +323,14 @@ public final class LocalProcess implements AutoCloseable {
             starter.start(group.spec().withVariables(CudaDevices.environment(gpuNumbers)), reserved);
     }
 
+    /** Whether {@link #endOpenWaits} has begun. */
+    public boolean isClosing() {
+        return closing;
+    }
+
     /** Ends all open waits, because no other process answers any longer. Tasks that are submitted later end at once. */
     public void endOpenWaits() {
+        closing = true;
         core.tasks().tellAll(new TaskEvent.Closed());
         refs.close();
         actors.close();

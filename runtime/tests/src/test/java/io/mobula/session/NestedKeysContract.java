@@ -127,19 +127,37 @@ interface NestedKeysContract extends ContractBase {
     }
 
     @Test
-    default void aCancelLeavesTheCallsToOtherKeysAlone() throws InterruptedException {
-        KeyHandle<Numbers> other = numbers().of("called before a cancel");
+    default void aCallThatIsUndoneSendsNothing() throws InterruptedException {
+        KeyHandle<Numbers> other = numbers().of("not called");
+        KeyHandle<Numbers> key = numbers().of("cancelled");
         Gate gate = gate();
-        ObjectRef<Void> call = numbers().of("cancelled").run(_ -> other.run(n -> {
-            gate.pass("called");
-            n.add(1);
-        }).get());
-        gate.until("called");
+        ObjectRef<Void> call = key.run(_ -> {
+            other.send(n -> n.add(1));
+            gate.pass("sent");
+        });
+        gate.until("sent");
 
         call.cancel();
-        assertEquals(List.of(), read(numbers().of("cancelled")));
-        gate.open();
-        assertEquals(List.of(1), read(other));
+        assertEquals(List.of(), key.call(_ -> read(other)).get());
+    }
+
+    @Test
+    default void onlyTheSavedAttemptSendsAndNoLaterCallOvertakesIt() {
+        KeyHandle<Numbers> other = numbers().of("sent to");
+        KeyHandle<Numbers> key = numbers().of("sending");
+        Gate gate = gate();
+
+        key.send(_ -> {
+            int attempt = gate.isMarked("crash") ? 2 : 1;
+            other.send(n -> n.add(attempt));
+            Crash.once(gate, "crash");
+        });
+        ObjectRef<List<Integer>> seen = key.call(_ -> {
+            other.send(n -> n.add(3));
+            return read(other);
+        });
+
+        assertEquals(List.of(2, 3), seen.get());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.mobula.session.keys;
 
+import io.mobula.session.ActorRoute;
+import io.mobula.session.CellRef;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.spi.SavedValue;
@@ -197,6 +199,8 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     @CanIgnoreReturnValue
     boolean hasEnded() {
         if (life().hosted().isWithdrawn()) abort("the directory has withdrawn it");
+        // A closing process ends the waits of its calls, which would then save half of their changes.
+        else if (isProcessClosing() && stop()) returnCalls();
         return ended.get();
     }
 
@@ -222,6 +226,10 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     void abort(String why) {
         if (!stop()) return;
         tellWhenMade(new HostEvent.ActorLost(life().hosted(), why));
+        returnCalls();
+    }
+
+    private void returnCalls() {
         for (KeyTurn turn : unanswered) {
             turn.answer(repeat());
             turn.interrupt();
@@ -234,6 +242,7 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
         opening.complete(Optional.empty());
         OpenShard parts = open;
         if (parts != null) parts.close();
+        nestedCalls.close();
         queues.close().forEach(turn -> turn.answer(repeat()));
         return true;
     }
@@ -311,8 +320,24 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
         }
     }
 
-    Object decode(ByteString saved) {
-        return Objects.requireNonNull(storage().loadState(new SavedValue(saved.toByteArray(), List.of()), session()));
+    /** @param classes a session with the classes of the value */
+    Object decode(ByteString saved, MobulaSession classes) {
+        return Objects.requireNonNull(storage().loadState(new SavedValue(saved.toByteArray(), List.of()), classes));
+    }
+
+    /** For a call whose ref nobody has. After the end of this life, the next one sends it again. */
+    void logFailure(CellRef<?> call) {
+        call.cell.onEnd(_ -> {
+            if (!ended.get()) ActorRoute.logFailure(call);
+        });
+    }
+
+    boolean isRemoved(GroupName other) {
+        return Definition.find(storage().journal(), other).isEmpty();
+    }
+
+    boolean isProcessClosing() {
+        return process().isClosing();
     }
 
     boolean isLeaving() {

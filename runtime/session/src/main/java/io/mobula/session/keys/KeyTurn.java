@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.session.MobulaSession;
 import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HexFormat;
@@ -122,19 +123,18 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         running = task;
         var changes = new Changes();
         Runnable applied = () -> {};
-        boolean mayRunAgain = false;
+        Runnable callsApplied = () -> {};
         try {
             applied = request instanceof ShardRequest.Once once ? runOnce(task, once, changes) : runAndSave(task, Objects.requireNonNull(request), changes).applied;
+            if (calls != null) callsApplied = calls().addChanges(changes);
         } catch (Throwable notSaved) {
             changes = new Changes();
             discard(result);
             result = failed(notSaved);
-            mayRunAgain = request instanceof ShardRequest.Once;
+            if (calls != null) calls().undo();
             sleep();
         }
         if (deletesKey) sleep();
-        // A request that may run again needs the receipts of its calls, which the outbox would release.
-        Runnable callsApplied = calls == null || mayRunAgain ? () -> {} : open.outbox().addChanges(calls().sent(), changes);
         commit(changes, Objects.requireNonNull(result));
         applied.run();
         callsApplied.run();
@@ -151,8 +151,10 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     }
 
     private Runnable runOnce(RunningTask task, ShardRequest.Once once, Changes changes) throws Throwable {
-        String values = open.receipts().hashOfValues(once.request());
-        Optional<Receipts.Result> earlier = open.receipts().find(once, values);
+        // Earlier calls of its caller may have been withdrawn, and will be sent again.
+        if (Objects.requireNonNull(body).isInterrupted()) throw new InterruptedException();
+        String values = open.receipts().hashOfValues(once.request(), session());
+        Optional<Receipts.Result> earlier = open.receipts().find(once, values, session());
         if (earlier.isPresent()) {
             var _ = task.in(() -> setResult(earlier.get()));
             isInReceipt = true;
@@ -256,6 +258,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
 
     @Override
     public void saved() {
+        if (calls != null) calls().saved();
         answer(Objects.requireNonNull(outcome));
     }
 
@@ -292,6 +295,11 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
 
     void deleteKey() {
         deletesKey = true;
+    }
+
+    /** It has the classes of the caller, too. */
+    MobulaSession session() {
+        return Objects.requireNonNull(running).session();
     }
 
     synchronized TurnCalls calls() {

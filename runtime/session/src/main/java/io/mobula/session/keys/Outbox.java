@@ -1,63 +1,51 @@
 package io.mobula.session.keys;
 
-import java.util.concurrent.atomic.AtomicLong;
-import io.mobula.session.ActorRoute;
-import java.util.Set;
-import io.mobula.process.Cell;
-import org.slf4j.Logger;
-import io.mobula.entries.Changes;
-import java.util.function.BiConsumer;
-import java.util.concurrent.ConcurrentHashMap;
-import io.mobula.api.error.CodeException;
-import java.util.Map;
-import java.util.Objects;
-import io.mobula.system.Threads;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.mobula.core.message.Outcome;
-import java.util.NavigableSet;
-import io.mobula.system.LazyLogger;
-import java.util.concurrent.CompletableFuture;
-import io.mobula.api.error.ActorDiedException;
-import java.util.HashMap;
-import io.mobula.session.CellRef;
-import io.mobula.core.message.Failure;
-import io.mobula.api.spi.ShardRequest;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import io.mobula.entries.Changes;
+import org.slf4j.Logger;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.NavigableSet;
+import io.mobula.session.ActorRoute;
+import io.mobula.session.BlockingWaits;
+import io.mobula.api.spi.ShardRequest;
+import java.util.Map;
+import io.mobula.system.LazyLogger;
+import java.util.concurrent.atomic.AtomicLong;
+import io.mobula.api.error.ActorDiedException;
+import java.util.function.BiConsumer;
+import io.mobula.api.error.CodeException;
+import java.util.concurrent.CompletableFuture;
+import io.mobula.system.Threads;
+import java.util.concurrent.Executor;
+import java.util.HashMap;
+import io.mobula.api.error.ValueException;
 import io.mobula.entries.proto.OutboxCallProto;
+import io.mobula.session.value.StrictPayloads;
+import java.util.concurrent.ConcurrentSkipListSet;
+
 /**
- * The calls to other keys that were still open when their turns were saved. The next life sends them again (KEY-10).
+ * The calls to other keys that had not ended when their turns were saved. The next life sends them again (KEY-10).
  *
  * <p>Thread safety: any thread.
  */
 final class Outbox {
     private static final Logger LOG = LazyLogger.of(Outbox.class);
-
-    /** A call that this life has sent. It holds neither the request nor the result after its end, because a turn may make many. */
-    static final class Sent {
-        /** Completes with false if the call was given up with its job, and may not have run. */
-        private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
-
-        private volatile OutboxCallProto call;
-
-        Sent(OutboxCallProto whole, Cell cell) {
-            call = whole;
-            cell.onEnd(outcome -> {
-                boolean hasAnswer = !(outcome instanceof Outcome.Failed(Failure.JobEnded _));
-                answered.complete(hasAnswer);
-                if (hasAnswer) call = whole.toBuilder().clearRequest().build();
-            });
-        }
-    }
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+    private static final Executor THREADS = work -> Threads.virtual("mobula-key-outbox").start(() -> StrictPayloads.runForTasks(work));
 
     private final KeyShard shard;
     private final ShardCommits commits;
     private final ReceiptReleases releases;
     private final AtomicLong lastNumber = new AtomicLong();
 
-    /** The numbers of the saved calls that are not under way, for each name of called keys. */
+    /** The numbers of the saved calls that could not be sent yet, or that an earlier life has left, for each called name. */
     private final Map<GroupName, NavigableSet<Long>> left = new ConcurrentHashMap<>();
+
+    /** For each key whose calls wait for a commit: completes when they are sent. */
+    private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
 
     private final AtomicBoolean tending = new AtomicBoolean();
 
@@ -67,75 +55,97 @@ final class Outbox {
         this.releases = new ReceiptReleases(shard, commits);
         commits.store().withPrefix(KeyEntries.OPEN_CALLS).forEach(entry -> {
             lastNumber.set(KeyEntries.numberIn(entry.name()));
-            leave(lastNumber.get(), parse(entry.value()));
+            leave(lastNumber.get(), OutboxCall.parse(entry.value()));
         });
     }
 
-    static OutboxCallProto parse(byte @Nullable [] entry) {
-        return KeyEntries.parse(OutboxCallProto.parser(), Objects.requireNonNull(entry));
+    private void leave(long number, OutboxCall call) {
+        left.computeIfAbsent(call.group(), _ -> new ConcurrentSkipListSet<>()).add(number);
     }
 
-    static GroupName groupOf(OutboxCallProto call) {
-        return new GroupName(call.getNamespace(), call.getName());
-    }
-
-    private void leave(long number, OutboxCallProto call) {
-        left.computeIfAbsent(groupOf(call), _ -> new ConcurrentSkipListSet<>()).add(number);
-    }
-
-    /** Adds the calls of a turn to its changes. The caller must apply these to the store, and then run the result. */
-    Runnable addChanges(List<Sent> calls, Changes changes) {
-        var open = new HashMap<Long, Sent>();
-        for (Sent sent : calls) {
-            OutboxCallProto call = sent.call;
-            if (sent.answered.getNow(false)) {
+    /** The caller must apply the changes to the store, and then run the result. */
+    Runnable addChanges(List<OutboxCall> calls, Changes changes) {
+        var open = new HashMap<Long, OutboxCall>();
+        for (OutboxCall call : calls) {
+            OutboxCallProto fields = call.fields(); // first, because an answer drops the request
+            if (call.answered.getNow(false)) {
                 releases.add(call, changes);
             } else {
                 long number = lastNumber.incrementAndGet();
-                changes.put(KeyEntries.openCall(number), call.toByteArray());
-                open.put(number, sent);
+                changes.put(KeyEntries.openCall(number), fields.toByteArray());
+                open.put(number, call);
             }
         }
         return () -> open.forEach(this::removeAtEnd);
     }
 
     /** A leaving shard waits for the removal, because its successor may lack the code of the call. */
-    private void removeAtEnd(long number, Sent sent) {
+    private void removeAtEnd(long number, OutboxCall call) {
         shard.queues().nestedCallOpened(ShardActors.MAX_LEVEL);
-        var _ = sent.answered
+        var _ = call.answered
                 .thenCompose(hasAnswer -> {
-                    if (hasAnswer) return remove(number, sent.call);
-                    leave(number, sent.call);
-                    return CompletableFuture.completedFuture(null);
+                    if (hasAnswer) return remove(number, call);
+                    leave(number, call);
+                    return DONE;
                 })
                 .whenComplete((_, _) -> shard.queues().nestedCallEnded(ShardActors.MAX_LEVEL));
     }
 
-    private CompletableFuture<Void> remove(long number, OutboxCallProto call) {
+    private CompletableFuture<Void> remove(long number, OutboxCall call) {
+        if (shard.isProcessClosing()) return DONE; // the answer may only tell of that end
         var changes = new Changes();
         changes.remove(KeyEntries.openCall(number));
         releases.add(call, changes);
         return commits.add(changes);
     }
 
+    /** Runs the sends of a turn when it is saved, after those of the key's earlier turns. */
+    void sendAfter(CompletableFuture<Void> saved, KeyTurn turn, List<Runnable> sends) {
+        int level = ShardActors.levelBelow(turn.level());
+        shard.queues().nestedCallOpened(level);
+        CompletableFuture<Void> sent = saved.runAfterBothAsync(held.getOrDefault(turn.key(), DONE), () -> sends.forEach(Runnable::run), THREADS);
+        held.put(turn.key(), sent);
+        var _ = sent.whenComplete((_, _) -> {
+            held.remove(turn.key(), sent);
+            shard.queues().nestedCallEnded(level);
+        });
+    }
+
+    void awaitHeldCalls(String key) {
+        CompletableFuture<Void> sent = held.get(key);
+        if (sent != null) {
+            var _ = BlockingWaits.forFuture(sent.thenApply(_ -> true), "Saving the earlier calls of " + shard.describe(key));
+        }
+    }
+
+    /** After a failure the call is left for later. */
+    void sendHeld(OutboxCall entry, KeyCall<?> call, int runningLevel) {
+        try {
+            sendLeftCalls(call.group());
+            shard.logFailure(shard.nestedCalls().send(entry, call, runningLevel));
+        } catch (RuntimeException failure) {
+            if (!shard.hasEnded()) LOG.warn("{} cannot be sent yet", name(entry), failure);
+            entry.answered.complete(false);
+        }
+    }
+
     /**
-     * Sends the calls that an earlier life has left for these keys. Call it before a new call, which must not overtake them.
+     * Call it before a new call to these keys, which must not overtake the left ones.
      *
      * <p>Failure: {@code KEYS_NOT_DEFINED}; the calls stay.
      */
     void sendLeftCalls(GroupName group) {
-        takeLeftCalls(group, this::send);
+        takeLeftCalls(group, this::sendAgain);
     }
 
-    private void takeLeftCalls(GroupName group, BiConsumer<Long, OutboxCallProto> each) {
+    private void takeLeftCalls(GroupName group, BiConsumer<Long, OutboxCall> each) {
         NavigableSet<Long> numbers = left.get(group);
         if (numbers == null) return;
         synchronized (numbers) {
             for (Long number : numbers) {
-                OutboxCallProto call = parse(commits.store().get(KeyEntries.openCall(number)));
                 numbers.remove(number);
                 try {
-                    each.accept(number, call);
+                    each.accept(number, OutboxCall.parse(commits.store().get(KeyEntries.openCall(number))));
                 } catch (RuntimeException notSent) {
                     numbers.add(number);
                     throw notSent;
@@ -144,36 +154,45 @@ final class Outbox {
         }
     }
 
-    private void send(long number, OutboxCallProto call) {
-        if (!call.hasRequest()) {
-            giveUp(number, call, "it has a ref or a stream, which has ended with its process");
+    private void sendAgain(long number, OutboxCall entry) {
+        if (!entry.fields().hasRequest()) {
+            giveUp(number, entry, "it has a ref or a stream, which has ended with its process");
             return;
         }
-        ShardRequest.InTurn request;
-        try {
-            request = (ShardRequest.InTurn) shard.decode(call.getRequest());
-        } catch (CodeException changed) {
-            giveUp(number, call, "this version lacks its code. " + changed.detail());
-            return;
-        }
-        ActorRoute route = KeyClient.of(shard.session(), groupOf(call)).route(call.getKey());
-        CellRef<?> ref = shard.nestedCalls().send(call, ShardActors.TASK_LEVEL, level -> {
-var once = new ShardRequest.Once(call.getId(), level, request);
-return route.submit(Questions.call(shard.session(), level, once, call.getTimeoutNanos()));});
-        ActorRoute.logFailure(ref);
-        removeAtEnd(number, new Sent(call, ref.cell));
+        read(entry).ifPresent(request -> {
+            var call = new KeyCall<Object>(shard.session(), entry.group(), request, Questions.nameOf(request), entry.fields().getTimeoutNanos(), ActorRoute::submit);
+            shard.logFailure(shard.nestedCalls().send(entry, call, ShardActors.TASK_LEVEL));
+            removeAtEnd(number, entry);
+        });
     }
 
-    private void giveUp(long number, OutboxCallProto call, String why) {
-        LOG.error("A call from {} to {} may not have run, and cannot be sent again: {}", shard.describe(call.getFromKey()), groupOf(call).describe(call.getKey()), why);
+    /** Empty if this version lacks the code. The entry then stays for another version. */
+    private Optional<ShardRequest.InTurn> read(OutboxCall entry) {
+        String why = "The code of its lambda has changed";
+        try {
+            var request = (ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), shard.session());
+            if (OutboxCall.lambdaHash(request) == entry.fields().getLambdaHash()) return Optional.of(request);
+        } catch (CodeException | ValueException unreadable) {
+            why = unreadable.detail();
+        }
+        LOG.error("{} may not have run, and this version cannot send it again. It is kept: define the actors from the program that has made it. {}", name(entry), why);
+        return Optional.empty();
+    }
+
+    private void giveUp(long number, OutboxCall call, String why) {
+        LOG.error("{} may not have run, and cannot be sent again: {}", name(call), why);
         var _ = remove(number, call);
+    }
+
+    private String name(OutboxCall call) {
+        return "A call from " + shard.describe(call.fields().getFromKey()) + " to " + call.group().describe(call.fields().getKey());
     }
 
     /** Sends the left calls and the releases that are due, on another thread. */
     void tend() {
         if (shard.isLeaving() || (!releases.isDue() && left.values().stream().allMatch(Set::isEmpty))) return;
         if (!tending.compareAndSet(false, true)) return;
-        Threads.virtual("mobula-key-outbox").start(() -> {
+        THREADS.execute(() -> {
             try {
                 left.keySet().forEach(this::sendOrGiveUp);
                 releases.sendDue();
@@ -190,8 +209,7 @@ return route.submit(Questions.call(shard.session(), level, once, call.getTimeout
         try {
             sendLeftCalls(group);
         } catch (ActorDiedException undefined) {
-            if (Definition.find(shard.storage().journal(), group).isEmpty())
-                takeLeftCalls(group, (number, call) -> giveUp(number, call, "those keys were removed"));
+            if (shard.isRemoved(group)) takeLeftCalls(group, (number, call) -> giveUp(number, call, "those keys were removed"));
         }
     }
 }

@@ -25,9 +25,8 @@ final class Questions {
         return new ActorRoute.Call(from, lane, Body.of(new ShardRequest.Envelope(request)), nameOf(request), timeoutNanos);
     }
 
-    private static Body nameOf(ShardRequest request) {
+    static Body nameOf(ShardRequest request) {
         return switch (request) {
-            case ShardRequest.Once once -> nameOf(once.request());
             case ShardRequest.Call call -> Body.of(call.body());
             case ShardRequest.Fire _ -> Names.TIMER;
             case ShardRequest.Delete _ -> Names.DELETION;

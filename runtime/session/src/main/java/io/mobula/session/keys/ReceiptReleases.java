@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import java.util.stream.Collectors;
 import io.mobula.entries.Changes;
 import io.mobula.session.ActorRoute;
 import java.util.ArrayList;
@@ -40,9 +41,9 @@ final class ReceiptReleases {
     }
 
     /** Adds a call that cannot be repeated once these changes are saved. */
-    void add(OutboxCallProto call, Changes changes) {
-        byte[] name = KeyEntries.endedCall(System.currentTimeMillis() + DELAY_MILLIS, call.getId());
-        changes.put(name, call.toBuilder().clearRequest().build().toByteArray());
+    void add(OutboxCall call, Changes changes) {
+        byte[] name = KeyEntries.endedCall(System.currentTimeMillis() + DELAY_MILLIS, call.fields().getId());
+        changes.put(name, call.fields().toBuilder().clearRequest().build().toByteArray());
     }
 
     boolean isDue() {
@@ -71,17 +72,19 @@ final class ReceiptReleases {
     /** A release that fails is not repeated, so that keys without a node hold up no others. Their receipts expire. */
     private void send(List<Entry> due) {
         var ids = new HashMap<ActorRoute, List<String>>();
-        var undefined = new HashSet<GroupName>();
-        for (Entry entry : due) {
-            OutboxCallProto call = Outbox.parse(entry.value());
-            GroupName group = Outbox.groupOf(call);
-            if (undefined.contains(group)) continue;
+        var later = new Changes();
+        due.stream().map(entry -> OutboxCall.parse(entry.value())).collect(Collectors.groupingBy(OutboxCall::group)).forEach((group, calls) -> {
             try {
-                ActorRoute route = KeyClient.of(shard.session(), group).route(call.getKey());
-                ids.computeIfAbsent(route, _ -> new ArrayList<>()).add(call.getId());
+                for (OutboxCall call : calls) {
+                    ActorRoute route = KeyClient.of(shard.session(), group).route(call.fields().getKey());
+                    ids.computeIfAbsent(route, _ -> new ArrayList<>()).add(call.fields().getId());
+                }
             } catch (ActorDiedException noCode) {
-                undefined.add(group);
+                if (!shard.isRemoved(group)) calls.forEach(call -> add(call, later));
             }
+        });
+        if (!later.isEmpty()) {
+            var _ = commits.add(later);
         }
         ids.forEach((route, released) -> {
             var _ = route.submit(Questions.call(shard.session(), ShardActors.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));

@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.session.MobulaSession;
 import io.mobula.entries.Changes;
 import io.mobula.api.error.ErrorCode;
 import java.util.function.UnaryOperator;
@@ -40,20 +41,20 @@ final class Receipts {
     }
 
     /** Call it before the body runs, which may change its values. */
-    String hashOfValues(ShardRequest.InTurn request) {
+    String hashOfValues(ShardRequest.InTurn request, MobulaSession session) {
         Object values = request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
-        ClassLoader classes = Objects.requireNonNullElse(shard.session().runtime().payloads().loader(), Receipts.class.getClassLoader());
+        ClassLoader classes = Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
         return shard.storage().digest(values, classes, UnaryOperator.identity()).sha256();
     }
 
     /** The result for a call that must not run, because it has run before. */
-    Optional<Result> find(ShardRequest.Once call, String hashOfValues) {
+    Optional<Result> find(ShardRequest.Once call, String hashOfValues, MobulaSession session) {
         byte[] entry = commits.store().get(KeyEntries.receipt(call.id()));
         if (entry == null) return Optional.empty();
         ReceiptProto receipt = KeyEntries.parse(ReceiptProto.parser(), entry);
         boolean isEqual = receipt.getValuesSha256().equals(hashOfValues);
         if (isEqual && receipt.hasResult()) {
-            var saved = (@Nullable Object[]) shard.decode(receipt.getResult());
+            var saved = (@Nullable Object[]) shard.decode(receipt.getResult(), session);
             return Optional.of(new Result(saved[0], (Throwable) saved[1]));
         }
         if (!receipt.getHasEffects()) return Optional.empty();

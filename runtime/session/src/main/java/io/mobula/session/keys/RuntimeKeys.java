@@ -47,24 +47,27 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public <R extends @Nullable Object> CellRef<R> call(Target target, Serializable body) {
-        return submit(target, new ShardRequest.Call(target.key(), body), Body.of(body));
+        return submit(prepare(target, new ShardRequest.Call(target.key(), body), Body.of(body), ActorRoute::<R>submit));
     }
 
     @Override
     public void send(Target target, Serializable body) {
-        ActorRoute.logFailure(call(target, body));
+        KeyCall<Object> call = prepare(target, new ShardRequest.Call(target.key(), body), Body.of(body), ActorRoute::submit);
+        KeyTurn turn = runningTurn();
+        if (turn == null) ActorRoute.logFailure(submit(call));
+        else turn.calls().send(call);
     }
 
     @Override
     public <T> ObjectStream<T> stream(Target target, ActorStream<?, T> body) {
         var request = new ShardRequest.Call(target.key(), new Bodies.StreamedCall<>(body, StreamBuffer.DEFAULT));
-        return ActorRoute.stream(session(target.group()), submit -> submit(target, request, Body.of(body), submit));
+        return ActorRoute.stream(session(target.group()), how -> submit(prepare(target, request, Body.of(body), how)));
     }
 
     @Override
     public ObjectRef<Void> delete(Target target) {
         ActorCall<KeyHandle<?>, ?> named = KeyHandle::delete;
-        return submit(target, new ShardRequest.Delete(target.key()), Body.of(named));
+        return submit(prepare(target, new ShardRequest.Delete(target.key()), Body.of(named), ActorRoute::<Void>submit));
     }
 
     @Override
@@ -90,23 +93,24 @@ public final class RuntimeKeys implements KeyService {
         throw new IllegalArgumentException(given + " is not a session of this runtime");
     }
 
-    private static <R extends @Nullable Object> CellRef<R> submit(Target target, ShardRequest.InTurn request, Body named) {
-        return submit(target, request, named, ActorRoute::<R>submit);
-    }
-
-    /** Sends one request to a key, at the level of the calling thread. */
-    private static <R extends @Nullable Object> CellRef<R> submit(Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
+    private static <R extends @Nullable Object> KeyCall<R> prepare(Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
         MobulaSession session = session(target.group());
         var group = new GroupName(session.namespace(), target.group().name());
-        KeyClient client = KeyClient.of(session, group);
-        client.checkIsA(target.group().type());
-        ActorRoute route = client.route(target.key());
-        RunningTask running = RunningTask.current();
-        KeyTurn turn = running != null && running.actor() instanceof KeyTurn own ? own : null;
+        KeyClient.of(session, group).checkIsA(target.group().type());
         // An interrupt may come after the turn's changes have entered a commit, and must not take its calls back then.
-        MobulaSession from = turn == null || KeyTurn.isStream(request) ? session : session.outlivingItsBody();
-        TurnCalls.Sender<R> sender = (sent, level) -> how.submit(route, new ActorRoute.Call(from, level, Body.of(new ShardRequest.Envelope(sent)), named, target.timeoutNanos()));
-        if (turn != null) return turn.calls().send(group, request, named, target.timeoutNanos(), sender);
-        return sender.submit(request, running == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL);
+        MobulaSession from = runningTurn() == null ? session : session.outlivingItsBody();
+        return new KeyCall<>(from, group, request, named, target.timeoutNanos(), how);
+    }
+
+    /** Submits the call at the level of the calling thread. */
+    private static <R extends @Nullable Object> CellRef<R> submit(KeyCall<R> call) {
+        KeyTurn turn = runningTurn();
+        if (turn != null) return turn.calls().call(call);
+        return call.submit(RunningTask.current() == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL);
+    }
+
+    private static @Nullable KeyTurn runningTurn() {
+        RunningTask running = RunningTask.current();
+        return running != null && running.actor() instanceof KeyTurn turn ? turn : null;
     }
 }

@@ -36,6 +36,8 @@ final class ShardHost {
     private static final Logger LOG = LazyLogger.of(ShardHost.class);
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long MAX_CLOSING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** Shards end if the program that has started them does not write their definition within this time. */
     private static final long MAX_PENDING_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -43,7 +45,23 @@ final class ShardHost {
     private static final long SHORT_CALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** The hosts of a process by their versions, and the heap that they share. */
-    private record All(Map<String, ShardHost> byVersion, HeapWatch heap) {}
+    private record All(Map<String, ShardHost> byVersion, HeapWatch heap) {
+        static All of(StateStorage storage) {
+            var all = new All(new ConcurrentHashMap<>(), new HeapWatch());
+            if (storage.isEmbedded()) storage.beforeClose(all::awaitNestedCalls);
+            return all;
+        }
+
+        /** The next embedded program may come much later, or lack the code of these calls. */
+        private void awaitNestedCalls() {
+            long endNanos = System.nanoTime() + MAX_CLOSING_NANOS;
+            while (hasNestedCalls() && System.nanoTime() - endNanos < 0) LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+
+        private boolean hasNestedCalls() {
+            return byVersion.values().stream().flatMap(host -> host.shards.stream()).anyMatch(shard -> shard.queues().nestedCalls() > 0);
+        }
+    }
 
     private final All all;
     private final String id;
@@ -74,7 +92,7 @@ final class ShardHost {
         All all = shard.session()
                 .runtime()
                 .process()
-                .part(All.class, All.class, () -> new All(new ConcurrentHashMap<>(), new HeapWatch()));
+                .part(All.class, All.class, () -> All.of(shard.storage()));
         String id = shard.session().project() + "/" + shard.group().shardPrefix(shard.start.version());
         synchronized (all) {
             ShardHost host = all.byVersion.computeIfAbsent(id, _ -> new ShardHost(all, id, shard));

@@ -1,33 +1,36 @@
 package io.mobula.session.keys;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Queue;
-import io.mobula.api.spi.Body;
-import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.mobula.session.CellRef;
-import io.mobula.api.spi.ShardRequest;
 import org.jspecify.annotations.Nullable;
+import io.mobula.api.spi.ShardRequest;
+import java.util.Map;
+import io.mobula.session.CellRef;
 import java.util.List;
+import java.util.Optional;
+import java.util.ArrayList;
+import io.mobula.entries.Changes;
+import java.util.concurrent.CompletableFuture;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
 import io.mobula.entries.proto.OutboxCallProto;
+
 /**
- * The calls that one turn makes to other keys. A turn that is repeated gives them the same ids again (KEY-9).
+ * The calls that one turn makes to other keys. A turn that is repeated gives them the same ids again (KEY-9). Calls that
+ * nobody can wait for are held back until the turn is saved (KEY-10).
  *
  * <p>Thread safety: any thread.
  */
 final class TurnCalls {
-    /** Submits a request at a level. */
-    interface Sender<R extends @Nullable Object> {
-        CellRef<R> submit(ShardRequest request, int level);
-    }
+    private record Receiver(GroupName group, String key) {}
 
     private final KeyTurn turn;
     private final KeyShard shard;
     private final Outbox outbox;
-    private final Queue<Outbox.Sent> sent = new ConcurrentLinkedQueue<>();
+    private final List<OutboxCall> calls = new ArrayList<>();
+    private final Map<Receiver, List<Runnable>> held = new LinkedHashMap<>();
+    private final CompletableFuture<Void> saved = new CompletableFuture<>();
 
     /** The number of calls for each key and method. So a further call of a repeated turn shifts no ids but those of its kind. */
-    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+    private final Map<String, Integer> counts = new HashMap<>();
 
     TurnCalls(KeyTurn turn, KeyShard shard, Outbox outbox) {
         this.turn = turn;
@@ -35,29 +38,73 @@ final class TurnCalls {
         this.outbox = outbox;
     }
 
-    /** @param named the user's body */
-    <R extends @Nullable Object> CellRef<R> send(GroupName group, ShardRequest.InTurn request, Body named, long timeoutNanos, Sender<R> sender) {
-        if (shard.hasEnded())
-            throw new IllegalStateException("The call of " + shard.describe(turn.key()) + " is repeated on another node");
-        outbox.sendLeftCalls(group);
-        String kind = String.join(" ", group.definitionStream(), named.code().owner(), named.code().name(), request.key());
-        String id = KeyTurn.idOf(turn.id() + " " + counts.merge(kind, 1, Integer::sum) + " " + kind);
-        OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
-                .setId(id)
-                .setFromKey(turn.key())
-                .setNamespace(group.namespace())
-                .setName(group.name())
-                .setKey(request.key())
-                .setTimeoutNanos(timeoutNanos);
-        // Encoded now, because the turn may go on to change the captured values.
-        if (!KeyTurn.isStream(request)) shard.tryToEncode(request).ifPresent(fields::setRequest);
-        OutboxCallProto call = fields.build();
-        CellRef<R> ref = shard.nestedCalls().send(call, turn.level(), level -> sender.submit(new ShardRequest.Once(id, level, request), level));
-        sent.add(new Outbox.Sent(call, ref.cell));
+    /** Sends the call now, after those that it must not overtake. */
+    synchronized <R extends @Nullable Object> CellRef<R> call(KeyCall<R> call) {
+        return sendNow(describe(call), call);
+    }
+
+    /** Sends the call when the turn is saved. One that cannot be saved is sent now. */
+    synchronized void send(KeyCall<?> call) {
+        OutboxCall entry = describe(call);
+        if (!entry.fields().hasRequest() || turn.hasRun()) {
+            shard.logFailure(sendNow(entry, call));
+            return;
+        }
+        // A copy, because the turn may go on to change the captured values.
+        KeyCall<?> copy = call.with((ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), turn.session()));
+        calls.add(entry);
+        held.computeIfAbsent(receiverOf(call), _ -> new ArrayList<>()).add(() -> outbox.sendHeld(entry, copy, turn.level()));
+    }
+
+    private <R extends @Nullable Object> CellRef<R> sendNow(OutboxCall entry, KeyCall<R> call) {
+        outbox.awaitHeldCalls(turn.key());
+        outbox.sendLeftCalls(call.group());
+        Optional.ofNullable(held.remove(receiverOf(call))).ifPresent(earlier -> earlier.forEach(Runnable::run));
+        CellRef<R> ref = shard.nestedCalls().send(entry, call, turn.level());
+        calls.add(entry);
         return ref;
     }
 
-    List<Outbox.Sent> sent() {
-        return List.copyOf(sent);
+    private static Receiver receiverOf(KeyCall<?> call) {
+        return new Receiver(call.group(), call.request().key());
+    }
+
+    private OutboxCall describe(KeyCall<?> call) {
+        ShardRequest.InTurn request = call.request();
+        String kind = String.join(" ", call.group().definitionStream(), call.named().code().taskName(), request.key());
+        OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
+                .setId(KeyTurn.idOf(turn.id() + " " + counts.merge(kind, 1, Integer::sum) + " " + kind))
+                .setFromKey(turn.key())
+                .setNamespace(call.group().namespace())
+                .setName(call.group().name())
+                .setKey(request.key())
+                .setTimeoutNanos(call.timeoutNanos());
+        if (!KeyTurn.isStream(request))
+            shard.tryToEncode(request).ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request)));
+        return new OutboxCall(fields.build());
+    }
+
+    /** Adds the calls to the changes of the turn. The caller must apply these to the store, and then run the result. */
+    synchronized Runnable addChanges(Changes changes) {
+        Runnable applied = outbox.addChanges(calls, changes);
+        List<Runnable> sends = held.values().stream().flatMap(List::stream).toList();
+        held.clear();
+        if (sends.isEmpty()) return applied;
+        var stored = new CompletableFuture<Void>();
+        outbox.sendAfter(CompletableFuture.allOf(stored, saved), turn, sends);
+        return () -> {
+            applied.run();
+            stored.complete(null);
+        };
+    }
+
+    void saved() {
+        saved.complete(null);
+    }
+
+    /** Takes back what has not run. The receipts of the rest stay until they expire, because the turn may be repeated. */
+    synchronized void undo() {
+        held.clear();
+        OutboxCall.cancel(calls);
     }
 }

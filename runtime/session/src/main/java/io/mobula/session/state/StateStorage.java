@@ -31,7 +31,7 @@ public interface StateStorage extends RunStorage {
     /** Also fails if the state contains one of these {@link SavedMaps#usedValues}, unless that value is immutable. */
     byte[] encodeState(Object state, Map<Object, String> mapValues);
 
-    /** Decodes with the classes of the job's actors. Sessions within the value become this one. */
+    /** Decodes with the classes of the session's actors. Sessions within the value become this one. */
     @Nullable
     Object loadState(SavedValue saved, MobulaSession session);
 }

@@ -124,18 +124,18 @@ public final class SavedValueCodec {
 
     /** Encodes the state of an actor, whatever its size, as the bytes of a saved value without files. */
     public byte[] encodeState(Object state, Map<Object, String> mapValues, Consumer<FieldList> classes) {
-        Layout layout = codec(actorClasses()).layOut(state, new RefPorts.ActorState(runtime, mapValues));
+        Layout layout = codec(actorClasses(runtime)).layOut(state, new RefPorts.ActorState(runtime, mapValues));
         layout.forEachFieldList(classes);
         return layout.encoded().bytes();
     }
 
-    /** Like {@link #load}, with the classes of the job's actors and with this session. */
+    /** Like {@link #load}, with this session and the classes of its actors. */
     public @Nullable Object loadState(SavedValue value, MobulaSession session) {
-        return load(value, codec(actorClasses()), session);
+        return load(value, codec(actorClasses(session.runtime())), session);
     }
 
-    private ClassLoader actorClasses() {
-        return Objects.requireNonNullElse(runtime.payloads().loader(), programLoader);
+    private ClassLoader actorClasses(JobRuntime of) {
+        return Objects.requireNonNullElse(of.payloads().loader(), programLoader);
     }
 
     /** Implements {@link io.mobula.api.spi.RunStorage#digest}. */

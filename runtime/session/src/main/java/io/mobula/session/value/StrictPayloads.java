@@ -22,8 +22,15 @@ import org.jspecify.annotations.Nullable;
  * bytes, as they would between processes.
  */
 public record StrictPayloads(Payloads program, Payloads tasks) implements Payloads {
+    private static final ScopedValue<Boolean> FOR_TASKS = ScopedValue.newInstance();
+
+    /** Runs work that submits objects of the tasks' classes, but is no task. */
+    public static void runForTasks(Runnable work) {
+        ScopedValue.where(FOR_TASKS, true).run(work);
+    }
+
     private Payloads here() {
-        return RunningTask.current() == null ? program : tasks;
+        return RunningTask.current() == null && !FOR_TASKS.isBound() ? program : tasks;
     }
 
     /** The codec of the session, not that of the thread: user code may read refs on its own threads. */
