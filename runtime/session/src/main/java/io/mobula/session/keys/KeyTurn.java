@@ -132,6 +132,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
             discard(result);
             result = failed(notSaved);
             if (calls != null) calls().undo();
+            if (calls != null && !(request instanceof ShardRequest.Once)) calls().releaseReceipts(changes);
             sleep();
         }
         if (deletesKey) sleep();

@@ -59,6 +59,10 @@ final class Outbox {
         });
     }
 
+    ReceiptReleases releases() {
+        return releases;
+    }
+
     private void leave(long number, OutboxCall call) {
         left.computeIfAbsent(call.group(), _ -> new ConcurrentSkipListSet<>()).add(number);
     }

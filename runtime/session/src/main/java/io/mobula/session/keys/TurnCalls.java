@@ -102,9 +102,14 @@ final class TurnCalls {
         saved.complete(null);
     }
 
-    /** Takes back what has not run. The receipts of the rest stay until they expire, because the turn may be repeated. */
+    /** Takes back the calls that have not run. */
     synchronized void undo() {
         held.clear();
         OutboxCall.cancel(calls);
+    }
+
+    /** For an undone turn that will not be repeated. */
+    synchronized void releaseReceipts(Changes changes) {
+        calls.forEach(call -> outbox.releases().add(call, changes));
     }
 }
