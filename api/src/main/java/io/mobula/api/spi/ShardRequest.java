@@ -1,9 +1,9 @@
 package io.mobula.api.spi;
 
-import java.util.List;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorFactory;
 import java.io.Serializable;
+import java.util.List;
 
 /**
  * A request to a shard: a detached actor that runs a fixed part of the keys of some actors by key. Requests are in the api

@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import java.util.function.Function;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.spi.Body;
@@ -18,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,7 +115,10 @@ public final class ActorRoute {
      * @param start submits the call in the way that it is given, and returns the ref of the stream's end
      */
     public static <T> ObjectStream<T> stream(MobulaSession from, Function<Submit<Long>, CellRef<Long>> start) {
-        return from.multiResultTasks().stream(StreamBuffer.DEFAULT, Replay.NEVER, sink -> start.apply((route, call) -> route.submit(call, Optional.of(sink))));
+        return from.multiResultTasks().stream(
+                StreamBuffer.DEFAULT,
+                Replay.NEVER,
+                sink -> start.apply((route, call) -> route.submit(call, Optional.of(sink))));
     }
 
     private <R extends @Nullable Object> CellRef<R> submit(Call call, Optional<Submission.ElementSink> sink) {

@@ -257,7 +257,8 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
 
     /** This session for work that neither an interrupt nor the deadline of the running body ends, against TASK-9. */
     public MobulaSession outlivingItsBody() {
-        var free = new Scope(runtime(), scope.job, scope.childIds, scope.closing, scope.inherited, Long.MAX_VALUE, Optional.empty());
+        var free = new Scope(
+                runtime(), scope.job, scope.childIds, scope.closing, scope.inherited, Long.MAX_VALUE, Optional.empty());
         long derived = deadlineNanos == scope.deadlineNanos ? Long.MAX_VALUE : deadlineNanos;
         return new MobulaSession(free, derived, inherited, namespace, project);
     }

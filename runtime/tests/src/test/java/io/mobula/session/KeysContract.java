@@ -273,17 +273,21 @@ interface KeysContract extends ContractBase {
         int moreThanAShardTakes = 1_100;
         sender.run(_ -> {
                     receiver.send(_ -> gate.pass());
-                    for (int i = 0; i < moreThanAShardTakes; i++) receiver.send(n -> n.pages.merge("count", List.of(1), (count, _) -> List.of(count.getFirst() + 1)));
+                    for (int i = 0; i < moreThanAShardTakes; i++)
+                        receiver.send(
+                                n -> n.pages.merge("count", List.of(1), (count, _) -> List.of(count.getFirst() + 1)));
                 })
                 .get();
         awaitSleep(sender);
 
         // One level deeper than before.
-        ObjectRef<List<Integer>> count = notes.of("outer sender").call(_ -> sender.call(_ -> {
-            ObjectRef<List<Integer>> last = receiver.call(n -> n.pages.get("count"));
-            gate.open();
-            return last.get();
-        }).get());
+        ObjectRef<List<Integer>> count = notes.of("outer sender")
+                .call(_ -> sender.call(_ -> {
+                            ObjectRef<List<Integer>> last = receiver.call(n -> n.pages.get("count"));
+                            gate.open();
+                            return last.get();
+                        })
+                        .get());
         assertEquals(List.of(moreThanAShardTakes), count.get());
     }
 

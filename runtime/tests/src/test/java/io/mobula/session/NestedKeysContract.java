@@ -1,25 +1,27 @@
 package io.mobula.session;
 
-import io.mobula.api.ObjectRef;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import io.mobula.api.Restorable;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import io.mobula.api.KeyHandle;
-import io.mobula.api.error.TaskFailedException;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.mobula.api.ActorContext;
+import io.mobula.api.ActorsByKey;
+import io.mobula.api.KeyHandle;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.Restorable;
+import io.mobula.api.TimerListener;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.LostProcess;
 import java.io.IOException;
 import java.time.Duration;
-import io.mobula.api.Mobula;
-import java.util.Random;
-import io.mobula.api.ActorsByKey;
-import io.mobula.api.TimerListener;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.mobula.api.spi.LostProcess;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.ArrayList;
 import java.util.List;
-import io.mobula.api.error.MobulaException;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 /** Keys that call keys while their shards lose their lives. */
 interface NestedKeysContract extends ContractBase {
     /** Ends the life of the shard in which it is thrown, as the death of its node would. */
@@ -94,8 +96,9 @@ interface NestedKeysContract extends ContractBase {
             for (int i = 0; i < 2; i++) results.add(other.call(n -> n.add(7)).get());
             try {
                 other.run(n -> {
-                    throw new IOException("size " + n.add(8));
-                }).get();
+                            throw new IOException("size " + n.add(8));
+                        })
+                        .get();
             } catch (TaskFailedException failed) {
                 results.add(failed.getCause().getMessage());
             }
@@ -165,7 +168,8 @@ interface NestedKeysContract extends ContractBase {
         KeyHandle<Numbers> key = numbers().of("with a timer");
         Gate gate = gate();
 
-        key.run(_ -> ActorContext.current().setTimer(gate.folder(), Duration.ZERO)).get();
+        key.run(_ -> ActorContext.current().setTimer(gate.folder(), Duration.ZERO))
+                .get();
 
         ContractBase.until("the timer fires", () -> !read(key).isEmpty());
         assertEquals(List.of(1), read(numbers().of("called by a timer")));
@@ -184,14 +188,16 @@ interface NestedKeysContract extends ContractBase {
             int crashAt = random.nextInt(30);
             all.of("first" + chain).run(first -> {
                 first.add(number);
-                all.of("second" + chain).run(second -> {
-                    second.add(number);
-                    all.of("third" + chain).send(third -> {
-                        third.add(number);
-                        if (crashAt == 0) Crash.once(gate, number + chain);
-                    });
-                    if (crashAt == 1) Crash.once(gate, number + chain);
-                }).get();
+                all.of("second" + chain)
+                        .run(second -> {
+                            second.add(number);
+                            all.of("third" + chain).send(third -> {
+                                third.add(number);
+                                if (crashAt == 0) Crash.once(gate, number + chain);
+                            });
+                            if (crashAt == 1) Crash.once(gate, number + chain);
+                        })
+                        .get();
                 if (crashAt == 2) Crash.once(gate, number + chain);
             });
         }

@@ -1,17 +1,18 @@
 package io.mobula.session;
 
-import org.junit.jupiter.api.io.TempDir;
+import static io.mobula.session.NestedKeysContract.read;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.KeyHandle;
 import io.mobula.api.Mobula;
+import io.mobula.session.NestedKeysContract.Numbers;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.BeforeEach;
-import io.mobula.api.KeyHandle;
-import io.mobula.api.ConnectOptions;
-import java.util.List;
-import java.nio.file.Path;
-import static io.mobula.session.NestedKeysContract.read;
-import io.mobula.session.NestedKeysContract.Numbers;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Calls between keys that are still open when an embedded program ends. */
 @Timeout(120)
@@ -28,14 +29,17 @@ class OutboxTest {
         Gate gate = Gate.in(folder);
         try (Mobula mobula = program()) {
             KeyHandle<Numbers> receiver = Numbers.define(mobula, "receivers").of("ada");
-            Numbers.define(mobula, "senders").of("bob").run(_ -> {
-                var number = new int[1];
-                while (++number[0] <= 3)
-                    receiver.send(n -> {
-                        n.add(number[0]);
-                        if (number[0] == 2) gate.pass("waiting");
-                    });
-            }).get();
+            Numbers.define(mobula, "senders")
+                    .of("bob")
+                    .run(_ -> {
+                        var number = new int[1];
+                        while (++number[0] <= 3)
+                            receiver.send(n -> {
+                                n.add(number[0]);
+                                if (number[0] == 2) gate.pass("waiting");
+                            });
+                    })
+                    .get();
             gate.until("waiting");
         }
         gate.open();

@@ -1,18 +1,25 @@
 package io.mobula.session.keys;
 
-import org.jspecify.annotations.Nullable;
-import io.mobula.api.spi.ShardRequest;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.ShardRequest;
+import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
-import io.mobula.session.ActorRoute;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A request to a key, ready to be submitted.
  *
  * @param named the user's body, which gives the call its name
  * @param timeoutNanos {@link Long#MAX_VALUE} without a limit
  */
-record KeyCall<R extends @Nullable Object>(MobulaSession from, GroupName group, ShardRequest.InTurn request, Body named, long timeoutNanos, ActorRoute.Submit<R> how) {
+record KeyCall<R extends @Nullable Object>(
+        MobulaSession from,
+        GroupName group,
+        ShardRequest.InTurn request,
+        Body named,
+        long timeoutNanos,
+        ActorRoute.Submit<R> how) {
     KeyCall<R> with(ShardRequest.InTurn other) {
         return new KeyCall<>(from, group, other, named, timeoutNanos, how);
     }
@@ -20,6 +27,8 @@ record KeyCall<R extends @Nullable Object>(MobulaSession from, GroupName group, 
     /** Failure: {@code KEYS_NOT_DEFINED}. */
     CellRef<R> submit(int level) {
         Body body = Body.of(new ShardRequest.Envelope(request));
-        return how.submit(KeyClient.of(from, group).route(request.key()), new ActorRoute.Call(from, level, body, named, timeoutNanos));
+        return how.submit(
+                KeyClient.of(from, group).route(request.key()),
+                new ActorRoute.Call(from, level, body, named, timeoutNanos));
     }
 }

@@ -1,13 +1,11 @@
 package io.mobula.session.keys;
 
-import io.mobula.session.ActorRoute;
-import io.mobula.session.CellRef;
-import io.mobula.api.error.ValueException;
-import io.mobula.api.error.CaptureException;
-import io.mobula.api.spi.SavedValue;
 import com.google.protobuf.ByteString;
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.error.ValueException;
+import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
@@ -17,6 +15,8 @@ import io.mobula.entries.Changes;
 import io.mobula.entries.EntryLog;
 import io.mobula.executor.BodyRun;
 import io.mobula.process.LocalProcess;
+import io.mobula.session.ActorRoute;
+import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.host.CallScheduler;
@@ -107,9 +107,13 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
 
     private void opened(EntryLog log) {
         var commits = new ShardCommits(log, this::abort);
-        var answers =
-                new SavedAnswers(log.store(), callers(), commits::removeLater);
-        var parts = new OpenShard(commits, answers, new ShardTimers(this, log.store()), new Outbox(this, commits), new Receipts(this, commits));
+        var answers = new SavedAnswers(log.store(), callers(), commits::removeLater);
+        var parts = new OpenShard(
+                commits,
+                answers,
+                new ShardTimers(this, log.store()),
+                new Outbox(this, commits),
+                new Receipts(this, commits));
         open = parts;
         opening.complete(Optional.of(parts));
         if (ended.get()) parts.close();
@@ -143,8 +147,10 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
         unanswered.add(turn);
         // The commit of a question shows that this life still owns the keys.
         switch (request) {
-            case ShardRequest.ListKeys page -> turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
-            case ShardRequest.Inspect(String key) -> turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
+            case ShardRequest.ListKeys page ->
+                turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
+            case ShardRequest.Inspect(String key) ->
+                turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
             case ShardRequest.Release release -> turn.commit(Receipts.removal(release), turn.value(null));
             default -> enter(turn, call, run);
         }

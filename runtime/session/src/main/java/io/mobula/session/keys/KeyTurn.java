@@ -1,9 +1,7 @@
 package io.mobula.session.keys;
 
-import io.mobula.session.MobulaSession;
-import java.util.UUID;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.HexFormat;
+
 import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorContext;
@@ -20,12 +18,15 @@ import io.mobula.core.message.Outcome;
 import io.mobula.entries.Changes;
 import io.mobula.executor.BodyRun;
 import io.mobula.session.JobRuntime;
+import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.host.Invoker;
 import java.io.Serializable;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,9 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     String id() {
         return switch (Objects.requireNonNull(request)) {
             case ShardRequest.Once once -> once.id();
-            case ShardRequest.Fire timer when !open.timers().hasFailed(timer) -> idOf(shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
+            case ShardRequest.Fire timer
+            when !open.timers().hasFailed(timer) ->
+                idOf(shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
             default -> idOf(shard.callers() + " " + call.owner + " " + call.push.task() + " " + call.push.id());
         };
     }
@@ -95,7 +98,9 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     }
 
     static boolean isStream(ShardRequest request) {
-        return request instanceof ShardRequest.Once once ? isStream(once.request()) : request instanceof ShardRequest.Call called && called.body() instanceof Bodies.StreamedCall;
+        return request instanceof ShardRequest.Once once
+                ? isStream(once.request())
+                : request instanceof ShardRequest.Call called && called.body() instanceof Bodies.StreamedCall;
     }
 
     void enter(KeyQueues.Slot ofKey) {
@@ -125,7 +130,9 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         Runnable applied = () -> {};
         Runnable callsApplied = () -> {};
         try {
-            applied = request instanceof ShardRequest.Once once ? runOnce(task, once, changes) : runAndSave(task, Objects.requireNonNull(request), changes).applied;
+            applied = request instanceof ShardRequest.Once once
+                    ? runOnce(task, once, changes)
+                    : runAndSave(task, Objects.requireNonNull(request), changes).applied;
             if (calls != null) callsApplied = calls().addChanges(changes);
         } catch (Throwable notSaved) {
             changes = new Changes();

@@ -1,20 +1,19 @@
 package io.mobula.session.keys;
 
-import java.util.Collections;
-import io.mobula.system.Threads;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.concurrent.locks.ReadWriteLock;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.process.Cell;
-import java.util.Optional;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntFunction;
 import io.mobula.session.CellRef;
+import io.mobula.system.Threads;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
-import io.mobula.entries.proto.OutboxCallProto;
+
 /** The open calls from the keys of a shard to other keys. Thread safety: any thread. */
 final class NestedCalls {
     private record Level(int number, int calls) {}
@@ -46,7 +45,8 @@ final class NestedCalls {
         sending.readLock().lock();
         try {
             if (closed) throw new IllegalStateException("This copy of the key has ended, and its call is repeated");
-            ref = call.with(new ShardRequest.Once(entry.fields().getId(), level, call.request())).submit(level);
+            ref = call.with(new ShardRequest.Once(entry.fields().getId(), level, call.request()))
+                    .submit(level);
             entry.sent(ref);
             sent.put(ref.cell, entry);
         } catch (RuntimeException | Error notSent) {
@@ -69,7 +69,10 @@ final class NestedCalls {
     }
 
     Optional<ShardRequest.Wait> find(Cell call) {
-        return Optional.ofNullable(sent.get(call)).map(OutboxCall::fields).map(to -> new ShardRequest.Wait(to.getNamespace(), to.getName(), to.getKey(), call.owner.toString(), call.number));
+        return Optional.ofNullable(sent.get(call))
+                .map(OutboxCall::fields)
+                .map(to -> new ShardRequest.Wait(
+                        to.getNamespace(), to.getName(), to.getKey(), call.owner.toString(), call.number));
     }
 
     /** Cancels all calls, because the next life sends them again. One that stayed might arrive after its receipt is gone. */

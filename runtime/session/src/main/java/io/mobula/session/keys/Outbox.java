@@ -1,30 +1,30 @@
 package io.mobula.session.keys;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
+import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.ValueException;
+import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
-import org.slf4j.Logger;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.NavigableSet;
+import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
-import io.mobula.api.spi.ShardRequest;
-import java.util.Map;
-import io.mobula.system.LazyLogger;
-import java.util.concurrent.atomic.AtomicLong;
-import io.mobula.api.error.ActorDiedException;
-import java.util.function.BiConsumer;
-import io.mobula.api.error.CodeException;
-import java.util.concurrent.CompletableFuture;
-import io.mobula.system.Threads;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import io.mobula.api.error.ValueException;
-import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.value.StrictPayloads;
+import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
 
 /**
  * The calls to other keys that had not ended when their turns were saved. The next life sends them again (KEY-10).
@@ -34,7 +34,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class Outbox {
     private static final Logger LOG = LazyLogger.of(Outbox.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
-    private static final Executor THREADS = work -> Threads.virtual("mobula-key-outbox").start(() -> StrictPayloads.runForTasks(work));
+    private static final Executor THREADS =
+            work -> Threads.virtual("mobula-key-outbox").start(() -> StrictPayloads.runForTasks(work));
 
     private final KeyShard shard;
     private final ShardCommits commits;
@@ -107,7 +108,8 @@ final class Outbox {
     void sendAfter(CompletableFuture<Void> saved, KeyTurn turn, List<Runnable> sends) {
         int level = ShardActors.levelBelow(turn.level());
         shard.queues().nestedCallOpened(level);
-        CompletableFuture<Void> sent = saved.runAfterBothAsync(held.getOrDefault(turn.key(), DONE), () -> sends.forEach(Runnable::run), THREADS);
+        CompletableFuture<Void> sent = saved.runAfterBothAsync(
+                held.getOrDefault(turn.key(), DONE), () -> sends.forEach(Runnable::run), THREADS);
         held.put(turn.key(), sent);
         var _ = sent.whenComplete((_, _) -> {
             held.remove(turn.key(), sent);
@@ -118,7 +120,8 @@ final class Outbox {
     void awaitHeldCalls(String key) {
         CompletableFuture<Void> sent = held.get(key);
         if (sent != null) {
-            var _ = BlockingWaits.forFuture(sent.thenApply(_ -> true), "Saving the earlier calls of " + shard.describe(key));
+            var _ = BlockingWaits.forFuture(
+                    sent.thenApply(_ -> true), "Saving the earlier calls of " + shard.describe(key));
         }
     }
 
@@ -164,7 +167,13 @@ final class Outbox {
             return;
         }
         read(entry).ifPresent(request -> {
-            var call = new KeyCall<Object>(shard.session(), entry.group(), request, Questions.nameOf(request), entry.fields().getTimeoutNanos(), ActorRoute::submit);
+            var call = new KeyCall<Object>(
+                    shard.session(),
+                    entry.group(),
+                    request,
+                    Questions.nameOf(request),
+                    entry.fields().getTimeoutNanos(),
+                    ActorRoute::submit);
             shard.logFailure(shard.nestedCalls().send(entry, call, ShardActors.TASK_LEVEL));
             removeAtEnd(number, entry);
         });
@@ -179,7 +188,10 @@ final class Outbox {
         } catch (CodeException | ValueException unreadable) {
             why = unreadable.detail();
         }
-        LOG.error("{} may not have run, and this version cannot send it again. It is kept: define the actors from the program that has made it. {}", name(entry), why);
+        LOG.error(
+                "{} may not have run, and this version cannot send it again. It is kept: define the actors from the program that has made it. {}",
+                name(entry),
+                why);
         return Optional.empty();
     }
 
@@ -189,7 +201,8 @@ final class Outbox {
     }
 
     private String name(OutboxCall call) {
-        return "A call from " + shard.describe(call.fields().getFromKey()) + " to " + call.group().describe(call.fields().getKey());
+        return "A call from " + shard.describe(call.fields().getFromKey()) + " to "
+                + call.group().describe(call.fields().getKey());
     }
 
     /** Sends the left calls and the releases that are due, on another thread. */
@@ -213,7 +226,8 @@ final class Outbox {
         try {
             sendLeftCalls(group);
         } catch (ActorDiedException undefined) {
-            if (shard.isRemoved(group)) takeLeftCalls(group, (number, call) -> giveUp(number, call, "those keys were removed"));
+            if (shard.isRemoved(group))
+                takeLeftCalls(group, (number, call) -> giveUp(number, call, "those keys were removed"));
         }
     }
 }

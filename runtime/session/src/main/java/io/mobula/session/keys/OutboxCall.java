@@ -1,16 +1,16 @@
 package io.mobula.session.keys;
 
-import org.jspecify.annotations.Nullable;
-import io.mobula.api.spi.CodeHash;
-import io.mobula.core.message.Failure;
 import io.mobula.api.spi.Body;
-import io.mobula.session.CellRef;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
+import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
-import java.util.Objects;
 import io.mobula.entries.proto.OutboxCallProto;
+import io.mobula.session.CellRef;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** One call from a key to another. It drops its request and its result at its end, because a turn may make many. Thread safety: any thread. */
 final class OutboxCall {

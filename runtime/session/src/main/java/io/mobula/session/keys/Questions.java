@@ -22,7 +22,8 @@ final class Questions {
     }
 
     static ActorRoute.Call call(MobulaSession from, int lane, ShardRequest request, long timeoutNanos) {
-        return new ActorRoute.Call(from, lane, Body.of(new ShardRequest.Envelope(request)), nameOf(request), timeoutNanos);
+        return new ActorRoute.Call(
+                from, lane, Body.of(new ShardRequest.Envelope(request)), nameOf(request), timeoutNanos);
     }
 
     static Body nameOf(ShardRequest request) {

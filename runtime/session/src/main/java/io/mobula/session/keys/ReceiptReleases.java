@@ -1,19 +1,18 @@
 package io.mobula.session.keys;
 
-import java.util.stream.Collectors;
-import io.mobula.entries.Changes;
-import io.mobula.session.ActorRoute;
-import java.util.ArrayList;
-import io.mobula.entries.Entry;
 import io.mobula.api.error.ActorDiedException;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.mobula.session.state.EntryNames;
-import java.util.concurrent.TimeUnit;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.entries.Changes;
+import io.mobula.entries.Entry;
+import io.mobula.session.ActorRoute;
+import io.mobula.session.state.EntryNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import io.mobula.entries.proto.OutboxCallProto;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
 /**
  * Tells other shards which calls of this one will never be sent again, so that they can remove their {@link Receipts}.
  *
@@ -42,7 +41,8 @@ final class ReceiptReleases {
 
     /** Adds a call that cannot be repeated once these changes are saved. */
     void add(OutboxCall call, Changes changes) {
-        byte[] name = KeyEntries.endedCall(System.currentTimeMillis() + DELAY_MILLIS, call.fields().getId());
+        byte[] name = KeyEntries.endedCall(
+                System.currentTimeMillis() + DELAY_MILLIS, call.fields().getId());
         changes.put(name, call.fields().toBuilder().clearRequest().build().toByteArray());
     }
 
@@ -61,7 +61,9 @@ final class ReceiptReleases {
                     .toList();
             if (due.isEmpty()) break;
             // The store also shows changes that are not saved, and never will be if another life has taken over.
-            commits.add(new Changes()).orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS).join();
+            commits.add(new Changes())
+                    .orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
             send(due);
             due.forEach(entry -> commits.removeLater(entry.name()));
             from = EntryNames.after(due.getLast().name());
@@ -73,21 +75,27 @@ final class ReceiptReleases {
     private void send(List<Entry> due) {
         var ids = new HashMap<ActorRoute, List<String>>();
         var later = new Changes();
-        due.stream().map(entry -> OutboxCall.parse(entry.value())).collect(Collectors.groupingBy(OutboxCall::group)).forEach((group, calls) -> {
-            try {
-                for (OutboxCall call : calls) {
-                    ActorRoute route = KeyClient.of(shard.session(), group).route(call.fields().getKey());
-                    ids.computeIfAbsent(route, _ -> new ArrayList<>()).add(call.fields().getId());
-                }
-            } catch (ActorDiedException noCode) {
-                if (!shard.isRemoved(group)) calls.forEach(call -> add(call, later));
-            }
-        });
+        due.stream()
+                .map(entry -> OutboxCall.parse(entry.value()))
+                .collect(Collectors.groupingBy(OutboxCall::group))
+                .forEach((group, calls) -> {
+                    try {
+                        for (OutboxCall call : calls) {
+                            ActorRoute route = KeyClient.of(shard.session(), group)
+                                    .route(call.fields().getKey());
+                            ids.computeIfAbsent(route, _ -> new ArrayList<>())
+                                    .add(call.fields().getId());
+                        }
+                    } catch (ActorDiedException noCode) {
+                        if (!shard.isRemoved(group)) calls.forEach(call -> add(call, later));
+                    }
+                });
         if (!later.isEmpty()) {
             var _ = commits.add(later);
         }
         ids.forEach((route, released) -> {
-            var _ = route.submit(Questions.call(shard.session(), ShardActors.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));
+            var _ = route.submit(Questions.call(
+                    shard.session(), ShardActors.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));
         });
     }
 }

@@ -1,18 +1,19 @@
 package io.mobula.session.keys;
 
-import io.mobula.session.MobulaSession;
-import io.mobula.entries.Changes;
-import io.mobula.api.error.ErrorCode;
-import java.util.function.UnaryOperator;
 import io.mobula.api.error.ActorUnavailableException;
-import io.mobula.entries.Entry;
-import java.util.Optional;
-import java.time.Duration;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
-import java.util.Objects;
 import io.mobula.api.spi.ShardRequest;
-import org.jspecify.annotations.Nullable;
+import io.mobula.entries.Changes;
+import io.mobula.entries.Entry;
 import io.mobula.entries.proto.ReceiptProto;
+import io.mobula.session.MobulaSession;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The results of the calls that other keys have made to this shard. A call whose id has a receipt does not run again (KEY-9).
  * Unlike {@link SavedAnswers}, receipts outlive the process of the caller.
@@ -42,8 +43,10 @@ final class Receipts {
 
     /** Call it before the body runs, which may change its values. */
     String hashOfValues(ShardRequest.InTurn request, MobulaSession session) {
-        Object values = request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
-        ClassLoader classes = Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
+        Object values =
+                request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
+        ClassLoader classes =
+                Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
         return shard.storage().digest(values, classes, UnaryOperator.identity()).sha256();
     }
 
@@ -58,11 +61,14 @@ final class Receipts {
             return Optional.of(new Result(saved[0], (Throwable) saved[1]));
         }
         if (!receipt.getHasEffects()) return Optional.empty();
-        String message = "This call of %s has run before the calling key lost its node, %s. Its changes are saved, and it was not run again. %s"
-                .formatted(
-                        shard.describe(call.key()),
-                        isEqual ? "and its result is lost" : "but with other values",
-                        isEqual ? "Return plain values, not refs or streams" : "Pass the calling key such values as the time or a random id, so that a repeat has the same");
+        String message =
+                "This call of %s has run before the calling key lost its node, %s. Its changes are saved, and it was not run again. %s"
+                        .formatted(
+                                shard.describe(call.key()),
+                                isEqual ? "and its result is lost" : "but with other values",
+                                isEqual
+                                        ? "Return plain values, not refs or streams"
+                                        : "Pass the calling key such values as the time or a random id, so that a repeat has the same");
         return Optional.of(new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, null)));
     }
 
@@ -71,12 +77,14 @@ final class Receipts {
      *
      * @param result empty if it must not be kept
      */
-    boolean add(ShardRequest.Once call, String hashOfValues, Optional<Result> result, boolean hasEffects, Changes changes) {
+    boolean add(
+            ShardRequest.Once call, String hashOfValues, Optional<Result> result, boolean hasEffects, Changes changes) {
         ReceiptProto.Builder receipt = ReceiptProto.newBuilder()
                 .setWrittenMillis(System.currentTimeMillis())
                 .setValuesSha256(hashOfValues)
                 .setHasEffects(hasEffects);
-        result.flatMap(kept -> shard.tryToEncode(new @Nullable Object[] {kept.value, kept.thrown})).ifPresent(receipt::setResult);
+        result.flatMap(kept -> shard.tryToEncode(new @Nullable Object[] {kept.value, kept.thrown}))
+                .ifPresent(receipt::setResult);
         changes.put(KeyEntries.receipt(call.id()), receipt.build().toByteArray());
         return receipt.hasResult();
     }
@@ -93,7 +101,9 @@ final class Receipts {
         long oldestMillis = System.currentTimeMillis() - MAX_AGE.toMillis();
         commits.store()
                 .withPrefix(KeyEntries.RECEIPTS)
-                .filter(entry -> KeyEntries.parse(ReceiptProto.parser(), Objects.requireNonNull(entry.value())).getWrittenMillis() < oldestMillis)
+                .filter(entry -> KeyEntries.parse(ReceiptProto.parser(), Objects.requireNonNull(entry.value()))
+                                .getWrittenMillis()
+                        < oldestMillis)
                 .map(Entry::name)
                 .toList()
                 .forEach(commits::removeLater);

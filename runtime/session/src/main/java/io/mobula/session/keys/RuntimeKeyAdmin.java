@@ -113,11 +113,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
             new KeyDefiner(session, definition.group()).checkNotInUse(definition);
             int shard = shardOf(definition, key);
             if (shard(definition, shard).isPresent()) {
-                var _ = send(
-                                definition,
-                                shard,
-                                ShardActors.PROGRAM_LEVEL,
-                                new ShardRequest.Delete(key))
+                var _ = send(definition, shard, ShardActors.PROGRAM_LEVEL, new ShardRequest.Delete(key))
                         .get();
                 return true;
             }

@@ -52,7 +52,8 @@ public final class RuntimeKeys implements KeyService {
 
     @Override
     public void send(Target target, Serializable body) {
-        KeyCall<Object> call = prepare(target, new ShardRequest.Call(target.key(), body), Body.of(body), ActorRoute::submit);
+        KeyCall<Object> call =
+                prepare(target, new ShardRequest.Call(target.key(), body), Body.of(body), ActorRoute::submit);
         KeyTurn turn = runningTurn();
         if (turn == null) ActorRoute.logFailure(submit(call));
         else turn.calls().send(call);
@@ -93,7 +94,8 @@ public final class RuntimeKeys implements KeyService {
         throw new IllegalArgumentException(given + " is not a session of this runtime");
     }
 
-    private static <R extends @Nullable Object> KeyCall<R> prepare(Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
+    private static <R extends @Nullable Object> KeyCall<R> prepare(
+            Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
         MobulaSession session = session(target.group());
         var group = new GroupName(session.namespace(), target.group().name());
         KeyClient.of(session, group).checkIsA(target.group().type());

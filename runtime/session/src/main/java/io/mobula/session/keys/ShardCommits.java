@@ -1,6 +1,5 @@
 package io.mobula.session.keys;
 
-import java.util.concurrent.CompletableFuture;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryLog;
@@ -9,6 +8,7 @@ import io.mobula.system.Threads;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -55,11 +55,14 @@ final class ShardHost {
         /** The next embedded program may come much later, or lack the code of these calls. */
         private void awaitNestedCalls() {
             long endNanos = System.nanoTime() + MAX_CLOSING_NANOS;
-            while (hasNestedCalls() && System.nanoTime() - endNanos < 0) LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            while (hasNestedCalls() && System.nanoTime() - endNanos < 0)
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
 
         private boolean hasNestedCalls() {
-            return byVersion.values().stream().flatMap(host -> host.shards.stream()).anyMatch(shard -> shard.queues().nestedCalls() > 0);
+            return byVersion.values().stream()
+                    .flatMap(host -> host.shards.stream())
+                    .anyMatch(shard -> shard.queues().nestedCalls() > 0);
         }
     }
 
@@ -89,10 +92,7 @@ final class ShardHost {
     }
 
     static ShardHost join(KeyShard shard) {
-        All all = shard.session()
-                .runtime()
-                .process()
-                .part(All.class, All.class, () -> All.of(shard.storage()));
+        All all = shard.session().runtime().process().part(All.class, All.class, () -> All.of(shard.storage()));
         String id = shard.session().project() + "/" + shard.group().shardPrefix(shard.start.version());
         synchronized (all) {
             ShardHost host = all.byVersion.computeIfAbsent(id, _ -> new ShardHost(all, id, shard));

@@ -1,8 +1,8 @@
 package io.mobula.session.keys;
 
-import io.mobula.entries.Changes;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.entries.Changes;
 import io.mobula.entries.EntryLog;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.BlockingWaits;

@@ -1,17 +1,17 @@
 package io.mobula.session.keys;
 
-import org.jspecify.annotations.Nullable;
 import io.mobula.api.spi.ShardRequest;
-import java.util.Map;
-import io.mobula.session.CellRef;
-import java.util.List;
-import java.util.Optional;
-import java.util.ArrayList;
 import io.mobula.entries.Changes;
-import java.util.concurrent.CompletableFuture;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
 import io.mobula.entries.proto.OutboxCallProto;
+import io.mobula.session.CellRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that one turn makes to other keys. A turn that is repeated gives them the same ids again (KEY-9). Calls that
@@ -51,9 +51,11 @@ final class TurnCalls {
             return;
         }
         // A copy, because the turn may go on to change the captured values.
-        KeyCall<?> copy = call.with((ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), turn.session()));
+        KeyCall<?> copy =
+                call.with((ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), turn.session()));
         calls.add(entry);
-        held.computeIfAbsent(receiverOf(call), _ -> new ArrayList<>()).add(() -> outbox.sendHeld(entry, copy, turn.level()));
+        held.computeIfAbsent(receiverOf(call), _ -> new ArrayList<>())
+                .add(() -> outbox.sendHeld(entry, copy, turn.level()));
     }
 
     private <R extends @Nullable Object> CellRef<R> sendNow(OutboxCall entry, KeyCall<R> call) {
@@ -71,7 +73,8 @@ final class TurnCalls {
 
     private OutboxCall describe(KeyCall<?> call) {
         ShardRequest.InTurn request = call.request();
-        String kind = String.join(" ", call.group().definitionStream(), call.named().code().taskName(), request.key());
+        String kind = String.join(
+                " ", call.group().definitionStream(), call.named().code().taskName(), request.key());
         OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
                 .setId(KeyTurn.idOf(turn.id() + " " + counts.merge(kind, 1, Integer::sum) + " " + kind))
                 .setFromKey(turn.key())
@@ -80,7 +83,8 @@ final class TurnCalls {
                 .setKey(request.key())
                 .setTimeoutNanos(call.timeoutNanos());
         if (!KeyTurn.isStream(request))
-            shard.tryToEncode(request).ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request)));
+            shard.tryToEncode(request)
+                    .ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request)));
         return new OutboxCall(fields.build());
     }
 

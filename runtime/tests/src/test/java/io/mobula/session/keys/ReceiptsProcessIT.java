@@ -1,20 +1,22 @@
 package io.mobula.session.keys;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.stream.Stream;
-import io.mobula.entries.EntryStore;
-import io.mobula.api.Restorable;
-import org.junit.jupiter.api.Test;
-import io.mobula.api.KeyHandle;
-import io.mobula.api.ConnectOptions;
-import java.nio.file.Path;
-import io.mobula.api.ActorContext;
-import io.mobula.api.Mobula;
-import io.mobula.api.ActorsByKey;
-import org.junit.jupiter.api.Timeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ActorContext;
+import io.mobula.api.ActorsByKey;
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.KeyHandle;
+import io.mobula.api.Mobula;
+import io.mobula.api.Restorable;
+import io.mobula.entries.EntryStore;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Slow, because receipts are released after half a minute. */
 @Tag("slow")
 @Timeout(300)
@@ -33,10 +35,13 @@ class ReceiptsProcessIT {
     void callsBetweenKeysLeaveNoEntries(@TempDir Path folder) throws InterruptedException {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             ActorsByKey<Empty> keys = mobula.byKey(Empty.class, "keys").define(_ -> new Empty());
-            keys.of("caller").run(_ -> {
-                keys.of("awaited").call(Empty::snapshot).get();
-                for (int i = 0; i < 3_000; i++) keys.of("sent " + i % 50).send(Empty::snapshot);
-            }).get();
+            keys.of("caller")
+                    .run(_ -> {
+                        keys.of("awaited").call(Empty::snapshot).get();
+                        for (int i = 0; i < 3_000; i++)
+                            keys.of("sent " + i % 50).send(Empty::snapshot);
+                    })
+                    .get();
             assertTrue(entriesOfCalls(keys.of("caller")) > 3_000);
 
             for (String key : List.of("caller", "awaited", "sent 1", "sent 49"))
@@ -47,9 +52,16 @@ class ReceiptsProcessIT {
     /** Counts in the shard of this key. */
     private static long entriesOfCalls(KeyHandle<Empty> key) {
         return key.call(_ -> {
-            KeyShard shard = ((KeyContext) ActorContext.current()).shard();
-            EntryStore saved = new StoredShard(shard.storage(), shard.host().awaitDefinition().orElseThrow(), shard.start.index()).read();
-            return Stream.of(KeyEntries.OPEN_CALLS, KeyEntries.ENDED_CALLS, KeyEntries.RECEIPTS).flatMap(saved::withPrefix).count();
-        }).get();
+                    KeyShard shard = ((KeyContext) ActorContext.current()).shard();
+                    EntryStore saved = new StoredShard(
+                                    shard.storage(),
+                                    shard.host().awaitDefinition().orElseThrow(),
+                                    shard.start.index())
+                            .read();
+                    return Stream.of(KeyEntries.OPEN_CALLS, KeyEntries.ENDED_CALLS, KeyEntries.RECEIPTS)
+                            .flatMap(saved::withPrefix)
+                            .count();
+                })
+                .get();
     }
 }

@@ -10,7 +10,6 @@ import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.RefKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
