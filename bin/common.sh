@@ -127,7 +127,7 @@ exec_cli() {
   local flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx128m)
   [[ ${1:-} != sim ]] || flags=(-XX:+UseParallelGC -Xmx1g)
   [[ "${1:-} ${2:-}" != "serve run" ]] || flags=(-XX:+UseSerialGC) # without a cluster, it runs the replicas
-  [[ "${1:-} ${2:-}" != "workflow run" ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # without a cluster, its heap holds the steps' values
+  [[ "${1:-} ${2:-}" != "workflow run" && "${1:-} ${2:-}" != "runs retry" && ${1:-} != preview ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # without a cluster, its heap holds the steps' values
   [[ ${1:-} != ui ]] || flags=(-XX:+UseSerialGC -Xmx512m) # without a cluster, it is the server
   [[ ${1:-} != apply && ${1:-} != plan ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g) # it holds all files of a folder
   [[ ${1:-} != backup ]] || flags=(-XX:+UseSerialGC -Xmx2g) # a restore reads the index of the whole journal
@@ -155,6 +155,16 @@ set_program_flags() {
   [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") != *JAVA_VERSION=\"25* ]] || program_flags+=(-XX:Tier0ProfileDelayFactor=1)
 }
 
+# program_language ARGUMENT...: prints java or python if the arguments of `mobula preview` begin with a program.
+program_language() {
+  [[ ${2:-} != --as && ${2:-} != --as=* ]] || return 0
+  case ${1:-} in
+    -cp | -classpath | --class-path | --class-path=* | -[DX]*) echo java ;;
+    *.java | *.jar) [[ ! -f $1 ]] || echo java ;;
+    *.py) [[ ! -f $1 ]] || echo python ;;
+  esac
+}
+
 # exec_program [-cp PATH] [JVM OPTION...] APP [ARGUMENT...]: replaces this process by a program (`mobula run`, ADR 67).
 exec_program() {
   local path='' options=() early=() in_place=true
@@ -165,7 +175,6 @@ exec_program() {
       --class-path=*) path=${1#*=} ;;
       --project) export MOBULA_PROJECT=${2:?--project needs a name} && shift ;;
       --project=?*) export MOBULA_PROJECT=${1#*=} ;;
-      --dry-run) options+=(-Dio.mobula.dryRun=true) early+=(-Dio.mobula.dryRun=true) ;;
       -jar | --verbose) ;; # a program that fails always prints its stack trace
       --with | --with=*)
         say "mobula: Put --with before the command, as in: mobula --with data run Report.java"

@@ -3,6 +3,8 @@
 import datetime
 import importlib
 import json
+import os
+import sys
 import time
 
 import numpy as np
@@ -61,6 +63,26 @@ def test_a_retry_names_its_own_arguments_and_no_options_of_a_command(server, flo
     server.answers["/definitions"] = STARTED | {"state": "failed", "code": "X", "message": "Add `--from STEP` to run"}
     with pytest.raises(mobula.DefinitionError, match="Add `from_step='STEP'` to run"):
         mobula.connect().retry("a-1", flows.letters)
+
+
+def test_a_preview_prints_the_answer_for_the_first_start_and_ends_the_program(server, flows, monkeypatch, capsys):
+    monkeypatch.setenv("MOBULA_PREVIEW", "true")
+    monkeypatch.setattr(os, "_exit", sys.exit)
+    server.answers["/definitions"] = STARTED | {"notes": ["A retry of run a-1 would:", "  a: run"]}
+    with pytest.raises(SystemExit, match="0"):
+        mobula.connect().sweep("a", flows.loop, retry_run="a-1")
+
+    assert [upload.query["action"] for upload in server.to("/definitions")] == ["preview"]
+    assert capsys.readouterr().out == "A retry of run a-1 would:\n  a: run\n"
+
+
+def test_a_preview_refuses_other_changes(server, flows, monkeypatch):
+    monkeypatch.setenv("MOBULA_PREVIEW", "true")
+    with pytest.raises(RuntimeError, match="cannot show its effect"):
+        mobula.connect().register(flows.letters)
+    with pytest.raises(RuntimeError, match="cannot show its effect"):
+        mobula.connect().start_registered("letters")
+    assert server.to("/definitions") == []
 
 
 def test_wrong_arguments_of_a_workflow_upload_nothing(server, flows):

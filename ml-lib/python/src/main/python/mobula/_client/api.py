@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import IO, Any
 from urllib.parse import quote, urlencode, urlsplit
 
+from mobula._client import preview
 from mobula._errors import MobulaError
 
 WAIT_MILLIS = 20_000
@@ -69,6 +70,8 @@ class Api:
         self, method: str, path: str, body: Mapping[str, object] | IO[bytes] | None = None, **query: object
     ) -> Any:
         """Never tries again, because the first try may have had its effect."""
+        if query.get("action") != "preview":
+            preview.refuse_change()
         return json.loads(self.request(method, path, query, body)[1] or "null")
 
     def request(

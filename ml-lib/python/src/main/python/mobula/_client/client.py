@@ -8,7 +8,7 @@ from os import PathLike
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
-from mobula._client import cluster
+from mobula._client import cluster, preview
 from mobula._client.api import Api, path_of
 from mobula._client.archive import pack
 from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, step_options
@@ -193,6 +193,8 @@ class Client:
         /,
         **query: str | None,
     ) -> Any:
+        if action == "start" and preview.is_on():
+            action = "preview"
         target = None if code is None else _target(code)
         with pack(folder, {**extra, **self._program.files_for(target, folder)}) as archive:
             outcome = self._api.change("POST", "/definitions", archive, action=action, file=file, **query)
@@ -209,6 +211,8 @@ class Client:
             outcome |= {"message": _in_python(outcome["message"])} if "message" in outcome else {}
         if outcome["state"] == "failed":
             raise _refusal(outcome, extra.get(_OWN_FILE, b""))
+        if action == "preview":
+            preview.end(outcome["notes"])
         for line in outcome.get("notes", outcome["output"]):
             print(f"mobula: {line}", file=sys.stderr)
         return outcome

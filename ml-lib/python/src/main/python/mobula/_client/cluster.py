@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula._client import starter
+from mobula._client import preview, starter
 from mobula._client.api import Api, path_of
 from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
@@ -71,6 +71,12 @@ def _url(address: str | None, token: str | None, folder: Path) -> str:
     arguments = ["ui", "--url", *([f"--address={address}"] if address else [])]
     answer = _command(arguments, token)
     if not address and _has_stopped(answer, folder):
+        if preview.is_on():
+            raise MobulaError(
+                "NO_CLUSTER",
+                "No cluster is running. A preview starts none, because its stored runs and triggers would continue."
+                " Start it with `mobula cluster up`",
+            )
         with _turn(folder):
             if _has_stopped(_command(arguments, token), folder):
                 _start(folder)

@@ -187,7 +187,7 @@ class LibraryArchitectureTest {
         noClasses()
                 .that(not(resideInAnyPackage("..cli..")))
                 .and()
-                .haveNameNotMatching(".*\\.(Runs|Assets|Pools|Workflow|Folder|Serve)Command(\\$.*)?")
+                .haveNameNotMatching(".*\\.(Runs|Assets|Pools|Workflow|Folder|Repair|Serve)Commands?(\\$.*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("..cli..")

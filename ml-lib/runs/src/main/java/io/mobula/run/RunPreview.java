@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Answers {@code --dry-run} for a start, a retry or a replay, by a dry run with the commands that would be stored. On a
+ * Answers {@code mobula preview} for a start, a retry or a replay, by a dry run with the commands that would be stored. On a
  * cluster it is a task, because the classes, the files and the keys of the cache must be those of a decider.
  *
  * @param subject the run in words, such as {@code A retry of run nightly-7}
@@ -139,7 +139,7 @@ record RunPreview(
         } catch (ClassNotFoundException missing) {
             throw new IllegalArgumentException(
                     "This process lacks the class " + name
-                            + ", which defines the run. Retry the run in its program, and start that with `mobula run --dry-run`",
+                            + ", which defines the run. Retry the run in its program, and start that with `mobula preview PROGRAM`",
                     missing);
         }
     }

@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.run.record.DryStart;
 import io.mobula.serve.http.HttpLimits;
 import java.net.URI;
 import java.util.Optional;
@@ -35,6 +36,7 @@ public interface Serve extends AutoCloseable {
 
     /** Connects to the deployments of this cluster. The first call on a cluster starts the controller that manages them. */
     static Serve on(Mobula mobula) {
+        DryStart.refuseChange();
         return Serving.on(mobula);
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies {@link Trainer#ifChanged} to a run whose checkpoints are in a folder. */
 record FolderRun(String name, Path folder, RunCheckpoints checkpoints) {
-    /** The answer to {@code --dry-run}. */
+    /** The answer to {@code mobula preview}. */
     static List<String> preview(String name, List<String> differences, IfChanged choice) {
         String subject = "Training run " + name;
         if (differences.isEmpty())

@@ -5,7 +5,10 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.asset.MadeWith;
+import io.mobula.run.asset.NewlyStale;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.duty.Duties;
@@ -73,7 +76,30 @@ public final class Refreshes {
 
     /** The jobs of the {@linkplain #preview preview}, each with the reasons why it is due, in words. */
     public SequencedMap<Job, List<String>> explain(Refresh refresh) {
-        RefreshPlan plan = plan(refresh, request(refresh));
+        return explain(plan(refresh, request(refresh), _ -> {}));
+    }
+
+    /**
+     * Like {@link #explain(Refresh)} for all assets of a workflow, as if this version of it were registered.
+     *
+     * @param scheduledInputs the inputs of all its schedules as JSON text, if they change at the same time
+     * @param refresh must have the name of the workflow
+     */
+    public SequencedMap<Job, List<String>> explainAfter(
+            Workflow<?, ?> workflow, Optional<List<String>> scheduledInputs, Refresh refresh) {
+        if (!refresh.request.assets().equals(List.of(workflow.name())))
+            throw new IllegalArgumentException("The " + refresh + " must name workflow " + workflow.name());
+        WorkflowProgram program = workflow.program();
+        var edit = new NewlyStale(workflow.name(), program.recipesWithFacts(), program.assetCode(), scheduledInputs);
+        List<String> assets = edit.recipes().stream().map(AssetRecipe::asset).toList();
+        if (assets.isEmpty()) return new LinkedHashMap<>();
+        var after = new AssetReader(store.journal(), client.now());
+        edit.assumeIn(after);
+        return explain(
+                plan(refresh, request(refresh.request, assets, after.wanted().input(workflow.name())), edit::assumeIn));
+    }
+
+    private static SequencedMap<Job, List<String>> explain(RefreshPlan plan) {
         Map<String, String> obstacles = plan.obstacles(Set.of());
         var jobs = new LinkedHashMap<Job, List<String>>();
         for (RefreshJob job : plan.jobs()) {
@@ -102,21 +128,23 @@ public final class Refreshes {
                 ? asked.assets()
                 : recipes.of(name).stream().map(AssetRecipe::asset).toList();
         if (assets.isEmpty()) return asked;
+        return request(asked, assets, new WantedFacts(store.journal()).input(producer.orElse(name)));
+    }
+
+    private static RefreshRequest request(RefreshRequest asked, List<String> assets, MadeWith.Wanted scheduled) {
         Optional<String> input = asked.inputJson()
-                .or(() -> Optional.of(new WantedFacts(store.journal())
-                                .input(producer.orElse(name))
-                                .jsons())
+                .or(() -> Optional.of(scheduled.jsons())
                         .filter(usual -> usual.size() == 1)
                         .map(List::getFirst));
         return new RefreshRequest(assets, asked.selection(), input, asked.concurrency());
     }
 
-    private RefreshPlan plan(Refresh refresh, RefreshRequest request) {
-        var plan = FileLook.ask(
-                client,
-                FileLook.Reach.OUTPUTS,
-                reader -> new RefreshPlan(
-                        reader, request, refresh.isForced ? RefreshPlan.Mode.FORCED : RefreshPlan.Mode.ASKED));
+    private RefreshPlan plan(Refresh refresh, RefreshRequest request, Consumer<AssetReader> assume) {
+        var plan = FileLook.ask(client, FileLook.Reach.OUTPUTS, reader -> {
+            assume.accept(reader);
+            return new RefreshPlan(
+                    reader, request, refresh.isForced ? RefreshPlan.Mode.FORCED : RefreshPlan.Mode.ASKED);
+        });
         boolean hasDates =
                 request.selection().from().or(request.selection()::to).isPresent();
         if (hasDates && request.addresses(plan.reader()).isEmpty())
@@ -129,7 +157,7 @@ public final class Refreshes {
     @CanIgnoreReturnValue
     public String start(Refresh refresh) {
         RefreshRequest request = request(refresh);
-        RefreshPlan plan = plan(refresh, request);
+        RefreshPlan plan = plan(refresh, request, _ -> {});
         RefreshStore.checkStartable(client, plan);
         if (DryStart.isOn()) throw DryStart.end(describe(refresh, plan));
         String id = store.journal().transact(change -> store.add(change, request, plan, Set.of()));

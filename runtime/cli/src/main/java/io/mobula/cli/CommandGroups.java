@@ -16,7 +16,18 @@ final class CommandGroups {
     }
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Every day", "run", "submit", "plan", "apply", "runs", "cluster", "status", "logs", "ui"),
+            new Group(
+                    "Every day",
+                    "run",
+                    "submit",
+                    "plan",
+                    "apply",
+                    "runs",
+                    "preview",
+                    "cluster",
+                    "status",
+                    "logs",
+                    "ui"),
             new Group(
                     "Workflows", "workflow", "triggers", "backfill", "assets", "pools", "notifications", "openlineage"),
             new Group("Models", "models", "serve"),

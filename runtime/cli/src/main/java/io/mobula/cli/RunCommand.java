@@ -32,12 +32,6 @@ final class RunCommand extends Subcommand implements Runnable {
     @Option(names = "--project", paramLabel = "NAME", description = "Project of the program. Default: MOBULA_PROJECT.")
     private String project = "";
 
-    @Option(
-            names = "--dry-run",
-            description =
-                    "End the program at its first workflow, sweep or training run that has work, and say what would run, and why. The code and the tasks before that run as always.")
-    private boolean isDryRun;
-
     @Parameters(index = "0", paramLabel = "APP", description = "A jar, a .java file, or the name of a class.")
     private String app = "";
 

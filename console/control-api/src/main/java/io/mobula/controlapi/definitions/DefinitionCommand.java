@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /**
  * The command that applies an uploaded definition.
  *
- * @param action {@code start}, {@code register}, {@code plan}, {@code apply} or {@code deploy}
+ * @param action {@code start}, {@code preview}, {@code register}, {@code plan}, {@code apply} or {@code deploy}
  * @param options the words after the file
  * @param input JSON text
  */
@@ -52,7 +52,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         if (file.startsWith("/") || List.of(file.split("/", -1)).contains(".."))
             throw ApiException.badRequest(
                     "The file %s is not inside the folder. Give its path in the zip file.".formatted(file));
-        allow(request, List.of("input", "key", "retry", "from", "ifChanged"), "start");
+        allow(request, List.of("input", "key", "retry", "from", "ifChanged"), "start", "preview");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
         allow(request, List.of("prune"), "plan", "apply");
         var options = new ArrayList<String>();
@@ -74,9 +74,9 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
 
     /** @param hasInputFile whether the zip file has the entry {@link #INPUT_FILE} */
     ShellRequest toJob(Path zip, boolean hasInputFile) {
-        if (hasInputFile && (input.isPresent() || !action.equals("start")))
+        if (hasInputFile && (input.isPresent() || !List.of("start", "preview").contains(action)))
             throw ApiException.badRequest(
-                    "The zip file has an input in %s. That needs the action start, and no parameter input."
+                    "The zip file has an input in %s. That needs the action start or preview, and no parameter input."
                             .formatted(INPUT_FILE));
         return new ShellRequest(
                 JobNames.from(action + "-" + file),
@@ -93,6 +93,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
                     case "register" -> List.of("workflow", "apply");
                     case "plan", "apply" -> List.of(action);
                     case "deploy" -> List.of("serve", "deploy");
+                    case "preview" -> List.of("workflow", "run", "--dry-run");
                     default -> List.of("workflow", "run", "--detach");
                 });
         words.add(file);

@@ -20,8 +20,8 @@ paths:
         - name: action
           in: query
           required: true
-          description: "The same as `mobula workflow run --detach`, `mobula apply` for one workflow, `mobula serve deploy`, or `mobula plan` and `mobula apply` for a folder."
-          schema: { type: string, enum: [start, register, deploy, plan, apply] }
+          description: "The same as `mobula workflow run --detach`, `mobula apply` for one workflow, `mobula serve deploy`, or `mobula plan` and `mobula apply` for a folder. `preview` takes the parameters of `start`, and only says in `notes` what would run."
+          schema: { type: string, enum: [start, register, deploy, plan, apply, preview] }
         - name: file
           in: query
           required: true

@@ -18,15 +18,20 @@ import java.util.function.Function;
  */
 public record NewlyStale(
         String workflow, List<AssetRecipe> recipes, Map<CodeKey, String> code, Optional<List<String>> scheduledInputs) {
+    /** Lets the reader judge the assets as if the registration were stored. */
+    public void assumeIn(AssetReader reader) {
+        reader.assumeCode(workflow, code);
+        reader.wanted().assumeRecipes(workflow, recipes);
+        scheduledInputs
+                .map(inputs -> inputs.isEmpty() ? List.of(ScheduledInputs.NONE) : inputs)
+                .ifPresent(inputs -> reader.wanted().assumeInput(workflow, new MadeWith.Wanted(inputs, false)));
+    }
+
     /** One line for each asset, with its new reasons in the words of its status. */
     public List<String> lines(RecordJournal journal, long nowMillis) {
         var before = new AssetReader(journal, nowMillis);
         var after = new AssetReader(journal, nowMillis);
-        after.assumeCode(workflow, code);
-        after.wanted().assumeRecipes(workflow, recipes);
-        scheduledInputs
-                .map(inputs -> inputs.isEmpty() ? List.of(ScheduledInputs.NONE) : inputs)
-                .ifPresent(inputs -> after.wanted().assumeInput(workflow, new MadeWith.Wanted(inputs, false)));
+        assumeIn(after);
         List<String> addresses = recipes.stream()
                 .flatMap(recipe -> before.addresses(recipe.asset()).stream())
                 .toList();

@@ -24,7 +24,6 @@ public final class WantedFacts {
     private final RecordJournal journal;
     private final Map<String, Map<String, AssetRecipe>> byWorkflow = new HashMap<>();
     private final Map<String, MadeWith.Wanted> assumedInputs = new HashMap<>();
-    private final Map<String, RecipeStore.Registered> assumedRecipes = new HashMap<>();
     private @Nullable Map<String, RecipeStore.Registered> byAsset;
     private @Nullable Map<String, List<String>> scheduled;
 
@@ -35,7 +34,8 @@ public final class WantedFacts {
     /** Takes these for the recipes of the workflow, whatever the journal says. */
     public void assumeRecipes(String workflow, List<AssetRecipe> recipes) {
         byWorkflow.put(workflow, byName(recipes));
-        recipes.forEach(recipe -> assumedRecipes.put(recipe.asset(), new RecipeStore.Registered(workflow, recipe)));
+        recipes().values().removeIf(known -> known.workflow().equals(workflow));
+        recipes.forEach(recipe -> recipes().put(recipe.asset(), new RecipeStore.Registered(workflow, recipe)));
     }
 
     public void assumeInput(String workflow, MadeWith.Wanted input) {
@@ -52,8 +52,13 @@ public final class WantedFacts {
 
     /** The recipe with which a refresh makes the asset. */
     Optional<RecipeStore.Registered> recipe(String asset) {
+        return Optional.ofNullable(recipes().get(asset));
+    }
+
+    /** The recipe of each asset, with the assumed ones. */
+    public Map<String, RecipeStore.Registered> recipes() {
         if (byAsset == null) byAsset = new RecipeStore(journal).byAsset();
-        return Optional.ofNullable(assumedRecipes.getOrDefault(asset, byAsset.get(asset)));
+        return byAsset;
     }
 
     /** Empty also if the version or the registration has no fingerprint, because an earlier release has stored it. */

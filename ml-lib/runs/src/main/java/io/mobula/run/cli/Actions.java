@@ -39,9 +39,6 @@ public final class Actions<A> {
     public static final String IF_CHANGED =
             "Either keep or repeat the saved work of a sweep or training run that has changed.";
 
-    /** The description of the option {@code --dry-run}. */
-    public static final String DRY_RUN = "Only say what would run, and why.";
-
     /** The description of the option {@code --json}. */
     public static final String JSON = "Print JSON.";
 

@@ -6,6 +6,8 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.record.DryStart;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -25,6 +27,11 @@ public record Console(CommandProvider.Terminal terminal, boolean isLocal) {
         return isLocal || !terminal.hasCluster() ? terminal.embedded() : terminal.mobula();
     }
 
+    /** This console, but local if there is no cluster. So {@link #connect} does not warn. */
+    public Console orLocal() {
+        return new Console(terminal, isLocal || !terminal.hasCluster());
+    }
+
     /** Prints one line without control characters to standard error. */
     public void warn(String line) {
         terminal.err().println(PrintableText.of(line));
@@ -38,12 +45,14 @@ public record Console(CommandProvider.Terminal terminal, boolean isLocal) {
     }
 
     /**
-     * Prints what the action would run, and lets it change nothing.
+     * Prints what the action would run, and lets it change nothing. Returns its exit code if it ends before a start.
      *
      * @param ifChanged see {@link DryStart#of}
      */
-    public void printDryRun(Optional<String> ifChanged, Runnable action) {
-        DryStart.of(ifChanged, action::run).forEach(this::print);
+    public int printDryRun(Optional<String> ifChanged, IntSupplier action) {
+        var exitCode = new AtomicInteger();
+        DryStart.of(ifChanged, () -> exitCode.set(action.getAsInt())).forEach(this::print);
+        return exitCode.get();
     }
 
     public void printJson(Object report) {

@@ -5,7 +5,7 @@ public interface LoadedBody {
     /** The data that takes the place of its code. */
     Object recipe();
 
-    /** Whether the body has no effect before it starts a saved sweep or training run. Then {@code --dry-run} may call it. */
+    /** Whether the body has no effect before it starts a saved sweep or training run. Then {@code mobula preview} may call it. */
     default boolean onlyContinuesSavedWork() {
         return false;
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The option {@code --dry-run} (ADR 106). The code that asks for durable work runs as always, with all its checks. But
+ * The mode of {@code mobula preview} (ADR 106). The code that asks for durable work runs as always, with all its checks. But
  * the first start that would run something {@linkplain #end ends} that code with an answer, and the journal refuses
  * every write.
  *
- * <p>The option holds either for a whole program, or for one action on one thread.
+ * <p>The mode holds either for a whole program, or for one action on one thread.
  */
 public final class DryStart {
-    /** Set by {@code mobula run --dry-run}. */
+    /** Set by {@code mobula preview PROGRAM}. */
     private static final boolean IS_FOR_PROGRAM = Boolean.getBoolean("io.mobula.dryRun");
 
     private static final ScopedValue<Optional<String>> IF_CHANGED = ScopedValue.newInstance();
@@ -86,6 +86,6 @@ public final class DryStart {
     public static void refuseChange() {
         if (isOn())
             throw new IllegalStateException(
-                    "This call would change stored runs, triggers or assets, and --dry-run cannot show its effect. Leave out the call, or --dry-run");
+                    "This call would change stored runs, triggers, assets or deployments, and `mobula preview` cannot show its effect. Leave out the call for the preview");
     }
 }

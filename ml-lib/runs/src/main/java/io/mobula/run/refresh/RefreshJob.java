@@ -50,7 +50,7 @@ public record RefreshJob(
                 .toList();
     }
 
-    /** The words of {@code --dry-run} for a job that has no obstacle. */
+    /** The words of {@code mobula preview} for a job that has no obstacle. */
     public static String action(List<String> reasons) {
         return reasons.isEmpty() ? "make if its inputs change" : "make: " + String.join("; ", reasons);
     }

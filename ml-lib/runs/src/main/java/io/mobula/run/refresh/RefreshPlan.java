@@ -55,7 +55,7 @@ public final class RefreshPlan {
     public RefreshPlan(AssetReader reader, RefreshRequest request, Mode mode) {
         this.request = request;
         this.reader = reader;
-        this.recipes = new RecipeStore(reader.journal()).byAsset();
+        this.recipes = reader.wanted().recipes();
         recipes.forEach((asset, known) -> reader.assume(asset, known.recipe().partitions()));
         for (String asset : request.assets())
             if (!recipes.containsKey(asset))

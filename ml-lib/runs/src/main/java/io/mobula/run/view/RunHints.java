@@ -23,13 +23,13 @@ public record RunHints(RunClient client, String id) {
         return command(("mobula runs " + action + " " + id + " " + String.join(" ", options)).strip());
     }
 
-    /** The command that takes up an interrupted run of this file. */
+    /** The command that takes up an interrupted run of this file. It repeats nothing if the run has ended meanwhile. */
     public String continueWith(String file) {
-        return workflowRun(file, "--continue");
+        return command(retry(file) + " --unless-ended");
     }
 
     public String retryWith(String file) {
-        return workflowRun(file, "--retry");
+        return command(retry(file));
     }
 
     /** The sentences that say how a failed run of this file goes on. */
@@ -84,9 +84,9 @@ public record RunHints(RunClient client, String id) {
         }
     }
 
-    private String workflowRun(String file, String option) {
+    private String retry(String file) {
         String mobula = OptionalModules.command(System.getProperty("java.class.path", ""));
-        return command(String.join(" ", mobula, "workflow run", ShellWords.quoteIfNeeded(file), option, id));
+        return String.join(" ", mobula, "runs retry", id, "--file", ShellWords.quoteIfNeeded(file));
     }
 
     private String command(String words) {

@@ -2,6 +2,7 @@ package io.mobula.workflow.file;
 
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.cli.Actions;
+import io.mobula.run.cli.Console;
 import io.mobula.workflow.file.cli.WorkflowActions;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
@@ -39,10 +40,11 @@ public final class WorkflowCommand implements CommandProvider {
     }
 
     private Actions<?> actions() {
-        return Actions.of(
-                this,
-                WorkflowActions.class,
-                console -> new WorkflowActions(console, WorkflowCommand::read, FileSchema::of));
+        return Actions.of(this, WorkflowActions.class, WorkflowCommand::actionsOn);
+    }
+
+    static WorkflowActions actionsOn(Console console) {
+        return new WorkflowActions(console, WorkflowCommand::read, FileSchema::of);
     }
 
     static LoadedFile read(Path path, FileJars jars, Optional<String> environment) {

@@ -118,14 +118,14 @@ class ContinuedRunsTest extends FileTests {
     @Test
     void anInterruptedRunContinuesByItsIdAndMarksEarlierLines() throws Exception {
         interruptRun();
-        String command = "`mobula workflow run w.yaml --continue job-1 --local`";
+        String command = "`mobula runs retry job-1 --file w.yaml --unless-ended --local`";
         assertContains(command, runs());
         assertRefused("has not ended", () -> run(2, "--retry", "job-1"));
         assertRefused(command, () -> runs("upgrade", "job-1"));
         assertRefused("no signal 'aprove'. Its file waits for approve", () -> runs("signal", "job-1", "aprove", "1"));
         assertFalse(runs("show", "job-1").contains("a signal is stored"));
         assertContains(
-                "--continue job-1 --local` takes up",
+                "--unless-ended --local` takes up",
                 run(1, "{\"day\": \"x\"}", "--key", "k").err());
         assertContains(command, runs("signal", "job-1", "approve", "true"));
         Printed printed = run(0, "--continue", "job-1");
@@ -136,9 +136,18 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
+    void aRetryWithTheFileContinuesAnInterruptedRun() throws Exception {
+        interruptRun();
+        runs("signal", "job-1", "approve", "true");
+        assertRefused("has not ended", () -> runs("retry", "job-1", "--file=" + file, "--from=main/lock"));
+        assertContains("monday v1", runs("retry", "job-1", "--file=" + file));
+        assertFalse(runs("show", "job-1").contains("Retried"));
+    }
+
+    @Test
     void anInterruptedRunIsCancelledWithItsCleanupEvenAfterAnEdit() throws Exception {
         interruptRun();
-        assertContains("--continue job-1", runs("cancel", "job-1"));
+        assertContains("--unless-ended", runs("cancel", "job-1"));
         write("w.yaml", WAITING.replace("v1", "v2"));
         String err = run(1, "--continue", "job-1").err();
         assertContains("| unlocked", err);
@@ -150,9 +159,11 @@ class ContinuedRunsTest extends FileTests {
     @Test
     void anOldOutcomeIsNamedAsOldAndARetryUsesTheFixedFile() {
         write("w.yaml", "name: job\nsteps: {a: {shell: exit 3, retry: 0}}");
-        assertContains("--retry job-1 --local`", run(1, "--key", "k").err());
+        assertContains(
+                "runs retry job-1 --file " + file + " --local`",
+                run(1, "--key", "k").err());
         assertContains("`mobula runs logs job-1 --local`", runs("show", "job-1"));
-        assertRefused("--retry job-1 --local`", () -> runs("retry", "job-1", "--latest"));
+        assertRefused("runs retry job-1 --file w.yaml --local`", () -> runs("retry", "job-1", "--latest"));
         write("w.yaml", "name: job\nsteps: {a: {shell: echo fixed}}");
         String old = run(1, "--key", "k").err();
         assertContains("Nothing has run: run job-1 had already failed at", old);
@@ -222,7 +233,7 @@ class ContinuedRunsTest extends FileTests {
         "--retry job-1 --key k, keeps its input",
         "--continue a --retry a, either",
         "--retry a --from b --keep b, either",
-        "--keep a, needs --retry",
+        "--keep a, belongs to `mobula runs retry`",
         "--continue x --from a, keeps its slice",
         "{\"day\":\"monday\"} --from nowhere, cannot begin"
     })

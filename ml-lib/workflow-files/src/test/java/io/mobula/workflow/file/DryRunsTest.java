@@ -126,7 +126,8 @@ class DryRunsTest extends FileTests {
         assertAnswer(
                 "A retry of run job-1 would:\n" + steps, () -> runs("retry", "job-1", "--from", "load", "--dry-run"));
         assertAnswer(
-                "A replay of run job-1 would:\n" + steps, () -> runs("replay", "job-1", "--from", "load", "--dry-run"));
+                "A replay of run job-1 would:\n" + steps,
+                () -> runs("retry", "job-1", "--from", "load", "--new-run", "--dry-run"));
         run(FIXED, "--retry", "job-1", "--from", "load");
         assertEquals(List.of("fit", "load", "mail"), log());
     }
@@ -202,7 +203,7 @@ class DryRunsTest extends FileTests {
         runs("start", "job", "--key", "k");
         var _ = workflows.find("job-1").orElseThrow().result();
         assertEquals(
-                "This command would run nothing: run job-1 has this key already.\n",
+                "Nothing would run: run job-1 has this key already.\n",
                 runs("start", "job", "--key", "k", "--dry-run"));
     }
 
@@ -210,7 +211,7 @@ class DryRunsTest extends FileTests {
     void aKeyWhoseRunHasEndedRunsNothing() throws IOException {
         run(FIXED, "--key", "k");
         assertAnswer(
-                "This command would run nothing: run job-1 has ended.\n",
+                "Nothing would run: run job-1 has ended.\n",
                 () -> run(JOB, "--key", "k", "--dry-run").out());
     }
 

@@ -112,7 +112,7 @@ class RepeatedSweepStepTest extends FileTests {
 
     @Test
     void theOptionNeedsARetryAndAChoice() {
-        assertContains("--if-changed needs --retry RUN", refusal("--if-changed repeat"));
+        assertContains("--if-changed belongs to", refusal("--if-changed repeat"));
         assertContains("takes stop, keep or repeat", refusal("--retry job-1 --if-changed x"));
     }
 

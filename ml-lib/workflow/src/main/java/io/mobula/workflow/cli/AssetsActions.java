@@ -242,7 +242,7 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
                             description = "The input of the asset's workflow. Default: that of its schedule.")
                     Optional<String> input,
             @Option(names = "--force", description = "Make it even if it is fresh.") boolean isForced,
-            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         var options = new RefreshOptions(from, to, keys, concurrency, input);
         Refresh refresh = isForced ? options.refresh(name).force() : options.refresh(name);
         return options.run(console, console.connect("assets"), refresh, isDryRun);

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -157,15 +158,15 @@ public record RunsActions(Console console, RunsAccess access) {
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
             @Option(names = "--missing", hidden = true) boolean earlierMissing,
-            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         String json = JsonText.check("input", input.orElse("null"));
         RunClient client = connect().client();
         Supplier<RegisteredWorkflows.Started> start = () -> new RegisteredWorkflows(client)
                 .start(workflow, json, key, SliceOptions.of(upTo, from, only, missing || earlierMissing));
         if (isDryRun) {
-            console.printDryRun(Optional.empty(), () -> {
+            var _ = console.printDryRun(Optional.empty(), () -> {
                 String known = start.get().id(); // the start of a new run ends the dry run
-                throw DryStart.end(List.of("This command would run nothing: run " + known + " has this key already."));
+                throw DryStart.end(List.of("Nothing would run: run " + known + " has this key already."));
             });
             return;
         }
@@ -248,15 +249,21 @@ public record RunsActions(Console console, RunsAccess access) {
         request(id, "deleteRun", Run::delete, "is deleted");
     }
 
-    @Command(name = "retry-now", description = "End the pause before the next attempt of a step.")
+    @Command(
+            name = "retry-now",
+            hidden = true,
+            description = "An earlier spelling of `mobula runs retry RUN --now STEP`.")
     void retryNow(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
             @Parameters(paramLabel = "STEP", description = "The path of the step.") String step) {
         request(id, "retryStepNow", run -> run.retryNow(step), "starts the next attempt");
     }
 
-    @Command(name = "retry", description = "Continue an ended run.")
-    void retry(
+    @Command(
+            name = "retry",
+            description = "Continue a run, or run some of its steps again.",
+            footer = "%n`mobula preview RUN` says what a retry would run, and why.")
+    int retry(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
             @Option(
                             names = "--from",
@@ -272,23 +279,63 @@ public record RunsActions(Console console, RunsAccess access) {
                     Optional<String> ifChanged,
             @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
                     boolean isLatest,
-            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
+            @Option(names = "--new-run", description = "With --from: continue a copy under a new id.") boolean isNew,
+            @Option(names = "--now", paramLabel = "STEP", description = "Only end this step's pause between attempts.")
+                    Optional<String> pausing,
+            @Option(
+                            names = "--file",
+                            paramLabel = "FILE",
+                            description =
+                                    "Use this workflow file, and print the result. This also continues an interrupted run.")
+                    Optional<Path> file,
+            @Option(names = "--unless-ended", description = "With --file: never repeat a run that has ended.")
+                    boolean unlessEnded,
+            @Option(names = "--env", paramLabel = "NAME", description = "With --file: an environment of the catalog.")
+                    Optional<String> environment,
+            @Option(names = "--detach", description = "With --file: do not wait for the result.") boolean detaches,
+            @Option(names = "--show-secrets", description = "With --file: do not mask secrets in the result.")
+                    boolean showsSecrets,
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         if (from.isPresent() && kept.isPresent())
             throw new IllegalArgumentException("retry takes either --from or --keep");
+        if (file.isEmpty() && (unlessEnded || environment.isPresent() || detaches || showsSecrets))
+            throw new IllegalArgumentException("--unless-ended, --env, --detach and --show-secrets need --file FILE");
+        if (isNew && from.isEmpty()) throw new IllegalArgumentException("--new-run needs --from STEP");
+        GivenOptions given = new GivenOptions()
+                .value("--from", from)
+                .value("--keep", kept)
+                .value("--if-changed", ifChanged)
+                .flag("--latest", isLatest)
+                .flag("--new-run", isNew)
+                .value("--file", file);
+        if (pausing.isPresent()) given.allowOnly("A retry with --now");
+        if (isNew) given.allowOnly("A retry with --new-run", "--new-run", "--from", "--latest");
+        if (file.isPresent()) given.allowOnly("A retry with --file", "--file", "--from", "--keep", "--if-changed");
+        if (unlessEnded) given.allowOnly("A retry with --unless-ended", "--file");
+        Optional<IfChanged> choice = ifChanged.map(ChosenChange::parse);
+        IntSupplier retry = () -> {
+            if (file.isPresent())
+                return new FileRetry(
+                                id, file.get(), environment, from, kept, choice, unlessEnded, detaches, showsSecrets)
+                        .execute(console);
+            if (pausing.isPresent()) retryNow(id, pausing.get());
+            else if (isNew) replay(id, from.orElseThrow(), isLatest);
+            else retryEnded(id, from, kept, choice, isLatest);
+            return 0;
+        };
+        return isDryRun ? console.printDryRun(choice.map(IfChanged::name), retry) : retry.getAsInt();
+    }
+
+    private void retryEnded(
+            String id, Optional<String> from, Optional<String> kept, Optional<IfChanged> choice, boolean isLatest) {
         RunReports reports = connect();
         Run<?> found = reports.find(id);
         if (isLatest) reports.checkFileIsRegistered(found);
         Run<?> run = isLatest ? found.withRegisteredCode() : found;
-        Optional<IfChanged> choice = ifChanged.map(ChosenChange::parse);
-        Runnable retry = () -> ChosenChange.retryWith(reports.mobula(), run.id(), choice, () -> {
+        ChosenChange.retryWith(reports.mobula(), run.id(), choice, () -> {
             if (kept.isPresent()) run.retryKeeping(kept.get());
             else from.ifPresentOrElse(run::retryFrom, run::retry);
         });
-        if (isDryRun) {
-            console.printDryRun(choice.map(IfChanged::name), retry);
-            return;
-        }
-        retry.run();
         console.terminal().recordChange("retryRun", run.id());
         reports.confirm(run, "is being retried");
         if (isLatest) reports.warnOfChangedSteps(run);
@@ -296,7 +343,10 @@ public record RunsActions(Console console, RunsAccess access) {
             console.print("It keeps its own code. With --latest, a retry uses the newer one that is registered.");
     }
 
-    @Command(name = "replay", description = "Start a new run from a step of an ended one.")
+    @Command(
+            name = "replay",
+            hidden = true,
+            description = "An earlier spelling of `mobula runs retry RUN --from STEP --new-run`.")
     void replay(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
             @Option(
@@ -306,14 +356,9 @@ public record RunsActions(Console console, RunsAccess access) {
                             description = "Run this step again, and those that follow from it.")
                     String from,
             @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
-                    boolean isLatest,
-            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
+                    boolean isLatest) {
         RunReports reports = connect();
         Run<?> old = isLatest ? reports.find(id).withRegisteredCode() : reports.find(id);
-        if (isDryRun) {
-            console.printDryRun(Optional.empty(), () -> old.replayFrom(from));
-            return;
-        }
         Run<?> run = old.replayFrom(from);
         console.terminal().recordChange("replayRun", run.id());
         reports.confirm(run, "has started as a replay of " + id);

@@ -111,7 +111,7 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
     }
 
     /**
-     * The first line of the answer to {@code --dry-run} for saved work that has changed.
+     * The first line of the answer to {@code mobula preview} for saved work that has changed.
      *
      * @param code the error code of a start without a choice
      * @param work the changed work, such as {@code 2 of 8 saved trials}

@@ -37,7 +37,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The action {@code run}: starts, continues or retries a run of a file, shows its progress on standard error, and prints
+ * Starts, continues or retries a run of a file, shows its progress on standard error, and prints
  * its result.
  *
  * @param detaches whether it prints only the id, as soon as the run is on disk
@@ -49,6 +49,19 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     int execute() {
         try (var _ = new HiddenStepOutput()) {
             return request.id().map(this::takeUp).orElseGet(this::start);
+        }
+    }
+
+    /** Like {@link #execute}, but a retry without further choices also continues a run that was interrupted. */
+    int retryOrContinue() {
+        String id = request.id().orElseThrow();
+        boolean isPlain = request.from().isEmpty()
+                && request.kept().isEmpty()
+                && request.ifChanged().isEmpty();
+        try (var _ = new HiddenStepOutput()) {
+            return isPlain && client().isOrphaned(summary(id))
+                    ? new FileRun(console, file, RunRequest.toContinue(id), printer, detaches).takeUp(id)
+                    : takeUp(id);
         }
     }
 
@@ -198,7 +211,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         List<String> earlier = progress.newLines();
         Run<Object> run = takeUp.apply(kept.orElse(file.workflow()));
         if (DryStart.isOn())
-            throw DryStart.end(List.of("This command would run nothing: run %s has %s."
+            throw DryStart.end(List.of("Nothing would run: run %s has %s."
                     .formatted(id, before.state().hasEnded() ? "ended" : "not stopped, and keeps its own version")));
         if (detaches) {
             if (hasChanged && !isTaken) console.warn("The file has changed. Run " + id + " keeps its own version.");
@@ -325,6 +338,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     }
 
     private RunClient client() {
+        var _ = workflows(); // creates the client
         return RunClient.of(mobula());
     }
 

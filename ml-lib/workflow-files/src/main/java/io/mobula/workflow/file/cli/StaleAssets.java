@@ -5,6 +5,7 @@ import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,13 +15,18 @@ final class StaleAssets {
     private StaleAssets() {}
 
     static List<String> lines(LoadedFile file, ProjectState state, WorkflowVersions versions) {
-        List<Attachment> present = state.attachments().values().stream()
+        return versions.staleAfter(
+                file.workflow(), scheduledInputs(file, state.attachments().values()));
+    }
+
+    /** The inputs of the workflow's schedules after the file is applied. Empty if they stay as they are. */
+    static Optional<List<String>> scheduledInputs(LoadedFile file, Collection<? extends Attachment> stored) {
+        List<Attachment> present = List.copyOf(stored.stream()
                 .filter(one -> one.workflow().equals(file.name()))
-                .toList();
+                .toList());
         List<String> after = inputs(
                 Stream.concat(file.attachments().stream(), present.stream().filter(one -> !one.isOfFile())));
-        return versions.staleAfter(
-                file.workflow(), Optional.of(after).filter(inputs -> !inputs.equals(inputs(present.stream()))));
+        return Optional.of(after).filter(inputs -> !inputs.equals(inputs(present.stream())));
     }
 
     private static List<String> inputs(Stream<Attachment> attachments) {

@@ -4,6 +4,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.IfChanged;
+import io.mobula.workflow.cli.FileRetry;
 import io.mobula.workflow.cli.SliceOptions;
 import io.mobula.workflow.file.WorkflowFileException;
 import io.mobula.workflow.file.loaded.FileJars;
@@ -119,7 +120,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         VersionReports.of(console, name).rollBack(number);
     }
 
-    @Command(name = "run", description = "Run a file, and print its result.")
+    @Command(
+            name = "run",
+            description = "Run a file, and print its result.",
+            footer = "%n`mobula runs retry RUN --file FILE` continues a run that has failed or was interrupted.")
     int run(
             @Parameters(paramLabel = "FILE", description = "The workflow file.") Path path,
             @Parameters(
@@ -134,35 +138,23 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                             paramLabel = "TIME",
                             description = "The value of run.scheduled. Default: now.")
                     Optional<String> scheduledFor,
-            @Option(
-                            names = "--continue",
-                            paramLabel = "RUN",
-                            description = "Continue an interrupted run. It never repeats an ended one.")
-                    Optional<String> continued,
-            @Option(names = "--retry", paramLabel = "RUN", description = "Retry an ended run with this file.")
-                    Optional<String> retried,
+            @Option(names = "--continue", paramLabel = "RUN", hidden = true) Optional<String> continued,
+            @Option(names = "--retry", paramLabel = "RUN", hidden = true) Optional<String> retried,
             @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
                     List<String> upTo,
-            @Option(names = "--from", paramLabel = "STEP", description = SliceOptions.FROM + " With --retry: again.")
-                    @Nullable
-                    List<String> from,
+            @Option(names = "--from", paramLabel = "STEP", description = SliceOptions.FROM) @Nullable List<String> from,
             @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
             @Option(names = "--missing", hidden = true) boolean earlierMissing,
-            @Option(
-                            names = "--keep",
-                            paramLabel = "STEP",
-                            description = "With --retry: keep the result of this step although its values differ.")
-                    Optional<String> kept,
-            @Option(names = "--if-changed", paramLabel = "CHOICE", description = Actions.IF_CHANGED + " Needs --retry.")
-                    Optional<String> ifChanged,
+            @Option(names = "--keep", paramLabel = "STEP", hidden = true) Optional<String> kept,
+            @Option(names = "--if-changed", paramLabel = "CHOICE", hidden = true) Optional<String> ifChanged,
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
                     boolean detach,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.") boolean showsSecrets,
-            @Option(names = "--dry-run", description = Actions.DRY_RUN) boolean isDryRun) {
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         var request = new RunRequest(
                 input.map(WorkflowActions::inputText),
                 key,
@@ -173,15 +165,29 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                 kept,
                 ifChanged.map(ChosenChange::parse));
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
-        var place = new Console(console.terminal(), local || !console.terminal().hasCluster());
-        if (detach && place.isLocal())
-            throw new IllegalArgumentException("--detach needs a cluster, because a local run stops with this command");
+        Console place = place(new Console(console.terminal(), local), detach);
         return withFiles(List.of(path), environment, files -> {
             var run = new FileRun(place, files.getFirst(), request, printer, detach);
-            if (!isDryRun) return run.execute();
-            place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
-            return 0;
+            return isDryRun ? place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute) : run.execute();
         });
+    }
+
+    /** Carries out {@code mobula runs retry --file}, and returns the exit code. */
+    public int retry(FileRetry retry) {
+        RunRequest request = retry.unlessEnded() ? RunRequest.toContinue(retry.run()) : RunRequest.toRetry(retry);
+        var printer = new ResultPrinter(console.terminal(), retry.showsSecrets());
+        Console place = place(console, retry.detaches());
+        return withFiles(
+                List.of(retry.file()),
+                retry.environment(),
+                files -> new FileRun(place, files.getFirst(), request, printer, retry.detaches()).retryOrContinue());
+    }
+
+    private static Console place(Console asked, boolean detaches) {
+        Console place = asked.orLocal();
+        if (detaches && place.isLocal())
+            throw new IllegalArgumentException("--detach needs a cluster, because a local run stops with this command");
+        return place;
     }
 
     private static String inputText(String given) {
@@ -209,7 +215,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
     }
 
     /** Runs the action unless a file has mistakes. A session that it opens sends the files' jars to the nodes. */
-    private int withFiles(List<Path> paths, Optional<String> environment, ToIntFunction<List<LoadedFile>> action) {
+    int withFiles(List<Path> paths, Optional<String> environment, ToIntFunction<List<LoadedFile>> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (var jars = new FileJars()) {
