@@ -112,7 +112,7 @@ final class DeploymentClient {
         return new Dispatcher.Limits(limits.maxOngoing(), limits.maxQueued(), limits.retries());
     }
 
-    private RequestErrors errors() {
+    RequestErrors errors() {
         return new RequestErrors(facts.name(), facts.limits().maxQueued());
     }
 

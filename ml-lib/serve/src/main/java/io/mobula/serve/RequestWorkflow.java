@@ -77,8 +77,7 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
                     .orElseThrow(this::removed);
             long startNanos = System.nanoTime();
             while (true) {
-                Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
-                Optional<Answer> answer = tryOnce(controller, left);
+                Optional<Answer> answer = tryOnce(controller, startNanos);
                 if (request.route().equals(RouteKey.OPENAI.text())) answer = answer.map(OpenAiErrors::converted);
                 if (answer.isPresent() && answer.get().status() >= 500) throw new RequestFailed(answer.get());
                 if (answer.isPresent()) return encrypted(answer.get());
@@ -87,12 +86,15 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         }
 
         /** Returns empty if the queue is full, and time is left to try again. */
-        private Optional<Answer> tryOnce(ActorHandle<Controller> controller, Duration left)
+        private Optional<Answer> tryOnce(ActorHandle<Controller> controller, long startNanos)
                 throws InterruptedException {
             Router router = Router.shared(controller);
             if (deployment(router).isEmpty()) catchUp(router, controller);
             var calls = new HttpCalls(deployment(router).orElseThrow(this::removed));
             SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
+            Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
+            if (!left.isPositive())
+                return Optional.of(calls.answer(null, calls.deployment().errors().timedOut(request.timeout())));
             var demands =
                     new Demands(Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
             PendingRequest sent = calls.sendSubmitted(plain, demands).orElseThrow(this::removed);

@@ -61,12 +61,6 @@ class SubmittedRequestsTest extends SharedServeFixture {
             return WebResponse.of(201).json(what);
         }
 
-        /** For a request that may expire before it runs, and so must not touch the shared semaphores. */
-        String sleep(String word) throws InterruptedException {
-            Thread.sleep(Duration.ofMinutes(1));
-            return word;
-        }
-
         void letters(String word, Emitter<String> out) {
             out.emit(word);
         }
@@ -237,14 +231,18 @@ class SubmittedRequestsTest extends SharedServeFixture {
         first.run.result();
         assertEquals("201 \"wait\"", fetch(first));
         assertHas("404 ", ask("GET " + first.location.replace("brief", "slow"), "", WAIT));
-
-        var _ = slow("late")
-                .respondAsync(Duration.ofNanos(1))
-                .post("/late/sleep", String.class, Slow::sleep)
-                .deploy(Slow::new);
-        assertHas("504 ", fetch(submit("POST /late/sleep", "\"a\"")));
         assertThrows(
                 IllegalArgumentException.class, () -> slow("none").maxQueued(0).consistent());
+    }
+
+    @Test
+    void anExpiredRequestIsNotSent() throws Exception {
+        var _ = serve.deployment("late", StringBuilder.class)
+                .respondAsync(Duration.ofNanos(1))
+                .post("/late", String.class, (seen, word) -> seen.append(word).toString())
+                .deploy(StringBuilder::new);
+        assertHas("504 ", fetch(submit("POST /late", "\"a\"")));
+        assertEquals("200 \"b\"", ask("POST /late", "\"b\""));
     }
 
     @Test
