@@ -125,6 +125,12 @@ record Blueprints(
                 .toList();
     }
 
+    /** The name of the image, if the replicas are servers in containers. */
+    Optional<String> image() {
+        for (Object value : factory.captured()) if (value instanceof ServerPlan plan) return plan.image();
+        return Optional.empty();
+    }
+
     boolean startsProcess() {
         return factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
     }

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.workflow.container.PinnedImage;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -87,6 +88,10 @@ final class Replica implements AutoCloseable {
 
     /** Creates the user's object. Exceptions of its factory are passed on unchanged. */
     Replica(String id, Blueprints blueprints) throws Exception {
+        this(id, blueprints, Optional.empty());
+    }
+
+    Replica(String id, Blueprints blueprints, Optional<PinnedImage> image) throws Exception {
         this.id = id;
         this.node = RunningActor.node();
         this.slots = new CallSlots(id, blueprints);
@@ -100,7 +105,7 @@ final class Replica implements AutoCloseable {
                     id,
                     files.paths(blueprints.files()),
                     ReplicaVariables.revealed(blueprints.environment(), Secret::read),
-                    blueprints.maxOngoing());
+                    blueprints.maxOngoing(), image);
             this.user = UserObjects.create(blueprints, context, loader);
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);

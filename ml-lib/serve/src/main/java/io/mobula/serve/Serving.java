@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
@@ -214,12 +215,10 @@ final class Serving implements Serve {
         ObjectRef<Blueprints> made = blueprints.put(mobula);
         boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
         try {
-            return namespace
-                    .actor()
-                    .name(ModelPins.starterName(deployment, blueprints.model()))
-                    .maxRestarts(-1)
-                    .detached()
-                    .start(() -> new Starter(session, room, made));
+            String name = ModelPins.starterName(deployment, blueprints.model());
+            ActorBuilder actor = namespace.actor().name(name).maxRestarts(-1).detached();
+            if (blueprints.image().isPresent()) return ImageStarter.create(actor, name, room, made);
+            return actor.start(() -> new Starter(session, room, made));
         } finally {
             if (readsSavedCopies) {
                 made.release();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The actor that starts the replicas of one version of a deployment. It runs with the classes of the program that deployed this version. The controller cannot start them, because it runs with the classes of the first program that used {@link Serve}. */
-final class Starter {
+sealed class Starter permits ImageStarter {
     /** The concurrency group of a replica for calls that must not wait behind requests. */
     static final String CONTROL = "control";
 
@@ -21,7 +21,7 @@ final class Starter {
 
     private final Mobula mobula;
     private final Room room;
-    private final ObjectRef<Blueprints> blueprints;
+    final ObjectRef<Blueprints> blueprints;
 
     /**
      * The room that a replica needs on its node.
@@ -52,6 +52,10 @@ final class Starter {
     /** Starts a replica and returns its handle at once, without waiting for the user's factory. */
     ActorHandle<Replica> start(String id) {
         ObjectRef<Blueprints> made = blueprints;
+        return builder(id).start(() -> new Replica(id, made.get()));
+    }
+
+    final ActorBuilder builder(String id) {
         ActorBuilder replica = mobula.withNamespace(Serve.NAMESPACE).actor();
         if (!room.variables().isEmpty())
             replica = replica.isolated(new Isolation(Optional.empty(), room.variables(), Optional.empty()));
@@ -60,7 +64,6 @@ final class Starter {
                 .maxConcurrency(room.maxOngoing())
                 .concurrencyGroup(CONTROL, CONTROL_CALLS)
                 .concurrencyGroup(SOCKETS, room.maxOngoing())
-                .detached()
-                .start(() -> new Replica(id, made.get()));
+                .detached();
     }
 }

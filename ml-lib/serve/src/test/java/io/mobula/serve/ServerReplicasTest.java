@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.mobula.serve.SharedServeFixture.assertHas;
 import static io.mobula.serve.TinyServer.isGone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,7 +32,10 @@ class ServerReplicasTest extends ServeFixture {
     private static final String PODMAN = """
             #!/bin/sh
             echo "$@" >>"$0.calls"
-            [ "$1" = image ] && printf '%064d 1\\n' 0
+            case "$1 $6" in
+              "image sha256:"*) echo "$6 1" ;;
+              "image "*) printf '%064d 1\\n' "$(cat "$0.tag")" ;;
+            esac
             [ "$1" = run ] || exit 0
             until [ "${1#sha256:}" != "$1" ]; do shift; done
             exec "$2" "$3" 127.0.0.1 "$5"
@@ -177,11 +181,17 @@ class ServerReplicasTest extends ServeFixture {
         until(() -> replicas().size() == 2);
     }
 
-    @Test
-    void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
+    private Path installPodman() throws IOException {
+        Files.writeString(directory.resolve("podman.tag"), "1");
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
         Files.setPosixFilePermissions(podman, PosixFilePermissions.fromString("rwx------"));
         System.setProperty("mobula.executor.container-engine", podman.toString());
+        return podman;
+    }
+
+    @Test
+    void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
+        Path podman = installPodman();
         try {
             int port = TinyServer.on(serve, "boxed", TinyServer.command().image("localhost/tiny:1"))
                     .resources(Resources.none().memory(Bytes.mebi(64)))
@@ -190,10 +200,30 @@ class ServerReplicasTest extends ServeFixture {
                     .get();
             assertHas("201 POST /", answer("/", ""));
             serve.remove("boxed");
-            String calls = Files.readString(directory.resolve("podman.calls"));
+            String calls = Files.readString(podman.resolveSibling("podman.calls"));
             assertHas("--publish=127.0.0.1:%d:%d ".formatted(port, port), calls);
             assertHas("--memory=67108864 ", calls);
             assertHas("python3 tiny_server.py 0.0.0.0 " + port + "\nrm --force", calls);
+        } finally {
+            System.clearProperty("mobula.executor.container-engine");
+        }
+    }
+
+    @Test
+    void aVersionKeepsItsImageWhenTheTagMoves() throws Exception {
+        Path podman = installPodman();
+        try {
+            Server server = TinyServer.command().image("localhost/tiny:1");
+            TinyServer.on(serve, "tiny", server).deploy();
+            long first = pid();
+            Files.writeString(podman.resolveSibling("podman.tag"), "2");
+            killFirstReplica();
+            until(() -> isGone(first));
+            until(() -> answer("/", "").startsWith("201"));
+            Path calls = podman.resolveSibling("podman.calls");
+            assertFalse(Files.readString(calls).contains("02 python3"));
+            TinyServer.on(serve, "tiny", server).deploy();
+            assertHas("02 python3", Files.readString(calls));
         } finally {
             System.clearProperty("mobula.executor.container-engine");
         }

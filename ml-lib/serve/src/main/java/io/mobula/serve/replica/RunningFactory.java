@@ -1,5 +1,6 @@
 package io.mobula.serve.replica;
 
+import io.mobula.workflow.container.PinnedImage;
 import io.mobula.api.spi.Body;
 import io.mobula.serve.ReplicaContext;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 /**
  * The implementation of {@link ReplicaContext}.
  *
+ * @param image empty unless the replica is a server in a container
  * @param hasKeys whether the replica has an object for each key
  * @param ownKey empty unless the factory creates one of these objects
  */
@@ -18,23 +20,23 @@ public record RunningFactory(
         String id,
         Map<String, Path> files,
         Map<String, String> variables,
-        int maxOngoing,
+        int maxOngoing, Optional<PinnedImage> image,
         boolean hasKeys,
         Optional<String> ownKey)
         implements ReplicaContext {
     private static final ScopedValue<RunningFactory> CURRENT = ScopedValue.newInstance();
 
-    public RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing) {
-        this(id, files, variables, maxOngoing, false, Optional.empty());
+    public RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing, Optional<PinnedImage> image) {
+        this(id, files, variables, maxOngoing, image, false, Optional.empty());
     }
 
     public RunningFactory forKey(String key) {
-        return new RunningFactory(id, files, variables, maxOngoing, true, Optional.of(key));
+        return new RunningFactory(id, files, variables, maxOngoing, image, true, Optional.of(key));
     }
 
     /** The context of a factory that starts the process for the objects of all keys. */
     public RunningFactory forAllKeys() {
-        return new RunningFactory(id, files, variables, maxOngoing, true, Optional.empty());
+        return new RunningFactory(id, files, variables, maxOngoing, image, true, Optional.empty());
     }
 
     @Override

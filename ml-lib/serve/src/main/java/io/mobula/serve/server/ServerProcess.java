@@ -80,7 +80,7 @@ final class ServerProcess implements AutoCloseable {
         variables.putAll(replica.variables());
         container = plan.image().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Container.prepare(plan.image().get(), folder, variables, replica.id())
+                : Optional.of(Container.prepare(replica.image().orElseThrow(), folder, variables)
                         .serving(port.number(), plan.resources()));
         boolean hasOwnNetwork = container.filter(Container::hasOwnNetwork).isPresent();
         variables.put("HOST", hasOwnNetwork ? "0.0.0.0" : ReservedPort.LOOPBACK);

@@ -52,6 +52,19 @@ public final class Container {
         Engine engine = Engines.ofNode();
         Image image = engine.obtain(imageName, occasion);
         ArtifactTracker.find().ifPresent(step -> step.add(image.use()));
+        return announced(engine, imageName, image, folder, variables);
+    }
+
+    /** Finds or pulls exactly this image, whatever its tag stands for now. */
+    public static Container prepare(PinnedImage pinned, Path folder, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        variables.forEach(Container::checkVariable);
+        Engine engine = Engines.ofNode();
+        return announced(engine, pinned.name(), pinned.obtain(engine), folder, variables);
+    }
+
+    private static Container announced(
+            Engine engine, String imageName, Image image, Path folder, Map<String, String> variables) {
         System.err.println("Running in the image %s (sha256:%s) with %s"
                 .formatted(imageName, image.sha256(), engine.program().name()));
         return new Container(engine, image, folder, variables, Gpus.current().ids());

@@ -17,6 +17,11 @@ sealed interface Engine permits OciEngine, Apptainer {
     /** Whether the image that this node has under the name came from a registry, and was not built or loaded here. */
     boolean isFromRegistry(String name) throws IOException, InterruptedException;
 
+    /** The image as {@code NAME@sha256:DIGEST}; empty if the engine knows no digest of a registry. */
+    default Optional<String> nameInRegistry(Image image) throws IOException, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Changes the builder so that it runs its words in the container. */
     void wrap(ProcessBuilder builder, Container container) throws IOException;
 

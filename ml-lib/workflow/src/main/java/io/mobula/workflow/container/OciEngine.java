@@ -69,11 +69,24 @@ record OciEngine(EngineProgram program, String user) implements Engine {
 
     @Override
     public boolean isFromRegistry(String name) throws IOException, InterruptedException {
+        return !registryDigests(name).isEmpty();
+    }
+
+    /** An image may have come from several repositories, and other nodes may reach only the one in its name. */
+    @Override
+    public Optional<String> nameInRegistry(Image image) throws IOException, InterruptedException {
+        if (image.name().startsWith("localhost/")) return Optional.empty();
+        String repository = image.name().replaceFirst(":[^/]*$", "") + "@";
+        List<String> known = registryDigests(image.source());
+        return known.stream().filter(name -> name.startsWith(repository)).findFirst().or(known.stream()::findFirst);
+    }
+
+    private List<String> registryDigests(String name) throws IOException, InterruptedException {
         // docker has no such digest for its own builds, and podman names them localhost/NAME.
         return program.ask("image", "inspect", "--format", "{{range .RepoDigests}}{{println .}}{{end}}", "--", name)
                 .output()
                 .lines()
-                .anyMatch(digest -> digest.contains("@sha256:") && !digest.startsWith("localhost/"));
+                .filter(digest -> digest.contains("@sha256:") && !digest.startsWith("localhost/")).toList();
     }
 
     @Override
