@@ -23,6 +23,9 @@ class Notes:
         headers = {"Location": request.raw_path, "Set-Cookie": ["a=1", "b=2"]}
         return mobula.WebResponse(201, [id, note, request.header("X-USER")], headers=headers)
 
+    def kind(self, note: Note):
+        return type(note).__name__
+
     def act(self, id: int, force: bool = False):
         return [id, force]
 

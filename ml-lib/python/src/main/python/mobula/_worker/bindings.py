@@ -9,7 +9,8 @@ import typing
 from collections.abc import AsyncIterable, Iterable, Iterator
 from typing import Any
 
-from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, is_scalar, read_body
+from mobula._worker.bodies import BodyConverter, is_pydantic, pydantic_adapter
+from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, is_scalar, read_body, whole_annotation
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse
 
 _TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", type(None): "null"}
@@ -45,6 +46,7 @@ class Binding:
         self._reads_query = wants_query if source == "QUERY" else bool(of_query)
         self._body_type = annotation(method, self._body) if self._body else None
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
+        self._converter = BodyConverter(whole_annotation(method, self._body) if self._body else Any)
 
     def parts(self) -> str:
         """Returns the parts of a request that Java must send."""
@@ -65,7 +67,7 @@ class Binding:
                 raise BadInput(f'The path gives "{name}" a value, and the request gives it another one')
         arguments = self.fields.arguments(fields)
         if self._body:
-            arguments[self._body.name] = read_body(self._body_kind, given["body"], contents)
+            arguments[self._body.name] = self._converter.convert(read_body(self._body_kind, given["body"], contents))
         if self._requests:
             method, path, query, headers = given["request"]
             joined = {name: ("; " if name == "cookie" else ", ").join(values) for name, values in headers.items()}
@@ -117,6 +119,8 @@ def _schema(wanted: Any, outer: tuple[Any, ...] = ()) -> dict[str, Any]:
         return {}
     if origin in _TYPES:
         return {"type": _TYPES[origin]}
+    if is_pydantic(origin):
+        return _pydantic_schema(wanted)
     if origin is list:
         return {"type": "array", "items": _schema(arguments[0], outer) if arguments else {}}
     if origin is dict:
@@ -128,3 +132,27 @@ def _schema(wanted: Any, outer: tuple[Any, ...] = ()) -> dict[str, Any]:
     except (NameError, AttributeError, TypeError, SyntaxError):
         return {"type": "object"}
     return {"type": "object", "properties": {name: _schema(each, (*outer, origin)) for name, each in hints.items()}}
+
+
+def _pydantic_schema(model: Any) -> dict[str, Any]:
+    """Replaces the references of pydantic's schema, which would point to nothing within an OpenAPI document."""
+    try:
+        schema = pydantic_adapter(model).json_schema()
+    except Exception:  # a model need not have a schema, and may write its own
+        return {}
+    definitions = {f"#/$defs/{name}": each for name, each in schema.pop("$defs", {}).items()}
+
+    def inlined(part: Any, outer: tuple[str, ...]) -> Any:
+        if isinstance(part, list):
+            return [inlined(each, outer) for each in part]
+        if not isinstance(part, dict):
+            return part
+        result = {key: inlined(each, outer) for key, each in part.items()}
+        if "oneOf" in result:  # a class inside itself allows every value, so several choices may fit
+            result["anyOf"] = result.pop("oneOf")
+            result.pop("discriminator", None)
+        if str(result.get("$ref")) in definitions and (target := result.pop("$ref")) not in outer:
+            return inlined(definitions[target], (*outer, target)) | result
+        return result
+
+    return dict(inlined(schema, ()))

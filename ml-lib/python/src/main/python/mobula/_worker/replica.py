@@ -35,6 +35,7 @@ from mobula._worker.routes import (
     method_of,
     outline_of,
     read_body,
+    warn_of_unconverted,
     warn_of_unfilled,
     write_result,
 )
@@ -143,7 +144,9 @@ class Replica:
         elif kind == "POST":
             warn_of_unfilled(route, method)
             self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
-            self._schemas[route] = route_schema(method, style, None, body_type(name, method, batched=style == "BATCH"))
+            body = body_type(name, method, batched=style == "BATCH")
+            warn_of_unconverted(route, body)
+            self._schemas[route] = route_schema(method, style, None, body)
         else:
             binding = self._bindings[route] = Binding(name, method, kind, path)
             self._bodies[route] = binding.parts()

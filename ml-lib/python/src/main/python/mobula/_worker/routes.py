@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import datetime
+import enum
 import functools
 import inspect
 import json
@@ -16,6 +17,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
+from mobula._worker.bodies import WANTED, is_pydantic, names_class
 from mobula._worker.values import has_times, is_numpy
 from mobula.serving import BadInput, Form, Media, Part, WebRequest, WebResponse
 
@@ -23,7 +25,6 @@ Method = Callable[..., Any]
 
 BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
 _TRUTHS = {"true": True, "false": False}
-_WANTED = {int: "a whole number", float: "a number", bool: "true or false", str: "text"}
 _CHARSET = re.compile(r';\s*charset="?([^";\s]*)', re.IGNORECASE)
 _CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+.e0-9]*|true|false|null)":')
 GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
@@ -80,7 +81,7 @@ def check_plain(name: str, method: Method) -> None:
 def is_scalar(method: Method, parameter: inspect.Parameter) -> bool:
     """Whether the annotation, or else the default, is that of a text, a number or a boolean."""
     wanted = annotation(method, parameter)
-    return (type(parameter.default) if wanted is parameter.empty else wanted) in tuple(_WANTED)
+    return (type(parameter.default) if wanted is parameter.empty else wanted) in tuple(WANTED)
 
 
 def warn_of_unfilled(route: str, method: Method) -> None:
@@ -91,6 +92,15 @@ def warn_of_unfilled(route: str, method: Method) -> None:
                 f"{route} does not read the query, so the parameter {each.name} always has its default."
                 " Only methods under route and route-stream get both a body and a query"
             )
+
+
+def warn_of_unconverted(route: str, body: Any) -> None:
+    """For a route that gets only the body. Released programs read a dict there, whatever the annotation says."""
+    if names_class(body):
+        _warn_once(
+            f"{route} gets its body as plain JSON, although its annotation names a class."
+            " List the method under route or route-stream, or create the object in the method"
+        )
 
 
 @functools.cache
@@ -109,13 +119,18 @@ def body_type(name: str, method: Method, *, batched: bool) -> Any:
     return next(iter(typing.get_args(wanted)), Any) if batched else wanted
 
 
-def annotation(method: Method, parameter: inspect.Parameter) -> Any:
+def whole_annotation(method: Method, parameter: inspect.Parameter) -> Any:
     """Reads one annotation alone, because others may name what is imported only for type checkers."""
     holder = types.SimpleNamespace(__annotations__={"it": parameter.annotation})
     try:
-        wanted = typing.get_type_hints(holder, getattr(inspect.unwrap(method), "__globals__", {}))["it"]
+        return typing.get_type_hints(holder, getattr(inspect.unwrap(method), "__globals__", {}))["it"]
     except (NameError, AttributeError, TypeError, SyntaxError):
         return parameter.annotation
+
+
+def annotation(method: Method, parameter: inspect.Parameter) -> Any:
+    """Returns the annotation without `| None`."""
+    wanted = whole_annotation(method, parameter)
     choices = [each for each in typing.get_args(wanted) if each is not type(None)]
     is_optional = typing.get_origin(wanted) in (typing.Union, types.UnionType) and len(choices) == 1
     return choices[0] if is_optional else wanted
@@ -146,7 +161,7 @@ class Query:
                 wanted = _type_of(each.default)
             is_list = (typing.get_origin(wanted) or wanted) is list
             element = next(iter(typing.get_args(wanted)), str) if is_list else wanted
-            if element not in _WANTED or each.kind is each.POSITIONAL_ONLY:
+            if element not in WANTED or each.kind is each.POSITIONAL_ONLY:
                 raise TypeError(
                     f"A query cannot fill the parameter {each.name} of {name}: "
                     "it must be a keyword of type str, int, float or bool, or a list of one of these"
@@ -178,8 +193,8 @@ def _type_of(default: Any) -> Any:
     """The type of a parameter without an annotation."""
     if type(default) is list:
         element = type(default[0]) if default else str
-        return types.GenericAlias(list, element if element in _WANTED else str)
-    return type(default) if type(default) in _WANTED else str
+        return types.GenericAlias(list, element if element in WANTED else str)
+    return type(default) if type(default) in WANTED else str
 
 
 def _converted(name: str, text: str, wanted: type) -> Any:
@@ -192,7 +207,7 @@ def _converted(name: str, text: str, wanted: type) -> Any:
     is_decimal = re.fullmatch(r"-?([0-9]+(\.[0-9]*)?|\.[0-9]+)([eE][-+]?[0-9]+)?", text)
     if wanted is float and is_decimal and math.isfinite(float(text)):
         return float(text)
-    raise BadInput(f'Parameter "{name}" does not fit: it must be {_WANTED[wanted]}')
+    raise BadInput(f'Parameter "{name}" does not fit: it must be {WANTED[wanted]}')
 
 
 def _plain(value: Any) -> Any:
@@ -204,6 +219,10 @@ def _plain(value: Any) -> Any:
         return value.tolist()
     if dataclasses.is_dataclass(value):
         return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    if is_pydantic(type(value)):
+        return value.model_dump(mode="json", by_alias=True)
+    if isinstance(value, enum.Enum):
+        return value.value
     raise TypeError(f"it contains an object of type {type(value).__name__}")
 
 

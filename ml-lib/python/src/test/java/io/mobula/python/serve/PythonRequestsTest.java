@@ -36,12 +36,14 @@ class PythonRequestsTest extends ServingFixture {
                   /header: header
                 post:
                   /files/{name}: upload
+                  /plain: kind
                 post-batched:
                   /batch/{shard}: created
                 route:
                   PUT /notes/{id}: put
                   DELETE /notes/{id}: remove
                   POST /act/{id}: act
+                  POST /typed: kind
                   /app/{rest...}: anything
                 route-stream:
                   GET /lines/{count}: lines
@@ -76,6 +78,9 @@ class PythonRequestsTest extends ServingFixture {
             POST /act/7?force=true          | ''      | 200 [7,true]
             POST /act/7                     | {"force":false} | 400 {"error":"This route reads no body
             PATCH /app/a                    | NaN     | 400 {"error":"The body is not JSON
+            POST /typed                     | {"id":1,"tags":[]} | 200 "Note"
+            POST /typed                     | {"id":1} | 400 {"error":"Field \\"tags\\" is missing
+            POST /plain                     | {"id":1} | 200 "dict"
             POST /batch/1                   | 5       | 201 5
             GET /header?name=X-A&value=b    | ''      | 200 "a,b"
             GET /header?name=Content-Type&value=text/csv | '' | 200 a,b

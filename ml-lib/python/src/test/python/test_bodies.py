@@ -1,0 +1,94 @@
+"""Bodies that are annotated with a class."""
+
+import dataclasses
+import datetime
+import enum
+import json
+import re
+from typing import Any, Literal
+
+import pytest
+
+from mobula import BadInput
+from mobula._worker.bindings import Binding, route_schema
+from mobula._worker.routes import write_result
+
+
+class Size(enum.Enum):
+    SMALL = "s"
+
+
+@dataclasses.dataclass
+class Order:
+    count: int
+    parts: "list[Order]" = dataclasses.field(default_factory=list)
+    prices: dict[str, float] | None = None
+    size: Size = Size.SMALL
+    day: datetime.date | None = None
+    level: Literal[1, 2] = 1
+
+    def __post_init__(self):
+        if self.count < 0:
+            raise ValueError("count is negative")
+
+
+def bound(wanted, text):
+    def put(body: wanted):
+        pass
+
+    given = {"path": {}, "body": [["body", None, "application/json"]]}
+    return Binding("put", put, "BODY", []).arguments(given, iter([text.encode()]))["body"]
+
+
+def test_an_answer_can_be_sent_back_as_a_body():
+    order = Order(1, [Order(2)], {"a": 1.5}, day=datetime.date(2020, 1, 2))
+    assert bound(list[Order], write_result([order])[1].decode()) == [order]
+    assert bound(Order, '{"count": 1}') == Order(1)
+    assert bound(Order | None, "null") is None
+
+
+@pytest.mark.parametrize("wanted", [Any, list[int], set[int], "Unknown"])
+def test_an_annotation_without_a_class_is_not_checked(wanted):
+    assert bound(wanted, '["a"]') == ["a"]
+
+
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        ("null", "The body does not fit: it must be an object"),
+        ('{"count": true}', 'Field "count" does not fit: it must be a whole number'),
+        ('{"count": -1}', "The body does not fit: count is negative"),
+        ('{"cuont": 1}', 'Field "cuont" is unknown'),
+        ('{"count": 1, "parts": [{}]}', 'Field "parts[0].count" is missing'),
+        ('{"count": 1, "prices": {"a": 1e999}}', 'Field "prices.a" does not fit: it is too large'),
+        ('{"count": 1, "size": "m"}', "one of ['s']"),
+        ('{"count": 1, "level": true}', "one of [1, 2]"),
+        ('{"count": 1, "day": 3}', "a date in ISO 8601"),
+    ],
+)
+def test_a_bad_body_is_refused(text, message):
+    with pytest.raises(BadInput, match=re.escape(message)):
+        bound(Order, text)
+
+
+@pytest.mark.parametrize("field", [complex, dict[int, str], "Unknown"])
+def test_a_class_that_json_cannot_fill_is_refused(field):
+    with pytest.raises(TypeError, match="A JSON body cannot fill"):
+        bound(dataclasses.make_dataclass("Odd", [("it", field)]), "{}")
+
+
+def test_a_pydantic_model_is_read_written_and_described():
+    pydantic = pytest.importorskip("pydantic")
+
+    class Tree(pydantic.BaseModel, strict=True):
+        day: datetime.date = pydantic.Field(alias="Day")
+        children: "list[Tree]" = []
+
+    tree = bound(Tree, '{"Day": "2020-01-02"}')
+    assert tree.day == datetime.date(2020, 1, 2)
+    assert write_result(tree)[1] == b'{"Day":"2020-01-02","children":[]}'
+    with pytest.raises(BadInput, match=re.escape('Field "[0].Day" does not fit')):
+        bound(list[Tree], "[{}]")
+    schema = route_schema(bound, "SINGLE", None, Tree)["body"]["application/json"]
+    assert schema["required"] == ["Day"]
+    assert "$" not in json.dumps(schema)
