@@ -82,7 +82,7 @@ def test_a_pydantic_model_is_read_written_and_described():
 
     class Tree(pydantic.BaseModel, strict=True):
         day: datetime.date = pydantic.Field(alias="Day")
-        children: "list[Tree]" = []
+        children: "list[Tree]" = pydantic.Field(default_factory=list)
 
     tree = bound(Tree, '{"Day": "2020-01-02"}')
     assert tree.day == datetime.date(2020, 1, 2)

@@ -1,5 +1,7 @@
 package io.mobula.api.spi;
 
+import io.mobula.api.ObjectStream;
+import java.util.Iterator;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -86,6 +88,19 @@ public interface MobulaProvider {
      */
     default <T extends @Nullable Object> CompletableFuture<T> future(ObjectRef<T> ref, Executor executor) {
         return ref.toCompletableFuture();
+    }
+
+    /**
+     * Takes the first element of a stream that no other thread reads; empty if it ends or is closed before. The executor
+     * has the role that it has in {@link #future}. A runtime waits for its own streams without a thread.
+     */
+    default <T> CompletableFuture<Optional<T>> first(ObjectStream<T> stream, Executor executor) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    Iterator<T> elements = stream.iterator();
+                    return elements.hasNext() ? Optional.of(elements.next()) : Optional.empty();
+                },
+                Thread::startVirtualThread);
     }
 
     /** Implements {@link SharedMemory#current}. */

@@ -1,5 +1,9 @@
 package io.mobula.serve;
 
+import io.mobula.api.ObjectStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +21,26 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class AnswerThreadTest {
+    @Test
+    void theListenersThreadReadsTheFirstElementOfAStream() throws Exception {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded());
+                ObjectStream<String> two = mobula.stream(out -> List.of("a", "b").forEach(out::emit))) {
+            var loop = new LinkedBlockingQueue<Runnable>();
+            var first = Providers.get().first(two, loop::add);
+            loop.take().run();
+            assertEquals(Optional.of("a"), first.resultNow());
+            assertEquals(List.of("b"), two.stream().toList());
+
+            ObjectStream<Integer> failing = mobula.stream(out -> out.emit(Integer.parseInt("x")));
+            assertThrows(ExecutionException.class, Providers.get().first(failing, loop::add)::get);
+
+            ObjectStream<String> silent = mobula.stream(_ -> new CountDownLatch(1).await());
+            var none = Providers.get().first(silent, loop::add);
+            silent.close();
+            assertEquals(Optional.empty(), none.get());
+        }
+    }
+
     @Test
     void theListenersThreadReadsAnAnswerUnlessItHasEndedOrTheCallHasFailed() throws Exception {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {

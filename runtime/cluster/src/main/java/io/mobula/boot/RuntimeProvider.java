@@ -1,5 +1,7 @@
 package io.mobula.boot;
 
+import io.mobula.api.ObjectStream;
+import io.mobula.session.StreamRef;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -166,6 +168,11 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public <T extends @Nullable Object> CompletableFuture<T> future(ObjectRef<T> ref, Executor executor) {
         return ref instanceof CellRef<T> own ? own.future(executor) : ref.toCompletableFuture();
+    }
+
+    @Override
+    public <T> CompletableFuture<Optional<T>> first(ObjectStream<T> stream, Executor executor) {
+        return stream instanceof StreamRef<T> own ? own.first(executor) : MobulaProvider.super.first(stream, executor);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import java.util.concurrent.CompletableFuture;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Outcome;
@@ -37,6 +38,8 @@ final class ElementQueue<T> implements Elements {
 
     /** The thread that is woken when an element arrives. Other waiting threads check again by themselves. */
     private volatile @Nullable Thread waiter;
+
+    private final CompletableFuture<Boolean> firstWake = new CompletableFuture<>();
 
     ElementQueue(MobulaSession session, String name, io.mobula.api.StreamBuffer buffer) {
         this.session = session;
@@ -131,7 +134,19 @@ final class ElementQueue<T> implements Elements {
         waiter = thread;
     }
 
+    /** Runs the action when an element has arrived, the task has ended, or the queue is closed. It must not block. */
+    void afterFirstWake(Runnable action) {
+        var _ = firstWake.thenRun(action);
+    }
+
+    /** Whether an element is here whose value needs no fetching. */
+    synchronized boolean isNextInline() {
+        Element<T> next = waiting.peek();
+        return next != null && next.ref.cell.outcome() instanceof Outcome.Inline;
+    }
+
     void wake() {
+        if (!firstWake.isDone()) firstWake.complete(true);
         LockSupport.unpark(waiter);
     }
 

@@ -1,5 +1,9 @@
 package io.mobula.session;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.error.ErrorCode;
@@ -23,7 +27,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The runtime's {@link ObjectStream}: a queue of arrived elements, and the cell that ends with the task. */
-final class StreamRef<T> implements ObjectStream<T> {
+public final class StreamRef<T> implements ObjectStream<T> {
     private final CellRef<Long> end;
     private final ElementQueue<T> queue;
     private final Cleaner.Cleanable closing;
@@ -93,6 +97,18 @@ final class StreamRef<T> implements ObjectStream<T> {
                         null);
             }
         }
+    }
+
+    /** See {@link io.mobula.api.spi.MobulaProvider#first}. */
+    public CompletableFuture<Optional<T>> first(Executor forInline) {
+        Executor whenArrived = taking -> queue.afterFirstWake(() -> {
+            try {
+                (queue.isNextInline() ? forInline : ForkJoinPool.commonPool()).execute(taking);
+            } catch (RejectedExecutionException ended) {
+                ForkJoinPool.commonPool().execute(taking);
+            }
+        });
+        return CompletableFuture.supplyAsync(() -> Optional.ofNullable(take()).map(StreamRef::value), whenArrived);
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.mobula.serve.server;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.error.GetTimeoutException;
 import io.mobula.api.error.MobulaException;
@@ -23,7 +26,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
 
 /**
- * Passes the answer of a server from its replica to the client, on a thread of its own. It takes the next part only when the client has room for it.
+ * Passes the answer of a server from its replica to the client. An answer in parts gets a thread of its own, which takes the next part only when the client has room for it.
  *
  * <p>Until the head of the answer has come, the request can be repeated or get an error status. After a later failure, the connection is closed before the end of the answer.
  */
@@ -97,14 +100,19 @@ public final class ServerRelay implements Relay {
      */
     public CompletableFuture<Answer> start(ObjectStream<Object> elements, Predicate<byte[]> toSocket) {
         var result = new CompletableFuture<Answer>();
-        THREADS.newThread(() -> {
-                    try (elements) {
-                        result.complete(relay(elements, toSocket));
-                    } catch (RuntimeException | Error beforeHead) {
-                        result.completeExceptionally(beforeHead);
-                    }
-                })
-                .start();
+        Executor writer = client.map(Exchange::writer).orElse(ForkJoinPool.commonPool());
+        var _ = Providers.get().first(elements, writer).whenComplete((first, failure) -> {
+            Runnable rest = () -> {
+                try (elements) {
+                    if (failure != null) result.completeExceptionally(failure);
+                    else result.complete(relay(first.orElse(CANCELLED), elements, toSocket));
+                } catch (RuntimeException | Error beforeHead) {
+                    result.completeExceptionally(beforeHead);
+                }
+            };
+            if (failure == null && first.orElse(CANCELLED) instanceof Answer) rest.run();
+            else THREADS.newThread(rest).start();
+        });
         return result;
     }
 
@@ -114,13 +122,10 @@ public final class ServerRelay implements Relay {
         elements.close();
     }
 
-    private Answer relay(ObjectStream<Object> elements, Predicate<byte[]> toSocket) {
-        Iterator<Object> untilCancelled = elements.iterator();
-        if (!untilCancelled.hasNext()) return CANCELLED;
-        Object first = untilCancelled.next();
+    private Answer relay(Object first, ObjectStream<Object> elements, Predicate<byte[]> toSocket) {
         if (first instanceof Answer whole) return whole;
         Answer head = ((StreamHead) first).answer();
-        if (collects) return collect(head, untilCancelled);
+        if (collects) return collect(head, elements.iterator());
         begun = true;
         if (head.status() != 101) copy(head, elements);
         else if (client.isPresent()) copyBothWays(client.get().tunnel(head), elements, toSocket);
