@@ -1,15 +1,15 @@
 package io.mobula.api.spi;
 
-import io.mobula.api.ObjectStream;
-import java.util.Iterator;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Gpus;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -20,8 +20,10 @@ final class ImageStarter extends Starter implements Restorable<Optional<PinnedIm
     }
 
     /** @param name the name that the builder gives the actor */
+    @SuppressWarnings("unchecked") // the actor is registered with its own class, and takes every call to a Starter
     static ActorHandle<Starter> create(ActorBuilder actor, String name, Room room, ObjectRef<Blueprints> blueprints) {
-        return actor.start(() -> new ImageStarter(name, room, blueprints));
+        ActorHandle<ImageStarter> starter = actor.start(() -> new ImageStarter(name, room, blueprints));
+        return (ActorHandle<Starter>) (ActorHandle<?>) starter;
     }
 
     @Override

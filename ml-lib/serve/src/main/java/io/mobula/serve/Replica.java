@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.workflow.container.PinnedImage;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -28,6 +27,7 @@ import io.mobula.serve.server.RunningServer;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
+import io.mobula.workflow.container.PinnedImage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +105,8 @@ final class Replica implements AutoCloseable {
                     id,
                     files.paths(blueprints.files()),
                     ReplicaVariables.revealed(blueprints.environment(), Secret::read),
-                    blueprints.maxOngoing(), image);
+                    blueprints.maxOngoing(),
+                    image);
             this.user = UserObjects.create(blueprints, context, loader);
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);

@@ -94,7 +94,8 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
             SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
             Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
             if (!left.isPositive())
-                return Optional.of(calls.answer(null, calls.deployment().errors().timedOut(request.timeout())));
+                return Optional.of(
+                        calls.answer(null, calls.deployment().errors().timedOut(request.timeout())));
             var demands =
                     new Demands(Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
             PendingRequest sent = calls.sendSubmitted(plain, demands).orElseThrow(this::removed);

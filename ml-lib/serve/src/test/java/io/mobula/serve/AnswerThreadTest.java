@@ -1,9 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.api.ObjectStream;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
 import io.mobula.api.spi.Providers;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,7 +24,8 @@ class AnswerThreadTest {
     @Test
     void theListenersThreadReadsTheFirstElementOfAStream() throws Exception {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded());
-                ObjectStream<String> two = mobula.stream(out -> List.of("a", "b").forEach(out::emit))) {
+                ObjectStream<String> two =
+                        mobula.stream(out -> List.of("a", "b").forEach(out::emit))) {
             var loop = new LinkedBlockingQueue<Runnable>();
             var first = Providers.get().first(two, loop::add);
             loop.take().run();

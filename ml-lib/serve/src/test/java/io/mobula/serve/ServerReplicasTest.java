@@ -1,9 +1,9 @@
 package io.mobula.serve;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.mobula.serve.SharedServeFixture.assertHas;
 import static io.mobula.serve.TinyServer.isGone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

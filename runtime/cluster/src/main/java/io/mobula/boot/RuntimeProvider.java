@@ -1,12 +1,11 @@
 package io.mobula.boot;
 
-import io.mobula.api.ObjectStream;
-import io.mobula.session.StreamRef;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
 import io.mobula.api.spi.KeyService;
@@ -27,6 +26,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.SessionBound;
+import io.mobula.session.StreamRef;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.keys.RuntimeKeys;
 import io.mobula.system.LazyLogger;

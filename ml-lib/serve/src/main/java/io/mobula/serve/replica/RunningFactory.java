@@ -1,8 +1,8 @@
 package io.mobula.serve.replica;
 
-import io.mobula.workflow.container.PinnedImage;
 import io.mobula.api.spi.Body;
 import io.mobula.serve.ReplicaContext;
+import io.mobula.workflow.container.PinnedImage;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,13 +20,19 @@ public record RunningFactory(
         String id,
         Map<String, Path> files,
         Map<String, String> variables,
-        int maxOngoing, Optional<PinnedImage> image,
+        int maxOngoing,
+        Optional<PinnedImage> image,
         boolean hasKeys,
         Optional<String> ownKey)
         implements ReplicaContext {
     private static final ScopedValue<RunningFactory> CURRENT = ScopedValue.newInstance();
 
-    public RunningFactory(String id, Map<String, Path> files, Map<String, String> variables, int maxOngoing, Optional<PinnedImage> image) {
+    public RunningFactory(
+            String id,
+            Map<String, Path> files,
+            Map<String, String> variables,
+            int maxOngoing,
+            Optional<PinnedImage> image) {
         this(id, files, variables, maxOngoing, image, false, Optional.empty());
     }
 

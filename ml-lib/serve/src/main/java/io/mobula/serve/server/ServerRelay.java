@@ -1,11 +1,9 @@
 package io.mobula.serve.server;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import io.mobula.api.spi.Providers;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.error.GetTimeoutException;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
@@ -22,6 +20,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Predicate;
 

@@ -78,7 +78,10 @@ record OciEngine(EngineProgram program, String user) implements Engine {
         if (image.name().startsWith("localhost/")) return Optional.empty();
         String repository = image.name().replaceFirst(":[^/]*$", "") + "@";
         List<String> known = registryDigests(image.source());
-        return known.stream().filter(name -> name.startsWith(repository)).findFirst().or(known.stream()::findFirst);
+        return known.stream()
+                .filter(name -> name.startsWith(repository))
+                .findFirst()
+                .or(known.stream()::findFirst);
     }
 
     private List<String> registryDigests(String name) throws IOException, InterruptedException {
@@ -86,7 +89,8 @@ record OciEngine(EngineProgram program, String user) implements Engine {
         return program.ask("image", "inspect", "--format", "{{range .RepoDigests}}{{println .}}{{end}}", "--", name)
                 .output()
                 .lines()
-                .filter(digest -> digest.contains("@sha256:") && !digest.startsWith("localhost/")).toList();
+                .filter(digest -> digest.contains("@sha256:") && !digest.startsWith("localhost/"))
+                .toList();
     }
 
     @Override

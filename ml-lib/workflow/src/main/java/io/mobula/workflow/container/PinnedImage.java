@@ -24,7 +24,8 @@ public record PinnedImage(String name, String sha256, Optional<String> inRegistr
 
     /** Finds this image on the node, or pulls it by its digest. */
     Image obtain(Engine engine) throws IOException, InterruptedException {
-        Optional<Image> present = engine.find(name).filter(image -> image.sha256().equals(sha256));
+        Optional<Image> present =
+                engine.find(name).filter(image -> image.sha256().equals(sha256));
         if (present.isEmpty()) present = engine.find("sha256:" + sha256);
         if (present.isPresent()) return present.get();
         if (inRegistry.isPresent()) return engine.obtain(inRegistry.get(), sha256);

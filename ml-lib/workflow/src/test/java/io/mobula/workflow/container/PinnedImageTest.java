@@ -30,8 +30,13 @@ class PinnedImageTest {
         Engine engine = Engines.ofNode();
 
         var built = new PinnedImage(TAG, FIRST, Optional.empty());
-        String message = assertThrows(IOException.class, () -> built.obtain(engine)).getMessage();
+        String message =
+                assertThrows(IOException.class, () -> built.obtain(engine)).getMessage();
         assertTrue(message.contains("is pinned to sha256:" + FIRST), message);
-        assertEquals(FIRST, new PinnedImage(TAG, FIRST, Optional.of(inRegistry)).obtain(engine).sha256());
+        assertEquals(
+                FIRST,
+                new PinnedImage(TAG, FIRST, Optional.of(inRegistry))
+                        .obtain(engine)
+                        .sha256());
     }
 }
