@@ -30,8 +30,12 @@ import java.util.function.Function;
 
 /** Replays a copied run with the real engine. Each thread stops at its first step that has no recorded end. */
 public final class DryRun extends IdleWatch {
-    /** A recorded step, and the step that the program has at its path. */
-    public record Match(StepHistory recorded, RunEvent.Step expected) {}
+    /**
+     * A recorded step, and the step that the program has at its path.
+     *
+     * @param change says how their code and values differ
+     */
+    public record Match(StepHistory recorded, RunEvent.Step expected, Optional<String> change) {}
 
     /**
      * The findings of a dry run.
@@ -152,7 +156,7 @@ public final class DryRun extends IdleWatch {
     }
 
     @Override
-    public void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected) {
-        reached.add(new Match(recorded, expected));
+    public void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected, Optional<String> change) {
+        reached.add(new Match(recorded, expected, change));
     }
 }

@@ -4,11 +4,11 @@ import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
-import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.view.StepView;
 import io.mobula.run.view.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -147,9 +147,7 @@ final class PreviewTexts {
     private static String keep(DryRun.Match match) {
         StepHistory step = match.recorded();
         return (step.hasSucceeded() ? "keep its result" : "keep its failure")
-                + change(step, match.expected())
-                        .map(change -> ", although " + change)
-                        .orElse("");
+                + match.change().map(change -> ", although " + change).orElse("");
     }
 
     private String run(String path) {
@@ -158,13 +156,15 @@ final class PreviewTexts {
         Optional<StepHistory> old =
                 Optional.ofNullable(before.get(path)).filter(step -> step.kind() != StepKind.SKIPPED);
         String why = old.map(this::whyAgain).orElse(request.whyFirst)
-                + old.flatMap(step -> task.flatMap(due -> change(step, due.identity())))
+                + old.flatMap(step -> task.flatMap(due -> change(step, due)))
                         .map(change -> "; " + change)
                         .orElse("");
         return switch (task.map(PreviewNotes.Due::cache).orElse(PreviewNotes.Cache.UNUSED)) {
             case UNUSED -> "run: " + why;
             case HIT -> "take its result from the cache";
-            case MISS -> "run: " + why + "; the cache has no result for its code and values";
+            case MISS ->
+                "run: " + why + "; "
+                        + StepView.missNote(task.flatMap(PreviewNotes.Due::miss).orElseThrow());
             case UNKNOWN -> "run unless it is cached: " + why;
         };
     }
@@ -178,10 +178,8 @@ final class PreviewTexts {
         return undo != null && undo.hasSucceeded() ? "it was undone" : "it comes after a step that runs again";
     }
 
-    private static Optional<String> change(StepHistory recorded, RunEvent.Step now) {
-        var difference = new StepDifference(recorded.began().step(), now);
-        if (difference.hasOtherCode()) return Optional.of("its body has changed");
-        return Optional.of("its values have changed").filter(_ -> difference.hasOtherValues());
+    private static Optional<String> change(StepHistory recorded, PreviewNotes.Due now) {
+        return new StepDifference(recorded.began().step(), now.identity()).ofBody(now::names);
     }
 
     /** For each step without its numbers, the paths for each action. Steps have the order of the graph, or of their starts. */

@@ -4,12 +4,15 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Digest;
+import io.mobula.run.exec.FactNames;
 import io.mobula.run.exec.ForeignCode;
 import io.mobula.run.exec.LoadedBody;
+import io.mobula.run.exec.NamedSource;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.StepArguments;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
@@ -107,10 +110,17 @@ final class BodyValues {
         };
     }
 
-    String describe(int index) {
-        Held one = held.get(index);
+    FactNames names() {
+        return new FactNames(
+                code.isWired() && isLibraryBody(code.body()) ? StoredFingerprint.BODY : FactNames.CODE,
+                held.stream().map(BodyValues::name).toList());
+    }
+
+    private static String name(Held one) {
         if (one.value() instanceof WiredOut<?> out && !out.node().contains("#")) return "the result of " + out.node();
         @Nullable Object[] captured = one.holder().captured();
+        if (captured.length == 1 && captured[0] instanceof NamedSource source) return "the value of " + source.name();
+        if (Arrays.stream(one.holder().held()).anyMatch(ForeignCode.class::isInstance)) return "an argument";
         List<String> names = captured.length == 1 && captured[0] instanceof Record self && Body.isBody(self)
                 ? Arrays.stream(self.getClass().getRecordComponents())
                         .map(RecordComponent::getName)

@@ -4,7 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.StoredVersion;
-import io.mobula.run.exec.CapturedCode;
+import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Policy;
 import io.mobula.run.exec.Scope;

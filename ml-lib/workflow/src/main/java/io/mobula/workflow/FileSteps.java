@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Blocks;
+import io.mobula.run.exec.FactNames;
 import io.mobula.run.exec.FanOut;
 import io.mobula.run.exec.KeyDigests;
 import io.mobula.run.exec.Policy;
@@ -149,8 +150,8 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
         }
 
         @Override
-        public String describeValue(int index) {
-            return user.describeValue(index);
+        public FactNames factNames() {
+            return user.factNames();
         }
 
         @Override

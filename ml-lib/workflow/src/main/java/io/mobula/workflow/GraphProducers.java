@@ -2,7 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.ProducerFacts;
-import io.mobula.run.exec.CapturedCode;
+import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.NamedInput;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.StoredFingerprint;

@@ -124,7 +124,8 @@ record RunComparer(RunCopy run, DryRun.Outcome outcome, Values values) {
         return outcome.reached().stream()
                 .filter(match -> new StepDifference(match.recorded().began().step(), match.expected()).hasOtherCode())
                 .findFirst()
-                .flatMap(match -> compatible(match.recorded().path(), "its body has changed"));
+                .flatMap(match ->
+                        compatible(match.recorded().path(), match.change().orElseThrow()));
     }
 
     private Optional<Comparison> continuation() {

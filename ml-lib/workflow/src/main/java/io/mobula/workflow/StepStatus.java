@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param path for example {@code fit[2]/train}; the third use of a name in plain code is {@code train#3}
  * @param attempts the number of attempts so far
  * @param since when the step entered its state
- * @param note where the step runs, what it waits for, or why it has no result; may be empty
+ * @param note where the step runs, what it waits for, why it has no result, or why it was not cached; may be empty
  */
 public record StepStatus(String path, State state, int attempts, Instant started, Instant since, String note) {
     public enum State {

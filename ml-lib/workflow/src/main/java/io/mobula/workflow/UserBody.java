@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
+import io.mobula.run.exec.FactNames;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskCode;
@@ -99,8 +100,8 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
     }
 
     @Override
-    public String describeValue(int index) {
-        return new BodyValues(this).describe(index);
+    public FactNames factNames() {
+        return new BodyValues(this).names();
     }
 
     @Override

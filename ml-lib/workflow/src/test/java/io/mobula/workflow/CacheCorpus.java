@@ -41,7 +41,7 @@ final class CacheCorpus {
                 %s
                 static final String DATA = "%s";
                 %s
-                static final Workflow<Object, String> FLOW = Workflow.define("case", Object.class, (w, in) -> {
+                static final Workflow<Object, String> FLOW = Workflow.define("PKG", Object.class, (w, in) -> {
                     %s
                     return w.task("step").cache(Cache.forTime(java.time.Duration.ofDays(1)))%s.retry(Retry.none())
                             .run(() -> String.valueOf(%s));

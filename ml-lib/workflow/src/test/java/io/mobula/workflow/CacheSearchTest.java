@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CacheSearchTest {
     private static final long SEED = Long.getLong("tests.seed", 1);
 
-    private record Outcome(Object result, boolean isCached) {}
+    private record Outcome(Object result, boolean isCached, String note) {}
 
     @TempDir
     private Path folder;
@@ -74,6 +74,8 @@ class CacheSearchTest {
                 if (!mayMiss && !second.get(i).isCached) faults.add(name + " misses after an unrelated edit");
                 if (third.get(i).isCached) faults.add(name + " is STALE");
                 else if (third.get(i).result.equals(first.get(i).result)) faults.add(name + " has no real edit");
+                String why = third.get(i).note;
+                if (!why.contains("changed") || why.contains("its key")) faults.add(name + " has no reason: " + why);
             }
         }
         assertEquals("", String.join("\n", faults), "-Dtests.seed=" + seed);
@@ -94,7 +96,10 @@ class CacheSearchTest {
                 Class<?> main = loader.loadClass(of.packageName() + ".Main");
                 var run = (Run<?>) main.getMethod("main", Mobula.class).invoke(null, mobula);
                 Object result = run.result(Duration.ofSeconds(60));
-                outcomes.add(new Outcome(result, run.steps().getLast().state() == StepStatus.State.CACHED));
+                outcomes.add(new Outcome(
+                        result,
+                        run.steps().getLast().state() == StepStatus.State.CACHED,
+                        run.steps().getLast().note()));
             }
         }
         return outcomes;

@@ -130,7 +130,8 @@ class ChangedCodeTest {
     @Test
     void aShiftedLoopStopsAndItsRetryGivesEachAddressOneMail() throws Exception {
         leaveWaiting(mails(trace, "boss", "team"), "go");
-        Run<Object> run = assertStops(mails(trace, "legal", "boss", "team"), "mail", "the captured value 'to' differs");
+        Run<Object> run =
+                assertStops(mails(trace, "legal", "boss", "team"), "mail", "the captured value 'to' has changed");
         run.retry();
         assertEquals(List.of("to legal", "to boss", "to team"), finish(run));
         assertEquals(List.of("boss", "team", "legal"), trace.words());
@@ -175,7 +176,7 @@ class ChangedCodeTest {
         Trace effects = trace;
         var workflow = job((w, _) -> send(w, effects, "pay", UUID.randomUUID().toString()) + w.signal(GO));
         leaveWaiting(workflow, "go");
-        assertStops(workflow, "pay", "the captured value 'to' differs");
+        assertStops(workflow, "pay", "the captured value 'to' has changed");
     }
 
     @Test
@@ -221,7 +222,7 @@ class ChangedCodeTest {
         assertEquals(
                 Verdict.SAME,
                 Workflows.on(mobula).compare(graph(trace, 1, true), "job-1").verdict());
-        assertStops(graph(trace, 2, true), "charge", "the dependency 'scaled' differs");
+        assertStops(graph(trace, 2, true), "charge", "the dependency 'scaled' has changed");
     }
 
     private static Workflow<Void, Integer> command(String word) {
@@ -235,14 +236,14 @@ class ChangedCodeTest {
     @Test
     void aRetryAcceptsTheChangedCodeThatItFindsAndNoLaterChange() throws Exception {
         leaveWaiting(command("a"), "go");
-        Run<Integer> run = assertStops(command("b"), "say", "its code has changed");
+        Run<Integer> run = assertStops(command("b"), "say", "its code, settings or variables have changed");
         run.retry();
         Trace.awaitStep(run, "go", State.WAITING);
         restart();
         assertEquals(
                 Verdict.COMPATIBLE,
                 Workflows.on(mobula).compare(command("b"), "job-1").verdict());
-        assertStops(command("c"), "say", "its code has changed");
+        assertStops(command("c"), "say", "its code, settings or variables have changed");
     }
 
     @Test

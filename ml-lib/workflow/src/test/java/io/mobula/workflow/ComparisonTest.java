@@ -60,7 +60,7 @@ class ComparisonTest {
         List<StepStatus> steps = run.steps();
         assertVerdict("same", job((w, _) -> one(w, "b") + one(w, "a")));
         assertVerdict(
-                "compatible at b: its body",
+                "compatible at b: its code has changed",
                 job((w, _) -> one(w, "a") + w.task("b", () -> trace.failTimes(0, "b") > 0 ? 1 : 0)));
         assertVerdict(
                 "compatible at c: the step is new",
@@ -69,7 +69,7 @@ class ComparisonTest {
                 "differs at b: the code does not reach this recorded step; it reaches the new step c",
                 job((w, _) -> one(w, "a") + one(w, "c")));
         assertVerdict("differs at b", job((w, _) -> one(w, "a")));
-        assertVerdict("differs at a: the step was a task", job((w, _) -> w.signal(Signal.of("a", Integer.class))));
+        assertVerdict("differs at a: kind task -> signal", job((w, _) -> w.signal(Signal.of("a", Integer.class))));
         assertVerdict("differs: the code returns another", job((w, _) -> one(w, "a") - one(w, "b")));
         assertVerdict(
                 "differs: the code now fails",

@@ -223,7 +223,7 @@ class EditedRunsTest {
         Workflow<Void, String> edited = pollingTwice(trace, () -> "new " + service);
         Run<String> run = retry(edited);
         assertEquals("old prices new prices", run.result(LIMIT));
-        assertVerdict("compatible at poll: its body has changed", edited, run);
+        assertVerdict("compatible at poll: its code has changed", edited, run);
     }
 
     private static Workflow<Void, String> totals(Trace trace, int net, int tax) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonException;
-import io.mobula.run.exec.CapturedCode;
+import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.log.Digests;
 import io.mobula.run.record.EarlierRecords;

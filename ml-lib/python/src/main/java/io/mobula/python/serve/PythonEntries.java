@@ -7,7 +7,7 @@ import io.mobula.python.project.ProjectKey;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.project.Targets;
 import io.mobula.python.serve.PythonRoute.Style;
-import io.mobula.run.exec.CapturedCode;
+import io.mobula.run.cache.CapturedCode;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.spi.EntryReader;
 import io.mobula.yaml.YamlNode;

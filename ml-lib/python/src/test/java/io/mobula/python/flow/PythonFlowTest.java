@@ -87,7 +87,7 @@ class PythonFlowTest {
         assertContains(
                 "same", compare(run, "number * by * FACTOR", "(number * by * FACTOR)  # a remark\n\n\nUNUSED = 1"));
         assertContains("differs at first", compare(run, "FACTOR = 1", "FACTOR = 2"));
-        assertContains("'arguments' differs", compare(run, "scale, 21", "scale, 22"));
+        assertContains("an argument has changed", compare(run, "scale, 21", "scale, 22"));
         run.send(GO, "yes");
         assertEquals(List.of(42L, "yes"), run.result());
     }

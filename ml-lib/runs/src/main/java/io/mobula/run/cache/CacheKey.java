@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -39,13 +40,19 @@ public final class CacheKey {
     private final HashInput hash = new HashInput();
     private final UsedCode code;
     private final String files;
+    private final ProgramFiles programFiles;
+    private final List<String> arguments = new ArrayList<>();
+    private final Map<String, String> properties = new TreeMap<>();
+    private final String zone;
+    private final String locale;
 
     /** Throws if a part of the key cannot be read. */
     public CacheKey(Call call, Values values, ArgumentDigests digests)
             throws IOException, ReflectiveOperationException {
         this.call = call;
         this.values = values;
-        for (Value argument : call.arguments) hash.text(digests.add(argument, values, contents));
+        for (Value argument : call.arguments) arguments.add(digests.add(argument, values, contents));
+        arguments.forEach(hash::text);
         // The values of static fields and the names in resources lead to more code, which may read more of them.
         UsedCode.Roots roots;
         UsedCode.Roots next = contents.roots(call.body);
@@ -64,6 +71,9 @@ public final class CacheKey {
         if (used.extent() == Extent.UNKNOWN) throw new IOException("the class files of its code cannot be read");
         code = used;
         files = read.hash();
+        programFiles = read;
+        zone = ZoneId.systemDefault().getId();
+        locale = Locale.getDefault() + " " + Locale.getDefault(Locale.Category.FORMAT);
         hash.number(code.hash()).text(files).list(statics.values(), (out, value) -> out.text(value.text()));
         addSettings();
     }
@@ -73,21 +83,48 @@ public final class CacheKey {
     }
 
     private void addSettings() {
-        var properties = new TreeMap<String, String>();
         if (!code.properties().isEmpty())
             System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
         addNamed(code.variables(), System.getenv());
         hash.list(contents.variables, (out, name) -> out.text(name + "=" + System.getenv(name)));
         addNamed(code.properties(), properties);
         hash.number(Runtime.version().feature())
-                .text(ZoneId.systemDefault().getId())
-                .text(Locale.getDefault() + " " + Locale.getDefault(Locale.Category.FORMAT))
+                .text(zone)
+                .text(locale)
                 .text(Charset.defaultCharset().name());
     }
 
     private void addNamed(List<String> names, Map<String, String> all) {
         if (names.contains(UsedCode.ANY)) hash.map(new TreeMap<>(all), HashInput::text);
         else hash.list(names, (out, name) -> out.optional(Optional.ofNullable(all.get(name)), HashInput::text));
+    }
+
+    /** Names the parts of this key. A hit does not need them. */
+    public void addTo(KeyFacts facts, String nameOfCode) {
+        facts.add(nameOfCode, Long.toString(code.hash()));
+        contents.projects.forEach(version -> facts.add("its Python project", version));
+        programFiles.addTo(facts);
+        var fields = new TreeMap<String, String>();
+        statics.forEach((field, value) -> fields.put(field.holder() + "." + field.name(), value.text()));
+        facts.addEach("a static field", name -> "the static field " + name, fields);
+        var variables = new ArrayList<>(code.variables());
+        variables.addAll(contents.variables);
+        facts.addEach(
+                "an environment variable",
+                name -> "the environment variable " + name,
+                chosen(variables, System.getenv()));
+        facts.addEach(
+                "a system property", name -> "the system property " + name, chosen(code.properties(), properties));
+        facts.add("the version of Java", Integer.toString(Runtime.version().feature()));
+        facts.add("the time zone, locale or charset", zone + " " + locale + " " + Charset.defaultCharset());
+        facts.add(KeyFacts.VALUES, arguments.toString());
+        contents.orders.forEach(order -> facts.add(KeyFacts.ORDER, order));
+    }
+
+    private static Map<String, String> chosen(List<String> names, Map<String, String> all) {
+        var chosen = new TreeMap<>(all);
+        if (!names.contains(UsedCode.ANY)) chosen.keySet().retainAll(Set.copyOf(names));
+        return chosen;
     }
 
     /** The hashes under which a result may be stored: without the order of sets and maps, and with it if there are any. */

@@ -43,6 +43,8 @@ final class Contents {
     final NavigableSet<Path> paths = new TreeSet<>();
     /** The environment variables that are set, and that a command names. */
     final NavigableSet<String> variables = new TreeSet<>();
+    /** The versions of the {@link CapturedCode}. */
+    final NavigableSet<String> projects = new TreeSet<>();
     /** The digests of the {@link Orders}. */
     final List<String> orders = new ArrayList<>();
     /** Whether a value may contain classes that are not collected. */
@@ -81,6 +83,7 @@ final class Contents {
                         .bytes();
             }
             case Class<?> type when !type.isArray() && !type.isPrimitive() -> types.add(type.getName());
+            case CapturedCode project -> projects.add(project.codeVersion());
             case Path path -> paths.add(path);
             case File file -> paths.add(file.toPath());
             case String text when text.startsWith("/") && text.length() <= MAX_NAME_CHARS -> addIfFile(text);
@@ -109,6 +112,7 @@ final class Contents {
         types.addAll(other.types);
         texts.addAll(other.texts);
         paths.addAll(other.paths);
+        projects.addAll(other.projects);
         variables.addAll(other.variables);
         orders.addAll(other.orders);
         isPartial |= other.isPartial;

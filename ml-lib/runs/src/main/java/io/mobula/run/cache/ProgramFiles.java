@@ -16,6 +16,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -52,6 +54,17 @@ final class ProgramFiles {
     /** The program's resources in each jar; empty for a library. The key has the hash of the jar. */
     private static final Map<List<Object>, Optional<Resources>> JARS = new ConcurrentHashMap<>();
 
+    private enum Kind {
+        DECLARED,
+        RESOURCE,
+        LIBRARY,
+        PROGRAM
+    }
+
+    /** The bytes of the hash's input from the end of the previous section on. Only a miss hashes them separately. */
+    private record Section(Kind kind, String path, int end) {}
+
+    private final List<Section> sections = new ArrayList<>();
     private final Values values;
     private final HashInput hash = new HashInput();
     /** The texts in the hashed files that may name classes. */
@@ -64,18 +77,48 @@ final class ProgramFiles {
     /** Throws {@link IOException} if a declared file is missing. */
     static ProgramFiles read(UsedCode code, Extent extent, List<String> declared, Values values) throws IOException {
         var files = new ProgramFiles(values);
-        for (String path : declared) files.addTree(Path.of(path), _ -> true);
+        for (String path : declared) {
+            files.addTree(Path.of(path), _ -> true);
+            files.endSection(Kind.DECLARED, path);
+        }
         boolean anyResource = code.resources().contains(UsedCode.ANY);
         for (String name : code.resources()) if (!name.equals(UsedCode.ANY)) anyResource |= !files.addResource(name);
+        files.endSection(Kind.RESOURCE, "");
         if (extent == Extent.CODE && !anyResource) return files;
+        Kind own = extent == Extent.PROGRAM ? Kind.PROGRAM : Kind.RESOURCE;
         Predicate<String> counts = name -> !name.endsWith("/") && (extent == Extent.PROGRAM || !isCode(name));
         for (Path entry : values.storage().classPath(values.classes())) {
+            boolean isLibrary = false;
             if (Files.isDirectory(entry)) files.addTree(entry, counts);
-            else files.addJar(entry, extent == Extent.PROGRAM ? List.of() : code.homes());
+            else isLibrary = files.addJar(entry, extent == Extent.PROGRAM ? List.of() : code.homes());
+            files.endSection(isLibrary && extent != Extent.PROGRAM ? Kind.LIBRARY : own, "");
         }
         Optional<Path> sources = files.sourceFolder();
         if (sources.isPresent()) files.addSources(sources.get(), extent, anyResource);
+        files.endSection(own, "");
         return files;
+    }
+
+    private void endSection(Kind kind, String path) {
+        if (!hash.isEmpty()) sections.add(new Section(kind, path, hash.size()));
+    }
+
+    void addTo(KeyFacts facts) {
+        byte[] all = hash.toBytes();
+        var declared = new TreeMap<String, String>();
+        int start = new HashInput().size();
+        for (Section section : sections) {
+            if (section.end == start) continue;
+            String digest = Digests.hex(Digests.sha256(Arrays.copyOfRange(all, start, section.end)));
+            start = section.end;
+            switch (section.kind) {
+                case DECLARED -> declared.put(section.path, digest);
+                case RESOURCE -> facts.add("a resource of the program", digest);
+                case LIBRARY -> facts.add("a library", digest);
+                case PROGRAM -> facts.add("a file on the class path", digest);
+            }
+        }
+        facts.addEach("a declared file", path -> "the file " + path, declared);
     }
 
     /** The empty text if the body reads no file, as most do. */
@@ -143,8 +186,12 @@ final class ProgramFiles {
             names.add(name.group().replace('/', '.'));
     }
 
-    /** Of a jar that has one of these class files, only the resources count, because its code is analysed. */
-    private void addJar(Path jar, List<String> homes) throws IOException {
+    /**
+     * Of a jar that has one of these class files, only the resources count, because its code is analysed.
+     *
+     * @return whether the whole jar counts
+     */
+    private boolean addJar(Path jar, List<String> homes) throws IOException {
         String whole = values.storage().hashFile(jar);
         List<Object> key = List.of(whole, homes);
         Optional<Resources> own = JARS.get(key);
@@ -155,6 +202,7 @@ final class ProgramFiles {
         }
         hash.text(own.map(Resources::hash).orElse(whole));
         own.ifPresent(resources -> classNames.addAll(resources.names));
+        return own.isEmpty();
     }
 
     private static Optional<Resources> resources(Path jar, List<String> homes) throws IOException {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Records the end of a task's attempt, in one transaction with the versions that it has made or the result of its check. */
 final class AssetOutputs {
@@ -66,8 +67,10 @@ final class AssetOutputs {
     /**
      * The entry to write with a cached result. Empty if the task must run, because one of its assets is no longer as the
      * cached task has left it, is blocked, is too old or is forced.
+     *
+     * @param refused hears that reason
      */
-    Optional<List<RunEvent>> reuse(String cacheKey) {
+    Optional<List<RunEvent>> reuse(String cacheKey, Consumer<String> refused) {
         var versions = new TreeMap<String, String>();
         var kept = new ArrayList<StoredVersion>();
         for (TaskAssets.Output output : declared.produces()) {
@@ -76,14 +79,23 @@ final class AssetOutputs {
                     .current(inputs.address(output.name()))
                     .filter(made -> made.producer()
                             .filter(step -> step.cacheKey().equals(cacheKey))
-                            .isPresent())
-                    .filter(made -> made.blockingCheck().isEmpty() && !made.isTooOld(run.now()) && !made.isForced());
-            if (current.isEmpty()) return Optional.empty();
+                            .isPresent());
+            Optional<String> flaw = current.isEmpty() ? Optional.of("has another version now") : flaw(current.get());
+            if (flaw.isPresent()) {
+                refused.accept("the asset '" + output.name() + "' " + flaw.get());
+                return Optional.empty();
+            }
             versions.put(output.name(), current.get().version());
             kept.add(current.get());
         }
         if (!run.hooks().isDryRun()) kept.forEach(this::confirm);
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
+    }
+
+    private Optional<String> flaw(StoredVersion made) {
+        if (made.blockingCheck().isPresent()) return Optional.of("is blocked by a check");
+        if (made.isTooOld(run.now())) return Optional.of("is too old");
+        return made.isForced() ? Optional.of("has a forced refresh") : Optional.empty();
     }
 
     /** The key of the cache shows that the present work gives this version too, even if an earlier step has other code. */

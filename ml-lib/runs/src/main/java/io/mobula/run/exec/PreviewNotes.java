@@ -32,8 +32,15 @@ public final class PreviewNotes {
      * A task without a recorded end.
      *
      * @param isCertain false if the dry run has reached it only with {@link StandIns}
+     * @param miss why the cache has no result
      */
-    public record Due(RunEvent.Step identity, boolean isCertain, Cache cache, Optional<SavedWork> work) {}
+    public record Due(
+            RunEvent.Step identity,
+            FactNames names,
+            boolean isCertain,
+            Cache cache,
+            Optional<String> miss,
+            Optional<SavedWork> work) {}
 
     private final Map<String, Due> tasks = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Map<String, String> leftOut = new ConcurrentHashMap<>();
@@ -76,10 +83,14 @@ public final class PreviewNotes {
                         code.save(scope, scope.effectId(identity)).body(),
                         new AttemptId(run.id, scope.path(), run.generation, 1)))
                 : Optional.empty();
-        tasks.put(scope.path(), new Due(identity, isCertain, mayUseCache ? Cache.UNKNOWN : Cache.UNUSED, work));
+        Cache cache = mayUseCache ? Cache.UNKNOWN : Cache.UNUSED;
+        tasks.put(scope.path(), new Due(identity, code.factNames(), isCertain, cache, Optional.empty(), work));
     }
 
-    void noteCache(String path, Cache answer) {
-        tasks.computeIfPresent(path, (_, task) -> new Due(task.identity, task.isCertain, answer, task.work));
+    /** @param miss empty for a hit */
+    void noteCache(String path, Optional<String> miss) {
+        Cache answer = miss.isPresent() ? Cache.MISS : Cache.HIT;
+        tasks.computeIfPresent(
+                path, (_, task) -> new Due(task.identity, task.names, task.isCertain, answer, miss, task.work));
     }
 }

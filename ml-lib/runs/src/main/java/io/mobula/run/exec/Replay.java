@@ -180,9 +180,11 @@ public final class Replay {
      * @param body empty for a step without one
      */
     boolean check(Scope scope, StepHistory step, RunEvent.Step expected, Optional<TaskCode> body) {
-        run.hooks().reachedRecordedStep(step, expected);
-        reached(step.path());
         var difference = new StepDifference(step.began().step(), expected);
+        Optional<String> change =
+                difference.ofBody(() -> body.map(TaskCode::factNames).orElse(FactNames.UNKNOWN));
+        run.hooks().reachedRecordedStep(step, expected, change);
+        reached(step.path());
         boolean isBeforeRetry = step.began().generation() < run.generation;
         Optional<String> otherKind = difference.ofKind();
         if (otherKind.isPresent()) {
@@ -199,7 +201,7 @@ public final class Replay {
                         .isEmpty();
         if (!hasOutcome || !difference.hasOtherCode() || run.hooks().keepsResultsOfChangedCode()) return true;
         if (isBeforeRetry && accepts(scope, difference.codeChange(), step.path())) return true;
-        throw stop(step.path(), "its code has changed since it " + (step.hasSucceeded() ? "succeeded" : "failed"));
+        throw stop(step.path(), change.orElseThrow() + " since it " + (step.hasSucceeded() ? "succeeded" : "failed"));
     }
 
     /** Whether a retry since this generation has named the step as one whose result stays. */

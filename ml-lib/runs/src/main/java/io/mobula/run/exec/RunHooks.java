@@ -54,7 +54,7 @@ public interface RunHooks {
         return Optional.empty();
     }
 
-    default void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected) {}
+    default void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected, Optional<String> change) {}
 
     /** Whether a step keeps its result although its code has changed, as it does in a retry. */
     default boolean keepsResultsOfChangedCode() {

@@ -3,20 +3,44 @@ package io.mobula.run.exec;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepKind;
+import io.mobula.run.log.StoredFingerprint;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 
-/** Compares the identity of a recorded step with that of the step which the code has at its place. */
+/**
+ * Describes a recorded step and the step that the code has at its place as two fingerprints, which say what differs.
+ *
+ * <p>A replay asks about every step. So the digests get their names only if some of them are not equal.
+ */
 public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
     /** Says that the step is of another kind, or waits for another signal. */
     Optional<String> ofKind() {
-        String before = describe(recorded);
-        String now = describe(expected);
-        return before.equals(now)
-                ? Optional.empty()
-                : Optional.of("the step was a " + before + ", and is now a " + now);
+        if (recorded.kind() == expected.kind() && signal(recorded).equals(signal(expected))) return Optional.empty();
+        return Optional.of(words(kindFacts(recorded), kindFacts(expected)));
+    }
+
+    /** Says how the code and the values differ; empty if they do not. */
+    public Optional<String> ofBody(Supplier<FactNames> names) {
+        if (!hasOtherCode() && !hasOtherValues()) return Optional.empty();
+        FactNames known = names.get();
+        return Optional.of(words(facts(known, recorded, alignedValues()), facts(known, expected, values(expected))));
+    }
+
+    private static String words(StoredFingerprint before, StoredFingerprint now) {
+        return StoredFingerprint.sentence(now.differencesFrom(before));
+    }
+
+    private StoredFingerprint facts(FactNames names, RunEvent.Step step, List<Long> values) {
+        Map<String, String> digests = names.ofValues(values);
+        digests.put(names.code(), code(hasOtherCode() ? step : expected));
+        return StoredFingerprint.ofDigests(digests);
+    }
+
+    /** The digest of the fact for a step's code. */
+    static String code(RunEvent.Step step) {
+        return step.codeHash() + " " + recipe(step);
     }
 
     public boolean hasOtherCode() {
@@ -29,12 +53,24 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
                 + Long.toHexString(expected.codeHash() + recipe(expected));
     }
 
-    /** A changed body may capture more or fewer values than before, but no others in their place. */
-    public boolean hasOtherValues() {
-        if (!areComparable()) return false;
+    boolean hasOtherValues() {
+        return !alignedValues().equals(values(expected));
+    }
+
+    /**
+     * The recorded values at the positions that they have in the present code. A changed body may capture more or fewer
+     * values than before, but no others in their place.
+     */
+    private List<Long> alignedValues() {
         List<Long> before = values(recorded);
         List<Long> now = values(expected);
-        return !before.equals(now) && !(hasOtherCode() && (before.containsAll(now) || now.containsAll(before)));
+        if (!areComparable()) return now;
+        if (!hasOtherCode()) return before;
+        Optional<Long> replaced =
+                before.stream().filter(value -> !now.contains(value)).findFirst();
+        return now.stream()
+                .map(value -> before.contains(value) ? value : replaced.orElse(value))
+                .toList();
     }
 
     /** Whether the values are equal but for the order of a set or a map. */
@@ -45,18 +81,11 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
                         != expected.arguments().orElseThrow().order();
     }
 
-    /** Says which value differs. The task must {@linkplain #hasOtherValues have other values}. */
+    /** The reason to stop at a task that {@linkplain #hasOtherValues has other values}. */
     String ofValues(TaskCode code) {
-        List<Long> before = values(recorded);
-        List<Long> now = values(expected);
-        String which = IntStream.range(0, now.size())
-                .filter(i -> hasOtherCode()
-                        ? !before.contains(now.get(i))
-                        : i >= before.size() || !before.get(i).equals(now.get(i)))
-                .mapToObj(code::describeValue)
-                .findFirst()
-                .orElse("the number of captured values");
-        return which + " differs from the one with which the step has run";
+        FactNames names = code.factNames();
+        return words(facts(names, expected, alignedValues()), facts(names, expected, values(expected)))
+                + " since the step ran";
     }
 
     static List<Long> values(RunEvent.Step step) {
@@ -71,9 +100,12 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
         return step.arguments().map(StepArguments::recipe).orElse(0L);
     }
 
-    private static String describe(RunEvent.Step step) {
-        return step.kind() == StepKind.SIGNAL
-                ? "wait for signal " + step.detail()
-                : step.kind().name().toLowerCase(Locale.ROOT);
+    private static Optional<String> signal(RunEvent.Step step) {
+        return step.kind() == StepKind.SIGNAL ? Optional.of(step.detail()) : Optional.empty();
+    }
+
+    private static StoredFingerprint kindFacts(RunEvent.Step step) {
+        StoredFingerprint kind = StoredFingerprint.EMPTY.withValue(StoredFingerprint.KIND, step.kind());
+        return signal(step).map(name -> kind.withValue("signal", name)).orElse(kind);
     }
 }

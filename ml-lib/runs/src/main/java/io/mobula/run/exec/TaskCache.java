@@ -30,13 +30,17 @@ final class TaskCache {
     private final AssetOutputs outputs;
     private final TaskPlaces places;
     private final StepCache store;
+    private final CacheFacts facts;
     /** The warnings that wait for the beginning of the attempt, so that they become a part of its output. */
     private final List<RunEvent> warnings = new ArrayList<>();
 
     private Optional<CacheKey> key = Optional.empty();
     private boolean isKeyMade;
+    /** Why a stored result with the right key was not used. */
+    private Optional<String> refusal = Optional.empty();
 
-    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places) {
+    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places, CacheFacts facts) {
+        this.facts = facts;
         this.places = places;
         this.scope = scope;
         this.code = code;
@@ -87,13 +91,32 @@ final class TaskCache {
     }
 
     private Optional<Hit> find(String text) {
-        return store.find(text, scope.options.cache().orElseThrow().age(), scope.run.now())
-                .filter(entry -> isUsable(entry) && places.hasItsOutputs())
-                .flatMap(entry -> outputs.reuse(text).map(versions -> {
-                    var events = new ArrayList<>(versions);
-                    for (ArtifactUse use : entry.artifacts()) events.add(new RunEvent.Used(scope.path(), use));
-                    return new Hit(entry.value(), events);
-                }));
+        Optional<StepCache.Entry> entry = store.find(
+                        text, scope.options.cache().orElseThrow().age(), scope.run.now(), this::refuse)
+                .filter(this::isUsable);
+        if (entry.isEmpty()) return Optional.empty();
+        if (!places.hasItsOutputs()) {
+            refuse("the files of an asset that it produces have changed");
+            return Optional.empty();
+        }
+        return outputs.reuse(text, this::refuse).map(versions -> {
+            var events = new ArrayList<>(versions);
+            for (ArtifactUse use : entry.get().artifacts()) events.add(new RunEvent.Used(scope.path(), use));
+            return new Hit(entry.get().value(), events);
+        });
+    }
+
+    private void refuse(String why) {
+        refusal = Optional.of(why);
+    }
+
+    /** Says why {@link #find()} has found nothing; empty if the task has no cache. */
+    Optional<String> whyMissed() {
+        if (scope.options.cache().isEmpty()) return Optional.empty();
+        if (key.isEmpty()) return Optional.of("a part of its key cannot be read");
+        if (refusal.isPresent()) return refusal;
+        List<String> texts = key.get().hashes().stream().map(this::text).toList();
+        return Optional.of(facts.explainMiss(store, key.get(), texts));
     }
 
     /** A result that another program or cluster has stored. Its artifacts count as saved by this step. */
@@ -107,7 +130,7 @@ final class TaskCache {
                             .filter(found -> isUsable(found.result())));
             if (entry.isEmpty()) continue;
             SharedCache.Entry own = entry.get().from(new ArtifactUse.Origin(scope.run.id, scope.path()));
-            store.put(own.key(), own.result(), age, own.madeMillis());
+            store.put(own.key(), own.result(), age, own.madeMillis(), facts.origin(key.orElseThrow(), own.key()));
             return Optional.of(own);
         }
         return Optional.empty();
@@ -124,9 +147,14 @@ final class TaskCache {
                     "Step {} runs again, because its cached result cannot be read: {}",
                     scope.path(),
                     unreadable.toString());
+            refuse("its result can no longer be read");
             return false;
         }
-        for (ArtifactUse use : entry.artifacts()) if (!code.body().isStored(use, scope.values())) return false;
+        for (ArtifactUse use : entry.artifacts())
+            if (!code.body().isStored(use, scope.values())) {
+                refuse("the artifact '" + use.name() + "' is no longer in its store");
+                return false;
+            }
         return true;
     }
 
@@ -140,7 +168,7 @@ final class TaskCache {
 
     void put(String key, StepCache.Entry entry) {
         Duration age = scope.options.cache().orElseThrow().age();
-        store.put(key, entry, age, scope.run.now());
+        store.put(key, entry, age, scope.run.now(), facts.origin(this.key.orElseThrow(), key));
         new SharedResults(scope, places)
                 .put(key, entry, age)
                 .ifPresent(why -> warn("does not share its result, because " + why));

@@ -44,8 +44,8 @@ public interface TaskCode {
         return Optional.empty();
     }
 
-    /** Names one of the {@linkplain StepArguments#values values} for a message, such as "the result of load". */
-    String describeValue(int index);
+    /** May read class files, so call it only when a difference must be put into words. */
+    FactNames factNames();
 
     /** The declared type of the body's result. */
     Class<?> resultType();

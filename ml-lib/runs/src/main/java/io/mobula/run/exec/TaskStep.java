@@ -76,7 +76,12 @@ public final class TaskStep {
         this.policy = policy;
         this.code = code.save(scope, scope.effectId(identity));
         this.places = new TaskPlaces(scope, policy.assets(), inputs);
-        this.cache = new TaskCache(scope, this.code, outputs, places);
+        this.cache = new TaskCache(
+                scope,
+                this.code,
+                outputs,
+                places,
+                new CacheFacts(scope, new Call(code, identity), inputs, outputs, places));
     }
 
     /**
@@ -182,7 +187,7 @@ public final class TaskStep {
         if (places.resolve().isPresent()) return Optional.empty();
         cache.makeKey();
         Optional<TaskCache.Hit> hit = cache.find();
-        notes.noteCache(path, hit.isPresent() ? PreviewNotes.Cache.HIT : PreviewNotes.Cache.MISS);
+        notes.noteCache(path, hit.isPresent() ? Optional.empty() : cache.whyMissed());
         if (hit.isEmpty()) return Optional.empty();
         run.replay.add(path);
         scope.follow(run.generation);
@@ -196,7 +201,9 @@ public final class TaskStep {
         cache.makeKey();
         Optional<TaskCache.Hit> cached = identity.repeats() == 0 ? cache.find() : Optional.empty();
         if (cached.isEmpty() && identity.repeats() == 0)
-            return cache.findShared().map(entry -> reuse(step, entry)).orElseGet(() -> launch(step));
+            return cache.findShared()
+                    .map(entry -> reuse(step, entry))
+                    .orElseGet(() -> launch(step.after(step.began().withCacheMiss(cache.whyMissed()))));
         if (cached.isEmpty()) return launch(step);
         var hit = new RunEvent.Succeeded(scope.path(), cached.get().value(), true, run.now());
         var events = new ArrayList<RunEvent>(List.of(step.began()));
@@ -225,7 +232,12 @@ public final class TaskStep {
         run.retryPauses.add(scope.path(), step.began().attempt(), timer);
         if (!scope.awaitTimer(timer) || !scope.await(run.unpaused())) throw scope.fail(Failure.cancelled(scope.path()));
         StepHistory next = step.after(new RunEvent.Began(
-                scope.path(), identity, run.generation, step.began().attempt() + 1, run.now()));
+                scope.path(),
+                identity,
+                run.generation,
+                step.began().attempt() + 1,
+                run.now(),
+                step.began().cacheMiss()));
         resolveInputs(next);
         cache.makeKey();
         return launch(next);

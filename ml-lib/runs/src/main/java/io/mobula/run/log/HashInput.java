@@ -69,6 +69,11 @@ public final class HashInput {
         return this;
     }
 
+    /** The number of {@linkplain #toBytes bytes} so far. */
+    public int size() {
+        return out.size();
+    }
+
     /** Whether nothing was added. */
     public boolean isEmpty() {
         return out.size() == 1;

@@ -91,15 +91,28 @@ public sealed interface RunEvent {
         }
     }
 
-    /** An attempt is due. It may wait for resources before it runs. */
+    /**
+     * An attempt is due. It may wait for resources before it runs.
+     *
+     * @param cacheMiss why the cache had no result for the step. Written for people only
+     */
     @Field(1)
     record Began(
             @Field(1) String path,
             @Field(2) Step step,
             @Field(3) int generation,
             @Field(4) int attempt,
-            @Field(5) long atMillis)
-            implements RunEvent {}
+            @Field(5) long atMillis,
+            @Field(6) Optional<String> cacheMiss)
+            implements RunEvent {
+        public Began(String path, Step step, int generation, int attempt, long atMillis) {
+            this(path, step, generation, attempt, atMillis, Optional.empty());
+        }
+
+        public Began withCacheMiss(Optional<String> why) {
+            return new Began(path, step, generation, attempt, atMillis, why);
+        }
+    }
 
     /**
      * The body runs on this node, or a pool has given its slot. Not written for short bodies.

@@ -1,5 +1,7 @@
 package io.mobula.run.log;
 
+import java.util.List;
+
 /**
  * The libraries' way to cut a text that is too long to store or to show. It is not in the API, because during an upgrade
  * the libraries also run in executors that have the API of the last release (ADR 60).
@@ -13,5 +15,12 @@ public final class ShortText {
         int end = Math.max(0, maxChars - 1);
         if (end > 0 && Character.isHighSurrogate(text.charAt(end - 1))) end--;
         return text.substring(0, end) + "…";
+    }
+
+    /** Joins the first items, and counts the others. */
+    public static String firstOf(List<String> items, int maxShown) {
+        int shown = Math.min(items.size(), maxShown);
+        return String.join(", ", items.subList(0, shown))
+                + (shown < items.size() ? " and " + (items.size() - shown) + " more" : "");
     }
 }

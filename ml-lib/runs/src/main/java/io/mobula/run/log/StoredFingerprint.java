@@ -39,6 +39,8 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
     /** The name of the one fact for a step's code and for all values that it captures, such as the variables of a file. */
     public static final String BODY = "body";
 
+    private static final int MAX_PHRASES = 5;
+
     /**
      * One property of a step.
      *
@@ -82,6 +84,13 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
         return new StoredFingerprint(Stream.concat(others, Stream.of(fact)).toList());
     }
 
+    /** One fact for each name. The digests are stored as they are, and never shown. */
+    public static StoredFingerprint ofDigests(Map<String, String> digests) {
+        return new StoredFingerprint(digests.entrySet().stream()
+                .map(named -> new Fact("", named.getKey(), true, "#" + named.getValue()))
+                .toList());
+    }
+
     public StoredFingerprint only(Predicate<Fact> chosen) {
         return new StoredFingerprint(facts.stream().filter(chosen).toList());
     }
@@ -102,6 +111,11 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
                             default -> "";
                         })
                 .toList();
+    }
+
+    /** Joins phrases for a message, and leaves out all but the first few. */
+    public static String sentence(List<String> phrases) {
+        return ShortText.firstOf(phrases, MAX_PHRASES);
     }
 
     /** The differences as the lines of a plan: {@code + load} for a new step, {@code - load}, or {@code ~} and a phrase. */

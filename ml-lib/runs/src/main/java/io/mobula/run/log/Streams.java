@@ -53,7 +53,10 @@ public enum Streams {
     REFRESH_CLAIM("refresh-claim/"),
     /** For each model: a record for each recorded version, from which the numbers of the versions follow. */
     MODEL("model/"),
-    /** For each cache key: its {@link StepCache.Expiry} as the header, and its {@link StepCache.Result} as the only record. */
+    /**
+     * For each cache key: its {@link StepCache.Expiry} as the header, and its {@link StepCache.Result} as the only record.
+     * For each cached step: such a header, and the {@link StoredFingerprint} of its last result.
+     */
     CACHE("cache/"),
     /** For each registered workflow: its {@link Registration} as the header and first record, its fingerprint, and last its code. */
     WORKFLOW("workflow/"),

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * The state of a step at one moment.
  *
  * @param sinceMillis when the step entered its state
- * @param note where the step runs, what it waits for, or why it has no result; may be empty
+ * @param note where the step runs, what it waits for, why it has no result, or why it was not cached; may be empty
  */
 public record StepView(String path, State state, int attempts, long startedMillis, long sinceMillis, String note) {
     /** The states of {@code StepStatus}, which describes them. */
@@ -74,7 +74,12 @@ public record StepView(String path, State state, int attempts, long startedMilli
                                 end.cached() ? State.CACHED : State.SUCCEEDED,
                                 step,
                                 end.atMillis(),
-                                mayBeStale ? "before the retry" : "");
+                                mayBeStale
+                                        ? "before the retry"
+                                        : step.began()
+                                                .cacheMiss()
+                                                .map(StepView::missNote)
+                                                .orElse(""));
                     case RunEvent.Failed end -> failed(step, end);
                     default ->
                         in(
@@ -89,6 +94,11 @@ public record StepView(String path, State state, int attempts, long startedMilli
     public static Optional<State> endState(StepHistory ended) {
         var run = new RunSummary(new RunSummary.Identity("", 0, "", 0), "", RunSummary.State.RUNNING, 0, "");
         return of(ended, new OfRun(new RunView(run, false), 0)).map(StepView::state);
+    }
+
+    /** The words for a step that its cache has no result for. */
+    public static String missNote(String why) {
+        return "cache miss: " + why;
     }
 
     private static StepView failed(StepHistory step, RunEvent.Failed end) {

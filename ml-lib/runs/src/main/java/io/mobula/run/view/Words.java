@@ -1,5 +1,6 @@
 package io.mobula.run.view;
 
+import io.mobula.run.log.ShortText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +28,7 @@ public final class Words {
 
     /** The first items of a list, such as "a, b, c and 4 more". */
     public static String firstOf(List<String> items, int maxShown) {
-        int shown = Math.min(items.size(), maxShown);
-        return String.join(", ", items.subList(0, shown))
-                + (shown < items.size() ? " and " + (items.size() - shown) + " more" : "");
+        return ShortText.firstOf(items, maxShown);
     }
 
     public static String of(Enum<?> state) {

@@ -33,6 +33,19 @@ class StepDifferenceTest {
     }
 
     @Test
+    void namesEachFactThatDiffersButNoValueThatHasOnlyMoved() {
+        Step recorded = withValues(1, 10L, 20L);
+        var names = new FactNames("its code", List.of("rate", "size"));
+        assertEquals(Optional.empty(), new StepDifference(recorded, recorded).ofBody(() -> names));
+        assertEquals(
+                Optional.of("rate has changed, size has changed"),
+                new StepDifference(recorded, withValues(1, 20L, 10L)).ofBody(() -> names));
+        assertEquals(
+                Optional.of("its code has changed, size has changed"),
+                new StepDifference(recorded, withValues(2, 20L, 30L)).ofBody(() -> names));
+    }
+
+    @Test
     void anUneditedBodyNeedsEachValueInItsPlace() {
         Step recorded = withValues(1, 10L, 20L);
         assertFalse(new StepDifference(recorded, withValues(1, 10L, 20L)).hasOtherValues());
@@ -53,7 +66,7 @@ class StepDifferenceTest {
     @Test
     void aWaitForAnotherSignalIsAnotherStepButASleepWithAnotherEndIsNot() {
         assertEquals(
-                Optional.of("the step was a wait for signal approve, and is now a wait for signal reject"),
+                Optional.of("signal \"approve\" -> \"reject\""),
                 new StepDifference(Step.local(StepKind.SIGNAL, "approve"), Step.local(StepKind.SIGNAL, "reject"))
                         .ofKind());
         assertEquals(

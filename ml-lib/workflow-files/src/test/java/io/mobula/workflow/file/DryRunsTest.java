@@ -105,9 +105,9 @@ class DryRunsTest extends FileTests {
         String edited = FIXED.replace("echo 1", "echo 2");
         assertAnswer("""
                 A retry of run job-1 would:
-                  load: keep its result, although its body has changed
+                  load: keep its result, although its code, settings or variables have changed
                   side: keep its result
-                  fit: run: it has failed; its body has changed
+                  fit: run: it has failed; its code, settings or variables have changed
                   mail: run if it is reached
                 """, () -> run(edited, "--retry", "job-1", "--dry-run").out());
         assertEquals(0, run(edited, "--retry", "job-1").exitCode());
@@ -162,10 +162,32 @@ class DryRunsTest extends FileTests {
                 A new run of job would:
                   load: take its result from the cache
                   each[0]/one, each[1]/one: take its result from the cache
-                  each[2]/one: run: a new run runs every step; the cache has no result for its code and values
+                  each[2]/one: run: a new run runs every step; cache miss: no earlier result is known
                 """, () -> run(more, "--dry-run").out());
         run(more);
         assertEquals(List.of("c 1"), log());
+    }
+
+    @Test
+    void aMissHasOneReasonInTheAnswerAndInTheRun() throws IOException {
+        String file = """
+                name: job
+                inputs: {rate: {type: integer, default: 1}}
+                steps:
+                  fit: {command: [echo, '${{ input.rate }}'], cache: 1d}
+                """;
+        run(file);
+        String other = file.replace("default: 1", "default: 2");
+        String why = "cache miss: the value of input.rate has changed\n";
+        assertAnswer(
+                "A new run of job would:\n  fit: run: a new run runs every step; " + why,
+                () -> run(other, "--dry-run").out());
+        assertContains("fit started; " + why, run(other).toString());
+        assertAnswer(
+                """
+                A new run of job would:
+                  fit: run: a new run runs every step; cache miss: its code, settings or variables have changed
+                """, () -> run(other.replace("echo", "printf"), "--dry-run").out());
     }
 
     @Test

@@ -224,7 +224,10 @@ class PythonStepsTest extends FileTests {
         assertEquals("1", run(file).out().strip());
         assertContains("one cached", run(file + "# a comment\n").err());
         write("helper.py", "VALUE = 2");
-        assertEquals("2", run(file).out().strip());
+        assertContains("its Python project has changed", run(file, "--dry-run").out());
+        Printed edited = run(file);
+        assertEquals("2", edited.out().strip());
+        assertContains("its Python project has changed", edited.err());
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.mobula.api.Mobula;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
-import io.mobula.run.view.Words;
 import java.io.Serializable;
 import java.util.HashSet;
 import java.util.List;
@@ -24,8 +23,6 @@ public final class WorkFacts {
 
     /** Begins the name of the fact of a captured path. */
     static final String PATH = "the path ";
-
-    private static final int MAX_PHRASES = 5;
 
     private final StoredFingerprint fingerprint;
     /** The words for facts whose stored names must not depend on the compiler's options or show a text. */
@@ -102,6 +99,6 @@ public final class WorkFacts {
 
     /** Joins phrases for a message, and leaves out all but the first few. */
     public static String sentence(List<String> phrases) {
-        return Words.firstOf(phrases, MAX_PHRASES);
+        return StoredFingerprint.sentence(phrases);
     }
 }

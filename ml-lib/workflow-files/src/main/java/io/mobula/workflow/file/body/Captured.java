@@ -3,6 +3,7 @@ package io.mobula.workflow.file.body;
 import io.mobula.api.Action;
 import io.mobula.api.Outcome;
 import io.mobula.api.error.TaskCancelledException;
+import io.mobula.run.exec.NamedSource;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.file.expression.MissingValueException;
 import io.mobula.workflow.file.expression.PartitionSources;
@@ -23,7 +24,7 @@ public record Captured(
         String name,
         @Nullable Out<?> out,
         @Nullable Captured left,
-        @Nullable Captured right) implements Action {
+        @Nullable Captured right) implements Action, NamedSource {
     public static Captured of(List<String> names, Function<String, Out<?>> outs) {
         if (names.isEmpty()) return new Captured("", null, null, null);
         int middle = names.size() / 2;

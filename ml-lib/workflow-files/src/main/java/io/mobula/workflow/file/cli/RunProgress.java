@@ -4,6 +4,7 @@ import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.RunHints;
+import io.mobula.run.view.StepView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,13 +65,18 @@ final class RunProgress {
         if (StepPaths.isConditionOrPause(began.path())) return;
         String detail = began.step().detail();
         switch (began.step().kind()) {
-            case TASK, UNDO -> begin(began, began.attempt() == 1 ? "started" : "attempt " + began.attempt());
+            case TASK, UNDO -> begin(began, began.attempt() == 1 ? started(began) : "attempt " + began.attempt());
             case SLEEP -> begin(began, "sleeps until " + Instant.ofEpochMilli(Long.parseLong(detail)));
             case SIGNAL -> begin(began, "waits for " + run.runs("signal", detail, "JSON"));
             case POOL -> say(began, "asks for a slot of pool " + detail);
             case SKIPPED -> say(began, "skipped: " + detail);
             case VALUE, LIMIT -> {}
         }
+    }
+
+    private static String started(RunEvent.Began began) {
+        return "started"
+                + began.cacheMiss().map(why -> "; " + StepView.missNote(why)).orElse("");
     }
 
     private void begin(RunEvent.Began began, String text) {

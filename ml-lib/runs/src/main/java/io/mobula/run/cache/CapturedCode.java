@@ -1,4 +1,4 @@
-package io.mobula.run.exec;
+package io.mobula.run.cache;
 
 /** A value that holds code, such as a Python project. It counts for the version of an asset whose body captures it. */
 public interface CapturedCode {
