@@ -51,7 +51,7 @@ class CommandRolesClusterIT {
     private static final Pattern ONE_LIST = Pattern.compile("(?s)\n(?:Commands|Actions):\n(.*?)(\n\n|$)");
     private static final Pattern ALL_GROUPS = Pattern.compile("(?s)\nEvery day:\n(.*?)\nStart a first cluster");
     private static final Pattern SUBCOMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*)\\b");
-    private static final Pattern EARLIER_COMMAND = Pattern.compile("`([a-z]+ [a-z]+) [A-Z]");
+    private static final Pattern EARLIER_COMMAND = Pattern.compile("`([a-z]+ [a-z-]+) [A-Z]");
     private static final Pattern OPTIONAL = Pattern.compile("\\[[^\\[\\]]*]");
     private static final Pattern VALUE = Pattern.compile("[A-Z<][^ ]*");
 
@@ -129,6 +129,8 @@ class CommandRolesClusterIT {
                 "one --from 2026-01-01 --to 2026-01-02",
                 "models publish",
                 "one --mlflow http://127.0.0.1:" + mlflow.getLocalPort(),
+                "preview",
+                "one",
                 "serve deploy",
                 models.toString(),
                 "serve run",
