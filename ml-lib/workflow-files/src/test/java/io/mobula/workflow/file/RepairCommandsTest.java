@@ -113,6 +113,16 @@ class RepairCommandsTest extends FileTests {
     }
 
     @Test
+    void aPreviewOfARefreshRefusesAMisspeltInput() {
+        edit(ASSETS + "inputs: {rate: {type: text, default: low}}");
+        call(0, "workflow apply FILE");
+        for (String name : List.of("FILE", "job", "rows")) {
+            assertContains("raet", refusal("preview " + name + " {\"raet\":\"high\"}"));
+            assertContains("rows: make", call(0, "preview " + name + " {\"rate\":\"high\"}"));
+        }
+    }
+
+    @Test
     void anEditedFileGetsTheAnswerThatItsWorkflowGetsAfterItIsApplied() throws IOException {
         edit(ASSETS);
         assertContains("rows: make: it is missing", previewWithoutWrites("FILE"));

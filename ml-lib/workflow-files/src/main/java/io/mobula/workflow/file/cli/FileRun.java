@@ -112,7 +112,9 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                             .formatted(String.join(", ", unset)));
     }
 
-    private @Nullable Object input() {
+    /** Throws {@link IllegalArgumentException} unless the input fits the file. */
+    @Nullable
+    Object input() {
         InputCheck check = file.input();
         Object input;
         try {

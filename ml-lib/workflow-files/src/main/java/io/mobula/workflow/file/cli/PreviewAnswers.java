@@ -3,12 +3,15 @@ package io.mobula.workflow.file.cli;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.RegisteredWorkflows;
+import io.mobula.run.RunClient;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.cli.Console;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.RunsCommand;
+import io.mobula.workflow.Workflows;
 import io.mobula.workflow.cli.GivenOptions;
 import io.mobula.workflow.cli.RefreshOptions;
 import io.mobula.workflow.cli.RefreshReports;
@@ -46,12 +49,13 @@ record PreviewAnswers(
             throw new IllegalArgumentException(
                     PrintableText.of("--new-run needs a workflow, and " + name + " is an asset"));
         given.allowOnly("A refresh of asset " + name, "--from", "--to", "--partition", "--force");
+        Optional.ofNullable(recipes().byAsset().get(name)).ifPresent(producer -> checkInput(producer.workflow()));
         print("A refresh of asset " + name, Refreshes.on(mobula()).explain(refreshOf(name)));
         return 0;
     }
 
     int ofWorkflow(String name) {
-        var recipes = new RecipeStore(RecordJournal.of(RunStorage.of(mobula())));
+        RecipeStore recipes = recipes();
         // If an asset has this name too, a refresh always means the asset.
         if (isNewRun || recipes.of(name).isEmpty() || recipes.byAsset().containsKey(name)) {
             given.allowOnly(
@@ -59,12 +63,14 @@ record PreviewAnswers(
             return dryRun(List.of("start", name, start.input().orElse("null")));
         }
         given.allowOnly(asRefresh(name), "--from", "--to", "--partition", "--force");
+        checkInput(name);
         print("A refresh of workflow " + name, Refreshes.on(mobula()).explain(refreshOf(name)));
         console.warn(NEW_RUN_DIFFERS);
         return 0;
     }
 
     int ofFile(LoadedFile file) {
+        var run = new FileRun(console, file, start, new ResultPrinter(console.terminal(), false), false);
         if (isNewRun || file.workflow().assets().isEmpty()) {
             given.allowOnly(
                     "A new run of " + file.path(),
@@ -75,10 +81,12 @@ record PreviewAnswers(
                     "--up-to",
                     "--only",
                     "--missing-assets");
-            var run = new FileRun(console, file, start, new ResultPrinter(console.terminal(), false), false);
             return console.printDryRun(Optional.empty(), run::execute);
         }
         given.allowOnly(asRefresh(file.name()), "--env", "--from", "--to", "--partition", "--force");
+        if (start.input().isPresent()) {
+            var _ = run.input();
+        }
         Refreshes refreshes = Refreshes.on(mobula());
         Optional<List<String>> inputs = StaleAssets.scheduledInputs(file, AttachedTrigger.all(mobula()));
         print(
@@ -86,6 +94,16 @@ record PreviewAnswers(
                 refreshes.explainAfter(file.workflow(), inputs, refreshOf(file.name())));
         console.warn(NEW_RUN_DIFFERS);
         return 0;
+    }
+
+    /** The plan of a refresh ignores a misspelt field, and only its start would refuse it. */
+    private void checkInput(String workflow) {
+        var _ = Workflows.on(mobula()); // creates the client
+        start.input().ifPresent(json -> new RegisteredWorkflows(RunClient.of(mobula())).checkInput(workflow, json));
+    }
+
+    private RecipeStore recipes() {
+        return new RecipeStore(RecordJournal.of(RunStorage.of(mobula())));
     }
 
     private static String asRefresh(String workflow) {
