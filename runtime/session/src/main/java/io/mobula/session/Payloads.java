@@ -15,6 +15,7 @@ import io.mobula.process.LocalWork;
 import io.mobula.session.error.Thrown;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Carries values and bodies between pieces of user code: as objects within one heap, or as bytes. */
@@ -141,5 +142,10 @@ public interface Payloads {
     /** Whether a task gets the same ref objects as the code that has submitted it. */
     default boolean sharesHandles() {
         return false;
+    }
+
+    /** The size of the object store that takes large captures. Empty if they stay in the heap. */
+    default OptionalLong storeBytes() {
+        return OptionalLong.empty();
     }
 }

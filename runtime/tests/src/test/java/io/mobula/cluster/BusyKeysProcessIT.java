@@ -2,11 +2,14 @@ package io.mobula.cluster;
 
 import static io.mobula.cluster.LocalCluster.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Restorable;
+import io.mobula.api.error.MobulaException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -68,6 +71,25 @@ class BusyKeysProcessIT {
             mobula.getAll(calls);
             assertEquals(calls.size(), sum(counts, "awaited "));
             Until.value("the sent calls run", LIMIT, () -> sum(counts, "sent "), sum -> sum == calls.size());
+        }
+    }
+
+    @Test
+    void aSendThatIsTooLargeIsRefusedAndHoldsUpNoOtherCall() throws Exception {
+        List<String> settings = List.of("api.port=off", "executor.mode=shared", "store.memory=16MiB");
+        try (LocalCluster cluster = LocalCluster.start(1, settings);
+                Mobula mobula = cluster.connect()) {
+            ActorsByKey<Count> counts = mobula.byKey(Count.class, "counts").define(_ -> new Count(0));
+            ObjectRef<Void> large = counts.of("sender").run(_ -> {
+                var bytes = new byte[20 << 20];
+                counts.of("receiver").send(other -> other.restore(bytes.length));
+            });
+            ObjectRef<Integer> later = counts.of("sender")
+                    .call(_ -> counts.of("other").call(Count::add).get());
+
+            assertEquals(1, later.get(LIMIT));
+            String message = assertThrows(MobulaException.class, large::get).getMessage();
+            assertTrue(message.contains("half of the object store"), message);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.proto.OutboxCallProto;
@@ -50,12 +52,25 @@ final class TurnCalls {
             shard.logFailure(sendNow(entry, call));
             return;
         }
+        checkSize(entry);
         // A copy, because the turn may go on to change the captured values.
         KeyCall<?> copy =
                 call.with((ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), turn.session()));
         calls.add(entry);
         held.computeIfAbsent(receiverOf(call), _ -> new ArrayList<>())
                 .add(() -> outbox.sendHeld(entry, copy, turn.level()));
+    }
+
+    /** A saved call that never finds room would stop all later calls of its shard to the keys of that name. */
+    private void checkSize(OutboxCall entry) {
+        long sizeBytes = entry.fields().getRequest().size();
+        long maxBytes = turn.session().runtime().payloads().storeBytes().orElse(Long.MAX_VALUE) / 2;
+        if (sizeBytes > maxBytes)
+            throw new ObjectStoreFullException(
+                    ErrorCode.OBJECT_STORE_FULL,
+                    "A send to %s has captured %,d bytes, and the limit is %,d: half of the object store. Send less at once, or raise store.memory"
+                            .formatted(entry.group().describe(entry.fields().getKey()), sizeBytes, maxBytes),
+                    null);
     }
 
     private <R extends @Nullable Object> CellRef<R> sendNow(OutboxCall entry, KeyCall<R> call) {

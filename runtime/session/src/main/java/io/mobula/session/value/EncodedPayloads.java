@@ -44,6 +44,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -104,6 +105,11 @@ public final class EncodedPayloads implements Payloads {
     @Override
     public void track(CellRef<?> ref) {
         ref.cell.setHandle(ref);
+    }
+
+    @Override
+    public OptionalLong storeBytes() {
+        return OptionalLong.of(store.objects().capacityBytes());
     }
 
     @Override

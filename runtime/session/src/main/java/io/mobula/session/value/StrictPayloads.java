@@ -15,6 +15,7 @@ import io.mobula.session.Payloads;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.Thrown;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,11 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
     @Override
     public void track(CellRef<?> ref) {
         program.track(ref);
+    }
+
+    @Override
+    public OptionalLong storeBytes() {
+        return tasks.storeBytes();
     }
 
     @Override
