@@ -3,8 +3,9 @@
 import os
 import sys
 
-from mobula._client.cluster import environment, launcher
+from mobula._client.cluster import environment
 from mobula._errors import MobulaError
+from mobula._launcher import launcher
 
 
 def main() -> None:

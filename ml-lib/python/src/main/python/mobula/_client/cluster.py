@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -15,6 +14,7 @@ from mobula._client import preview, starter
 from mobula._client.api import Api, path_of
 from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
+from mobula._launcher import launcher
 
 
 class _Answer(NamedTuple):
@@ -44,21 +44,6 @@ def starter_of(address: str | None) -> starter.Starter | None:
 
 def _folder() -> Path:
     return Path(os.environ.get("MOBULA_DIR") or Path.home() / ".mobula")
-
-
-def launcher() -> list[str]:
-    """The `mobula` script: that of the wheel, of the clone that holds this package, or else the one on PATH."""
-    package = Path(__file__).resolve().parents[1]
-    for root in (package / "_dist", *package.parents[5:6]):
-        if (root / "bin" / "common.sh").is_file():
-            return ["bash", str(root / "mobula")]
-    on_path = shutil.which("mobula")
-    if on_path is None or Path(on_path) == Path(sys.argv[0]):
-        raise MobulaError(
-            "NO_CLUSTER",
-            "This package has no `mobula` command. Install the wheel, or give connect() the URL of the control API",
-        )
-    return [on_path]
 
 
 def environment() -> dict[str, str]:

@@ -29,12 +29,11 @@ ended_loans: collections.deque[int] = collections.deque()
 """The loans whose last view is gone. Java keeps a place pinned until it hears of this."""
 
 
-class Loan:
+class Place:
     """A place that Java has lent. Every view of it keeps this object alive."""
 
-    def __init__(self, number: int, file: str, offset: int, size: int) -> None:
+    def __init__(self, file: str, offset: int, size: int) -> None:
         self.file, self.offset, self.size = file, offset, size
-        weakref.finalize(self, ended_loans.append, number)
 
     def read_only(self) -> memoryview:
         return self._view((ctypes.c_char * self.size).from_address(_start(self.file) + self.offset)).toreadonly()
@@ -56,6 +55,14 @@ class Loan:
     def _view(self, memory: Any) -> memoryview:
         memory.loan = self
         return memoryview(memory).cast("B")
+
+
+class Loan(Place):
+    """A place whose end the worker's link reports."""
+
+    def __init__(self, number: int, file: str, offset: int, size: int) -> None:
+        super().__init__(file, offset, size)
+        weakref.finalize(self, ended_loans.append, number)
 
 
 def _start(file: str, protection: int = mmap.PROT_READ) -> int:

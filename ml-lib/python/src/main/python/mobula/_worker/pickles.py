@@ -27,15 +27,20 @@ class Pickle:
     """A pickled value. Its arrays are not copied."""
 
     def __init__(
-        self, value: Any, *, lists_objects: bool = False, external: Callable[[Any], Any] | None = None
+        self,
+        value: Any,
+        *,
+        lists_objects: bool = False,
+        external: Callable[[Any], Any] | None = None,
+        pickler_class: Callable[..., pickle.Pickler] | None = None,
     ) -> None:
         """`external` gives the persistent id of an object that is stored elsewhere, and None for any other."""
         self.value = value
         self.arrays: list[pickle.PickleBuffer] = []
         self._flags = 0
         stream = io.BytesIO()
-        pickler = _pickler_class(external)(stream, 5, buffer_callback=self.arrays.append)
-        if "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
+        pickler = (pickler_class or _pickler_class(external))(stream, 5, buffer_callback=self.arrays.append)
+        if pickler_class is None and "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
             pickler.dispatch_table = {**copyreg.dispatch_table, sys.modules["torch"].Tensor: self._reduce_tensor}
         pickler.dump(value)
         self.stream = stream.getvalue()

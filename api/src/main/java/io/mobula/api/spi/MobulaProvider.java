@@ -9,6 +9,8 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +108,25 @@ public interface MobulaProvider {
     /** Implements {@link SharedMemory#current}. */
     default SharedMemory sharedMemory() {
         return SharedMemory.NONE;
+    }
+
+    /** The address of the cluster that runs from the user's Mobula folder. */
+    default Optional<String> runningCluster() {
+        return Optional.empty();
+    }
+
+    /** The store of this session's process. */
+    default SharedMemory sharedMemory(Mobula session) {
+        return SharedMemory.NONE;
+    }
+
+    /**
+     * Starts an embedded node that keeps its values in a store, which it can lend to other processes.
+     *
+     * @param capacity replaces the machine's own amounts of these resources
+     */
+    default Mobula embeddedWithStore(Resources capacity, Bytes storeSize) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
     }
 
     /**

@@ -4,6 +4,8 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
 import io.mobula.code.JobLoader;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
@@ -32,6 +34,27 @@ final class EmbeddedBoot {
             case SHARED -> EmbeddedNode.open(settings(jobShare));
             case STRICT -> strict(jobShare);
         };
+        return withServices(session, folder);
+    }
+
+    /** @param given replaces the machine's own amounts of these resources */
+    static Mobula openWithStore(Resources given, Bytes storeSize, JobShare jobShare, Path folder) {
+        var amounts = new ArrayList<>(capacity().amounts());
+        amounts.removeIf(amount -> given.amounts().containsKey(amount.resource()));
+        var capacity = new Demand(amounts);
+        for (var amount : given.amounts().entrySet()) {
+            long units = Math.round(amount.getValue() * Demand.UNIT);
+            if (units > 0)
+                capacity = Amounts.sum(capacity, new Demand(List.of(new Demand.Amount(amount.getKey(), units))));
+        }
+        return withServices(
+                EmbeddedNode.openWithStore(
+                        settings(jobShare, capacity, storeSize),
+                        Thread.currentThread().getContextClassLoader()),
+                folder);
+    }
+
+    private static Mobula withServices(Mobula session, Path folder) {
         JobRuntime.of(session)
                 .setRunStorage((runtime, project) -> EmbeddedRunStorage.open(runtime, project, folder.resolve("runs")));
         JobRuntime.of(session).sendTraces(TraceVariables.ofThisJvm());
@@ -39,19 +62,27 @@ final class EmbeddedBoot {
     }
 
     private static EmbeddedNode.Settings settings(JobShare jobShare) {
+        return settings(jobShare, capacity(), Defaults.storeCapacity());
+    }
+
+    private static Demand capacity() {
         long cpus = Runtime.getRuntime().availableProcessors() * Demand.UNIT;
         var capacity = new Demand(List.of(
                 new Demand.Amount("cpu", cpus),
                 new Demand.Amount(Selector.label(Selector.NODE, "embedded"), Selector.PLENTY),
                 new Demand.Amount("memory", memoryUnits())));
+        return Amounts.sum(capacity, Found.GPUS);
+    }
+
+    private static EmbeddedNode.Settings settings(JobShare jobShare, Demand capacity, Bytes storeSize) {
         return new EmbeddedNode.Settings(
-                Amounts.sum(capacity, Found.GPUS),
+                capacity,
                 jobShare,
-                (long) (Defaults.storeCapacity().count() * Defaults.ARGUMENT_SHARE),
+                (long) (storeSize.count() * Defaults.ARGUMENT_SHARE),
                 Defaults.SHARDS,
                 Defaults.INFEASIBLE_GRACE.toNanos(),
                 Defaults.BACKLOG_BYTES,
-                Defaults.storeCapacity(),
+                storeSize,
                 Defaults.INLINE_LIMIT_BYTES,
                 Defaults.LINEAGE_BYTES);
     }

@@ -8,6 +8,8 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
@@ -16,6 +18,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.api.spi.Tracer;
+import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.config.MisspeltVariables;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
@@ -55,8 +58,7 @@ public final class RuntimeProvider implements MobulaProvider {
         Optional<ProjectName> project = options.project().isPresent()
                 ? Optional.of(new ProjectName(options.project().get()))
                 : ProjectName.fromEnvironment(environment);
-        var jobShare = new JobShare(
-                Math.toIntExact(Math.round(options.weight() * Share.EQUAL)), JobShare.quota(options.quota()));
+        JobShare jobShare = shareOf(options);
         return address.isPresent()
                 ? ClusterBoot.connect(
                         ConnectTarget.find(address.get(), options, environment),
@@ -70,6 +72,11 @@ public final class RuntimeProvider implements MobulaProvider {
                                 ConnectTarget.folder(options, environment)),
                         options,
                         environment);
+    }
+
+    private static JobShare shareOf(ConnectOptions options) {
+        return new JobShare(
+                Math.toIntExact(Math.round(options.weight() * Share.EQUAL)), JobShare.quota(options.quota()));
     }
 
     /** A task uses its own session and opens no second one. */
@@ -97,6 +104,24 @@ public final class RuntimeProvider implements MobulaProvider {
         return running == null
                 ? SharedMemory.NONE
                 : running.runtime().payloads().sharedMemory();
+    }
+
+    @Override
+    public SharedMemory sharedMemory(Mobula session) {
+        return JobRuntime.of(session).payloads().sharedMemory();
+    }
+
+    @Override
+    public Optional<String> runningCluster() {
+        return new ClusterFolder(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv())).runningAddress();
+    }
+
+    @Override
+    public Mobula embeddedWithStore(Resources capacity, Bytes storeSize) {
+        ProjectName project = ProjectName.fromEnvironment(System.getenv()).orElse(ProjectName.DEFAULT);
+        ConnectOptions options = ConnectOptions.embedded();
+        return EmbeddedBoot.openWithStore(
+                capacity, storeSize, shareOf(options).in(project), ConnectTarget.folder(options, System.getenv()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
 import io.mobula.store.memory.ArenaMemory;
+import io.mobula.store.memory.ArenaUnavailableException;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
@@ -54,6 +55,17 @@ public final class ObjectStore implements AutoCloseable {
     /** The store of a driver or an embedded node, in process memory. It never spills to disk. */
     public static ObjectStore ofProgram(Bytes capacity) {
         return new ObjectStore(StoreSettings.inMemory(new NativeMemory(capacity.count()), PROGRAM_WAIT));
+    }
+
+    /** Like {@link #ofProgram}, but in shared memory if the machine has that much. */
+    public static ObjectStore sharedWithChildren(Bytes capacity) {
+        try {
+            String owner = "program" + ProcessHandle.current().pid();
+            return new ObjectStore(StoreSettings.inMemory(
+                    ArenaMemory.open(Path.of("/dev/shm"), owner, capacity.count()), PROGRAM_WAIT));
+        } catch (ArenaUnavailableException childrenGetCopies) {
+            return ofProgram(capacity);
+        }
     }
 
     public ObjectStore(StoreSettings settings) {

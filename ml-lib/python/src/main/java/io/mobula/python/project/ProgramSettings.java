@@ -24,11 +24,13 @@ public record ProgramSettings(
         Map<String, String> secrets,
         List<String> unset,
         int logLevel) {
+    public static final ProgramSettings NONE = new ProgramSettings(Optional.empty(), Map.of(), Map.of(), List.of(), 0);
+
     static final String FILE = ".mobula-program.json";
 
     /** @param file null if the project has none */
     static ProgramSettings read(Archive.@Nullable File file) {
-        if (file == null) return new ProgramSettings(Optional.empty(), Map.of(), Map.of(), List.of(), 0);
+        if (file == null) return NONE;
         JsonNode json = JsonMapper.shared().readTree(file.bytes());
         return new ProgramSettings(
                 json.optional("interpreter").map(JsonNode::asString),

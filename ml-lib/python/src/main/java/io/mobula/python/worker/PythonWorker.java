@@ -7,7 +7,7 @@ import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.Launch;
-import io.mobula.python.project.ProjectSource;
+import io.mobula.python.project.WorkerSource;
 import io.mobula.workflow.io.StepVariables;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -55,19 +55,19 @@ public final class PythonWorker implements AutoCloseable {
      * Starts a process that has run no call, in the {@link RunFolder} of its run or program. Most variables are set
      * after the preloaded modules were imported.
      */
-    public static PythonWorker start(ProjectSource source, Map<String, String> variables) throws InterruptedException {
+    public static PythonWorker start(WorkerSource source, Map<String, String> variables) throws InterruptedException {
         return start(source, variables, worker -> worker.enterRunFolder(source));
     }
 
     /** Like {@link #start}, for the code between the steps of a workflow, which gets no secrets. */
-    public static PythonWorker startForWorkflow(ProjectSource source) throws InterruptedException {
+    public static PythonWorker startForWorkflow(WorkerSource source) throws InterruptedException {
         WorkerPool pool = WorkerPool.of(source, Map.of());
         return new PythonWorker(
                 fork(pool, Gpus.current().environment(), worker -> worker.enterRunFolder(source)), null);
     }
 
     /** Like {@link #start}, in a copy of the project that ends with the process. */
-    public static PythonWorker startAlone(ProjectSource source, Map<String, String> variables)
+    public static PythonWorker startAlone(WorkerSource source, Map<String, String> variables)
             throws InterruptedException {
         return start(source, variables, worker -> {
             Path folder = worker.process.ownFolder();
@@ -77,12 +77,12 @@ public final class PythonWorker implements AutoCloseable {
     }
 
     /** Like {@link #start}, in a copy of the project that the caller has made. */
-    public static PythonWorker startIn(Path folder, ProjectSource source, Map<String, String> variables)
+    public static PythonWorker startIn(Path folder, WorkerSource source, Map<String, String> variables)
             throws InterruptedException {
         return start(source, variables, worker -> worker.enter(Asks.NONE, "use", folder));
     }
 
-    private static PythonWorker start(ProjectSource source, Map<String, String> variables, Setup setup)
+    private static PythonWorker start(WorkerSource source, Map<String, String> variables, Setup setup)
             throws InterruptedException {
         var all = new HashMap<>(Gpus.current().environment());
         all.putAll(variables);
@@ -118,7 +118,7 @@ public final class PythonWorker implements AutoCloseable {
         return values;
     }
 
-    private void enterRunFolder(ProjectSource source) throws Exception {
+    private void enterRunFolder(WorkerSource source) throws Exception {
         Path folder = RunFolder.of(process.launch(), RunFolder.owner());
         Asks copy = (_, _) -> {
             source.copyTo(folder);
@@ -140,7 +140,7 @@ public final class PythonWorker implements AutoCloseable {
     }
 
     /** Starts a process that {@linkplain #keep keeps} the result of the target. If that fails, the process ends. */
-    public static PythonWorker keeping(ProjectSource source, String target, @Nullable Object... arguments)
+    public static PythonWorker keeping(WorkerSource source, String target, @Nullable Object... arguments)
             throws InterruptedException {
         PythonWorker worker = startAlone(source, Map.of());
         try {
@@ -156,7 +156,7 @@ public final class PythonWorker implements AutoCloseable {
      * Borrows a process that may have run other calls of the same run, or outside a run of the same program. {@link #close} gives it back. Work on a GPU gets a
      * new process, because only its end frees the device.
      */
-    public static PythonWorker shared(ProjectSource source) throws InterruptedException {
+    public static PythonWorker shared(WorkerSource source) throws InterruptedException {
         Gpus gpus = Gpus.current();
         if (!gpus.isEmpty()) return start(source, Map.of());
         WorkerPool pool = WorkerPool.of(source, gpus.environment());
@@ -169,7 +169,7 @@ public final class PythonWorker implements AutoCloseable {
 
     /** One call on a shared worker, whose result the body returns unchanged. A large one is then written only once. */
     public static <T> T callFor(
-            Class<?> body, ProjectSource source, Class<T> result, String target, @Nullable Object... arguments)
+            Class<?> body, WorkerSource source, Class<T> result, String target, @Nullable Object... arguments)
             throws InterruptedException {
         try (PythonWorker worker = shared(source)) {
             if (result.isAssignableFrom(PythonValue.class))

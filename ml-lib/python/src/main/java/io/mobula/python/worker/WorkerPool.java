@@ -4,7 +4,7 @@ import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
-import io.mobula.python.project.ProjectSource;
+import io.mobula.python.project.WorkerSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class WorkerPool {
     }
 
     /** @param variables are set before the parent imports its modules; each set of them needs a parent of its own */
-    static WorkerPool of(ProjectSource source, Map<String, String> variables) throws InterruptedException {
+    static WorkerPool of(WorkerSource source, Map<String, String> variables) throws InterruptedException {
         Launch launch;
         try {
             launch = source.prepare();

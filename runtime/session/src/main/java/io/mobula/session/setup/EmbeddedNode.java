@@ -92,6 +92,17 @@ public final class EmbeddedNode {
         });
     }
 
+    /** Opens a session whose large values lie in a store that child processes can map. */
+    public static Mobula openWithStore(Settings settings, ClassLoader loader) {
+        var store = ObjectStore.sharedWithChildren(settings.storeCapacity());
+        var stored = StoredValues.withoutPeers(store, SELF);
+        return open(
+                settings,
+                new EncodedPayloads(EncodedPayloads.Code.of(loader), stored, settings.inlineLimitBytes()),
+                stored,
+                store::close);
+    }
+
     private static Mobula open(Settings settings, Payloads payloads, Arguments arguments, Runnable afterClose) {
         var runtime = new AtomicReference<JobRuntime>();
         var core = new ProcessCore.Settings(

@@ -1,0 +1,95 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.ObjectStream;
+import io.mobula.api.spi.SharedMemory;
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * The objects that one Python process holds, such as refs, handles and places of the store. Python gives positive numbers
+ * to what it orders, so that it need not wait. Objects that Java sends have negative ones.
+ *
+ * <p>Thread safety: any thread.
+ */
+final class HeldObjects {
+    /** A smaller value is copied faster than it is lent. */
+    private static final int MIN_LENT_BYTES = 1 << 18;
+
+    private final Map<Long, Object> objects = new ConcurrentHashMap<>();
+    private final AtomicLong lastNumber = new AtomicLong();
+    private final SharedMemory store;
+
+    HeldObjects(SharedMemory store) {
+        this.store = store;
+    }
+
+    /** If the object cannot be made, each use of its numbers throws the failure. */
+    void make(List<Long> numbers, Supplier<List<?>> maker) {
+        try {
+            List<?> made = maker.get();
+            for (int i = 0; i < numbers.size(); i++) objects.put(numbers.get(i), made.get(i));
+        } catch (RuntimeException failure) {
+            numbers.forEach(number -> objects.put(number, failure));
+        }
+    }
+
+    long add(Object object) {
+        long number = lastNumber.decrementAndGet();
+        objects.put(number, object);
+        return number;
+    }
+
+    /** The object, or the exception that stands in its place. */
+    Object peek(long number) {
+        return Objects.requireNonNull(objects.get(number));
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the message's kind decides the type
+    <T> T read(Message message) {
+        Object found = peek(message.number());
+        if (found instanceof RuntimeException failure) throw failure;
+        return (T) found;
+    }
+
+    void drop(long number) {
+        if (objects.remove(number) instanceof ObjectStream<?> stream) stream.close();
+        Collector.soon();
+    }
+
+    void dropAll() {
+        objects.keySet().forEach(this::drop);
+    }
+
+    Pickled readValue(Message message) {
+        List<Object> inside = message.list(() -> read(message));
+        return new Pickled(inside, message.flag() ? this.<MemorySegment>read(message) : message.blob());
+    }
+
+    void writeValue(Pickled value, Message message) {
+        message.add(value.held().size());
+        value.held().forEach(inside -> message.add(add(inside)));
+        if (!lend(Optional.of(value.bytes()).filter(bytes -> bytes.byteSize() >= MIN_LENT_BYTES), message))
+            message.add(value.bytes());
+    }
+
+    /** Writes a place that Python can fill, if the store has one. */
+    void writeRoom(long sizeBytes, Message message) {
+        var _ = lend(store.reserve(sizeBytes), message);
+    }
+
+    private boolean lend(Optional<MemorySegment> bytes, Message message) {
+        Optional<SharedMemory.Place> place = bytes.flatMap(store::placeOf);
+        message.add(place.isPresent());
+        place.ifPresent(at -> message.add(add(bytes.orElseThrow()))
+                .add(at.file())
+                .add(at.offset())
+                .add(bytes.orElseThrow().byteSize()));
+        return place.isPresent();
+    }
+}

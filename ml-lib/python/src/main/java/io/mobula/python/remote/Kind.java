@@ -1,0 +1,47 @@
+package io.mobula.python.remote;
+
+/** The kinds of messages, in the order of {@code mobula._remote.messages.Kind}, which describes their parts. */
+enum Kind {
+    // From Python, without an answer.
+    DROP,
+    OPTIONS,
+    CODE,
+    SUBMIT,
+    CALL,
+    CANCEL,
+    ABANDON,
+
+    // From Python, with an answer.
+    ADDRESS,
+    CONNECT,
+    ROOM,
+    PUT,
+    GET,
+    WAIT,
+    NEXT,
+    START,
+    FIND,
+    DESCRIBE,
+    KILL,
+    RESERVE,
+    UNRESERVE,
+    NODES,
+    CONTEXT,
+    OWN_HANDLE,
+    SYNC,
+
+    // From a worker, about one call. Java also sends PRINTED to a program.
+    PRINTED,
+    BLOCKED,
+    RESUMED,
+    YIELDED,
+    RETURNED,
+    RAISED,
+    EXITED,
+
+    // From Java.
+    ANSWER,
+    FAILURE,
+    RUN,
+    STOP
+}

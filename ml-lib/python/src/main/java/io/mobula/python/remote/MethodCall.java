@@ -1,0 +1,55 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.ActorCall;
+import io.mobula.api.ActorStream;
+import io.mobula.api.Emitter;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.Task;
+import io.mobula.api.spi.NamedBody;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The body of a call of a Python actor. Its result is one value, or a list of them. */
+record MethodCall(String method, int results, Inputs inputs) implements ActorCall<RemoteActor, Object>, NamedBody {
+    @Override
+    public Object on(RemoteActor actor) throws InterruptedException {
+        return result(actor.call(this, OpenCall.NO_STREAM));
+    }
+
+    Object result(List<Pickled> values) {
+        return results == 1 ? values.getFirst() : values;
+    }
+
+    @Override
+    public String taskName() {
+        return method;
+    }
+
+    /** For an async or threaded actor. Its calls reach Python in their order, and Python limits how many run. */
+    record Started(MethodCall call) implements ActorCall<RemoteActor, CompletionStage<Object>>, NamedBody {
+        @Override
+        public CompletionStage<Object> on(RemoteActor actor) {
+            return actor.start(call);
+        }
+
+        @Override
+        public String taskName() {
+            return call.method;
+        }
+    }
+
+    record Streamed(MethodCall call) implements ActorStream<RemoteActor, Pickled> {
+        @Override
+        public void on(RemoteActor actor, Emitter<? super Pickled> out) throws InterruptedException {
+            var _ = actor.call(call, out);
+        }
+    }
+
+    /** Gives each result of a call a ref of its own, which only a task can do. */
+    record Results(ObjectRef<Object> whole) implements Task<List<?>> {
+        @Override
+        public List<?> call() {
+            return (List<?>) whole.get();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.ActorHandle;
+import io.mobula.api.CancelMode;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
+import io.mobula.api.TaskBuilder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Carries out the messages for which Python does not wait, in their order. */
+record Orders(Peer peer) {
+    /** Returns one object for each number that Python has chosen. */
+    List<?> carryOut(Message order) {
+        HeldObjects held = peer.held;
+        return switch (order.kind) {
+            case OPTIONS -> List.of(Options.read(order, held));
+            case CODE -> List.of(Code.of(order.number(), held.readValue(order), peer.scope.session()));
+            case SUBMIT -> submit(held.read(order), held.read(order), inputs(order, held));
+            case CALL -> call(held.read(order), held.read(order), inputs(order, held));
+            default -> throw new IllegalStateException(order.kind + " is no order");
+        };
+    }
+
+    static Inputs inputs(Message message, HeldObjects held) {
+        var values = new ArrayList<Object>(List.of(held.readValue(message)));
+        values.addAll(message.list(() -> held.read(message)));
+        return Inputs.of(values);
+    }
+
+    private List<?> submit(Options options, Code code, Inputs inputs) {
+        Peer.Scope scope = peer.scope;
+        var call = new FunctionCall(
+                scope.program().with(options.variables()), code, options.results(), options.number("maxCalls"), inputs);
+        TaskBuilder task = options.task(scope.session());
+        return switch (options.results()) {
+            case Options.STREAM -> List.of(task.buffer(Options.buffer()).stream(new FunctionCall.Streamed(call)));
+            case 1 -> List.of(task.submit(call));
+            default -> task.submitMany(options.results(), new FunctionCall.Many(call));
+        };
+    }
+
+    private List<?> call(Options options, ActorHandle<RemoteActor> handle, Inputs inputs) {
+        var call = new MethodCall(options.text("method").orElseThrow(), options.results(), inputs);
+        ActorHandle<RemoteActor> actor = options.flag("retriesExceptions") ? handle.withRetry(options.retry()) : handle;
+        boolean isConcurrent = options.flag("isConcurrent");
+        if (call.results() == Options.STREAM)
+            return List.of((isConcurrent ? actor.withGroup(RemoteActor.SIDE_GROUP) : actor)
+                    .stream(Options.buffer(), new MethodCall.Streamed(call)));
+        ObjectRef<Object> whole = isConcurrent ? actor.callAsync(new MethodCall.Started(call)) : actor.call(call);
+        if (call.results() == 1) return List.of(whole);
+        TaskBuilder light = peer.scope.session().task().name(call.method()).cpus(0);
+        return light.submitMany(call.results(), new MethodCall.Results(whole));
+    }
+
+    void cancel(Message order) {
+        Object work = peer.held.peek(order.number());
+        if (work instanceof ObjectRef<?> ref) ref.cancel(order.flag() ? CancelMode.WITH_CHILDREN : CancelMode.ALONE);
+        else if (work instanceof ObjectStream<?> stream) stream.close();
+    }
+}

@@ -1,0 +1,12 @@
+package io.mobula.python.remote;
+
+import java.lang.foreign.MemorySegment;
+import java.util.List;
+
+/**
+ * A Python value. The factories of detached actors store it.
+ *
+ * @param held the refs and actor handles in it, which the pickle names by their positions
+ * @param bytes in the layout of {@code mobula._worker.pickles}
+ */
+record Pickled(List<Object> held, MemorySegment bytes) {}

@@ -1,0 +1,60 @@
+package io.mobula.python.remote;
+
+import io.mobula.python.project.Launch;
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramSettings;
+import io.mobula.python.project.WorkerSource;
+import io.mobula.python.worker.PythonWorker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the workers of a Python program need. It travels with each task, and the factories of detached actors store it.
+ *
+ * @param id keeps the workers of two programs apart
+ * @param python the program's minor version, such as 3.12. Pickled code runs in no other
+ * @param project the files for a cluster; empty if the workers use the program's own folder and interpreter
+ */
+record Program(
+        String id,
+        String namespace,
+        String interpreter,
+        String python,
+        String folder,
+        Optional<PackedProject> project,
+        Map<String, String> variables)
+        implements WorkerSource {
+    Program with(Map<String, String> more) {
+        if (more.isEmpty()) return this;
+        var all = new HashMap<>(variables);
+        all.putAll(more);
+        return new Program(id, namespace, interpreter, python, folder, project, all);
+    }
+
+    PythonWorker startWorker() throws InterruptedException {
+        return project.isPresent()
+                ? PythonWorker.start(this, variables)
+                : PythonWorker.startIn(Path.of(folder), this, variables);
+    }
+
+    /** A project without requirements runs in the program's interpreter on nodes that have it. */
+    @Override
+    public Launch prepare() throws IOException, InterruptedException {
+        Path own = Path.of(interpreter);
+        if (project.isEmpty()) return new Launch(own, Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
+        Launch usual = project.get().prepare();
+        return project.get().environment().lock().isEmpty() && Files.isExecutable(own)
+                ? new Launch(own, usual.folder(), usual.preload(), usual.variables(), usual.program())
+                : usual;
+    }
+
+    @Override
+    public void copyTo(Path copy) throws IOException, InterruptedException {
+        project.orElseThrow().copyTo(copy);
+    }
+}

@@ -1,0 +1,202 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.ActorBuilder;
+import io.mobula.api.ActorHandle;
+import io.mobula.api.GroupBuilder;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.ObjectStream;
+import io.mobula.api.Ready;
+import io.mobula.api.Task;
+import io.mobula.api.TaskBuilder;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.resource.PlacementGroup;
+import io.mobula.api.resource.Resources;
+import io.mobula.api.resource.Strategy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads the messages for whose answers Python waits. An answer is written later, on a thread of its own. */
+record Questions(Peer peer) {
+    /** A wait without a limit may run its task on the waiting thread, which Ctrl-C interrupts. */
+    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+
+    Peer.Answer read(Message question) {
+        HeldObjects held = peer.held;
+        Peer.Scope scope = peer.scope;
+        return switch (question.kind) {
+            case ROOM -> answer -> held.writeRoom(question.number(), answer);
+            case PUT -> put(held.readValue(question), scope.session());
+            case GET -> get(limit(question), question.list(() -> held.read(question)));
+            case WAIT ->
+                await(
+                        limit(question),
+                        (int) question.number(),
+                        question.flag(),
+                        question.list(() -> held.peek(question.number())));
+            case NEXT -> next(held.read(question));
+            case START -> start(scope, held.read(question), held.read(question), Orders.inputs(question, held));
+            case FIND ->
+                answer -> write(
+                        scope.session().withNamespace(question.text()).find(RemoteActor.class, question.text()),
+                        answer);
+            case DESCRIBE -> describe(held.read(question));
+            case KILL -> kill(held.read(question), question.flag());
+            case RESERVE -> reserve(question.json(), held.readValue(question), scope.session());
+            case UNRESERVE -> unreserve(held.read(question));
+            case NODES -> answer -> answer.add(nodes(scope.session()));
+            case CONTEXT -> answer -> answer.add(context(scope));
+            case OWN_HANDLE -> answer -> write(scope.actor().map(actor -> actor.self(RemoteActor.class)), answer);
+            case SYNC -> _ -> {};
+            default -> throw new IllegalStateException(question.kind + " is no question");
+        };
+    }
+
+    private static Duration limit(Message question) {
+        long nanos = question.number();
+        return nanos < 0 ? FOR_EVER : Duration.ofNanos(nanos);
+    }
+
+    private Peer.Answer put(Pickled value, Mobula session) {
+        return answer -> answer.add(peer.held.add(session.put(value)));
+    }
+
+    private Peer.Answer get(Duration limit, List<ObjectRef<Pickled>> refs) {
+        long endNanos = System.nanoTime() + limit.toNanos();
+        return answer -> refs.stream()
+                .map(ref -> ref.get(Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()))))
+                .toList()
+                .forEach(value -> peer.held.writeValue(value, answer));
+    }
+
+    /** Answers with the positions of the ready refs. A task that could not be submitted has ended. */
+    private Peer.Answer await(Duration limit, int count, boolean fetches, List<Object> refs) {
+        return answer -> {
+            var open = new LinkedHashMap<ObjectRef<?>, Integer>();
+            for (int position = 0; position < refs.size(); position++) {
+                if (refs.get(position) instanceof ObjectRef<?> ref) open.put(ref, position);
+                else answer.add(position);
+            }
+            int missing = count - (refs.size() - open.size());
+            if (missing <= 0) return;
+            Ready<Object> found = peer.scope.session().await(open.keySet(), missing, limit);
+            found.ready().forEach(ref -> answer.add(Objects.requireNonNull(open.get(ref))));
+            if (fetches)
+                found.ready().forEach(ref -> {
+                    var _ = ref.toCompletableFuture();
+                });
+        };
+    }
+
+    /** Answers with nothing at the end. A failure becomes a last element. */
+    private Peer.Answer next(ObjectStream<Pickled> stream) {
+        return answer -> {
+            try {
+                Iterator<ObjectRef<Pickled>> refs = stream.refs().iterator();
+                if (refs.hasNext()) answer.add(peer.held.add(refs.next())).add(false);
+            } catch (MobulaException failure) {
+                answer.add(peer.held.add(failure)).add(true);
+            }
+        };
+    }
+
+    private Peer.Answer start(Peer.Scope scope, Options options, Code code, Inputs inputs) {
+        var factory = new RemoteActor.Factory(
+                scope.program().with(options.variables()),
+                code,
+                options.text("description").orElseThrow(),
+                inputs);
+        ActorBuilder actor = options.actor(
+                        scope.session().withNamespace(options.text("namespace").orElseThrow()))
+                .concurrencyGroup(RemoteActor.SIDE_GROUP, RemoteActor.MAX_SIDE_CALLS);
+        return answer -> write(
+                Optional.of(
+                        options.flag("mayExist") ? actor.getOrStart(RemoteActor.class, factory) : actor.start(factory)),
+                answer);
+    }
+
+    private void write(Optional<ActorHandle<RemoteActor>> actor, Message answer) {
+        actor.ifPresent(handle -> answer.add(peer.held.add(handle)).add(handle.id()));
+    }
+
+    private static Peer.Answer describe(ActorHandle<RemoteActor> actor) {
+        return answer -> answer.add(actor.withGroup(RemoteActor.SIDE_GROUP)
+                .call(RemoteActor::description)
+                .get(FOR_EVER));
+    }
+
+    private static Peer.Answer kill(ActorHandle<RemoteActor> actor, boolean mayRestart) {
+        return _ -> {
+            if (mayRestart) {
+                var _ = actor.withGroup(RemoteActor.SIDE_GROUP)
+                        .run(RemoteActor::crash)
+                        .outcome();
+            } else {
+                actor.kill();
+            }
+        };
+    }
+
+    /** A task waits for the group, so that Python has refs for it at once: to the group, and to the value that tells of it. */
+    private Peer.Answer reserve(JsonNode wanted, Pickled ready, Mobula session) {
+        List<Resources> bundles =
+                wanted.path("bundles").valueStream().map(Options::resources).toList();
+        Strategy strategy = Strategy.valueOf(wanted.path("strategy").asString());
+        TaskBuilder light = session.task().name("placement_group").cpus(0);
+        return answer -> {
+            ObjectRef<PlacementGroup> group = light.submit(new Reserve(bundles, strategy));
+            answer.add(peer.held.add(group))
+                    .add(peer.held.add(light.after(group).submit(new Constant(ready))));
+        };
+    }
+
+    private record Reserve(List<Resources> bundles, Strategy strategy) implements Task<PlacementGroup> {
+        @Override
+        public PlacementGroup call() {
+            GroupBuilder group = Mobula.current().group().strategy(strategy);
+            for (Resources bundle : bundles) group = group.bundle(bundle);
+            return group.reserve(FOR_EVER);
+        }
+    }
+
+    private record Constant(Pickled value) implements Task<Pickled> {
+        @Override
+        public Pickled call() {
+            return value;
+        }
+    }
+
+    /** A group that still waits is closed when it is reserved. A cancel could lose it just then. */
+    private static Peer.Answer unreserve(ObjectRef<PlacementGroup> group) {
+        return _ -> {
+            if (group.state() == Future.State.SUCCESS) group.get().close();
+            else {
+                var _ = group.toCompletableFuture().thenAcceptAsync(PlacementGroup::close);
+            }
+        };
+    }
+
+    private static String nodes(Mobula session) {
+        return JsonMapper.shared()
+                .writeValueAsString(session.cluster().nodes().stream()
+                        .map(node -> List.of(
+                                node.name(), node.address(), node.capacity().amounts()))
+                        .toList());
+    }
+
+    private static String context(Peer.Scope scope) {
+        var facts = new HashMap<String, Object>();
+        scope.task().ifPresent(task -> facts.putAll(Map.of("task", task.id(), "node", task.node())));
+        scope.actor().ifPresent(actor -> facts.putAll(Map.of("actor", actor.id(), "restarts", actor.restarts())));
+        return JsonMapper.shared().writeValueAsString(facts);
+    }
+}

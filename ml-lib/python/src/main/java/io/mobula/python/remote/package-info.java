@@ -1,0 +1,11 @@
+/**
+ * Remote functions and actors of Python programs. Python knows no nodes or retries: a JVM beside each Python process owns
+ * its tasks and refs, and knows them by numbers. For a program that JVM is {@code ProgramMain}, and for a worker it is the
+ * executor that has started it. Both use one {@code Peer}, whose other end is {@code mobula._remote.connection}.
+ *
+ * <p>A task is a {@code FunctionCall}, and an actor is a {@code RemoteActor}. Each hands its work to a {@code Worker}.
+ */
+@NullMarked
+package io.mobula.python.remote;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,171 @@
+"""Sends a function or class to the JVM, and again when it or a variable that it reads has changed."""
+
+import contextlib
+import dis
+import functools
+import linecache
+import os
+import sys
+import types
+import warnings
+from collections.abc import Callable, Iterator
+from typing import Any, NamedTuple
+
+from mobula._remote.connection import Connection, Held
+from mobula._remote.messages import Kind, Outgoing
+from mobula._remote.values import Packed, Pickler, Received
+from mobula._worker import libraries, processes
+
+_MAX_BYTES = 100 << 20
+_MAX_QUIET_BYTES = 1 << 20
+_DEFAULT_LOG_LEVEL = 30
+_REMEDY = "Store large values with put(), and pass their refs"
+_MISSING = object()
+
+
+class Constant:
+    """Marks the classes of Mobula whose objects never change."""
+
+    __slots__ = ()
+
+    def __copy__(self) -> "Constant":
+        return self
+
+    def __deepcopy__(self, _: object) -> "Constant":
+        return self
+
+
+_CONSTANTS = (Constant, type, types.ModuleType, types.FunctionType, types.NoneType, int, float, complex, str, bytes)
+
+
+class _Variable(NamedTuple):
+    name: str
+    read: Callable[[], object]
+    value: object
+
+
+class _Version(NamedTuple):
+    held: Held
+    content: tuple[bytes, list[Held]]
+    variables: list[_Variable] | None
+    """None if only a new pickle can show a change."""
+
+
+class Code:
+    """Any thread may use it. Two threads may send the same version twice."""
+
+    def __init__(self, target: Any, name: str) -> None:
+        self.target = target
+        self.name = name
+        self._sent: _Version | None = None
+
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self) | {"_sent": None}
+
+    def held(self, connection: Connection) -> Held:
+        sent = self._sent if self._sent and self._sent.held.connection is connection else None
+        if sent and sent.variables is not None and all(read() is value for _, read, value in sent.variables):
+            return sent.held
+        by_value: list[Any] = []
+        packed = self._pack(by_value)
+        variables = list(_variables(by_value))
+        can_change = any(isinstance(part, type) for part in by_value) or not all(
+            _is_constant(v.value) for v in variables
+        )
+        if can_change and packed.size > _MAX_QUIET_BYTES:
+            message = f"Each call of {self.name} pickles the {packed.size >> 20} MiB that it reads. {_REMEDY}"
+            warnings.warn(message, stacklevel=3)
+        content = b"".join(packed.pieces), packed.inside
+        if sent and sent.content == content:
+            held = sent.held
+        else:
+            (held,) = connection.order(packed.write(connection, Outgoing(Kind.CODE, int(os.urandom(7).hex(), 16))))
+        self._sent = _Version(held, content, None if can_change else variables)
+        return held
+
+    def _pack(self, by_value: list[Any]) -> Packed:
+        level = sys.modules["logging"].root.level if "logging" in sys.modules else _DEFAULT_LOG_LEVEL
+        try:
+            packed = Packed(
+                (self.target, _Sources(by_value), level), self.name, functools.partial(_ListingPickler, by_value)
+            )
+        except TypeError:
+            for variable in reversed(list(_variables(by_value))):
+                Packed(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
+            raise
+        if packed.size > _MAX_BYTES:
+            raise ValueError(
+                f"{self.name} reads variables of {packed.size >> 20:,} MiB, and at most {_MAX_BYTES >> 20} MiB"
+                f" travel with code. {_REMEDY}"
+            )
+        return packed
+
+
+def load(code: Received) -> Any:
+    """Runs in a worker."""
+    with libraries.watching():
+        target, sources, log_level = code.load()
+    linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
+    if log_level < _DEFAULT_LOG_LEVEL:
+        processes.set_log_level(max(1, log_level))
+    return target
+
+
+class _ListingPickler(Pickler):
+    """Lists the functions and classes that it pickles with their code."""
+
+    def __init__(self, by_value: list[Any], *arguments: Any, **keywords: Any) -> None:
+        super().__init__(*arguments, **keywords)
+        self._by_value = by_value
+
+    def reducer_override(self, part: Any) -> Any:
+        reduced = super().reducer_override(part)
+        if reduced is not NotImplemented and getattr(part, "__module__", "builtins") != "builtins":
+            self._by_value.append(part)
+        return reduced
+
+
+class _Sources:
+    """Becomes the lines of notebook cells, for tracebacks. It is pickled after the code, when the list is full."""
+
+    def __init__(self, by_value: list[Any]) -> None:
+        self._by_value = by_value
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        files = {part.__code__.co_filename for part in self._by_value if isinstance(part, types.FunctionType)}
+        return dict, ([(file, linecache.getlines(file)) for file in sorted(files) if not os.path.exists(file)],)
+
+
+def _variables(by_value: list[Any]) -> Iterator[_Variable]:
+    for function in by_value:
+        if not isinstance(function, types.FunctionType):
+            continue
+        reads: dict[str, Callable[[], object]] = {
+            name: functools.partial(function.__globals__.get, name, _MISSING) for name in _globals(function.__code__)
+        }
+        for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
+            reads[name] = functools.partial(_content, cell)
+        for name in ("__defaults__", "__kwdefaults__", "__dict__"):
+            if getattr(function, name):
+                reads[name] = functools.partial(getattr, function, name)
+        yield from (_Variable(name, read, read()) for name, read in reads.items())
+
+
+@functools.lru_cache(maxsize=1024)
+def _globals(code: types.CodeType) -> frozenset[str]:
+    own = (one.argval for one in dis.get_instructions(code) if one.opname in ("LOAD_GLOBAL", "LOAD_NAME"))
+    return frozenset(own).union(*(_globals(inner) for inner in code.co_consts if isinstance(inner, types.CodeType)))
+
+
+def _content(cell: types.CellType) -> object:
+    with contextlib.suppress(ValueError):
+        return cell.cell_contents
+    return _MISSING
+
+
+def _is_constant(value: object) -> bool:
+    if isinstance(value, types.BuiltinFunctionType):
+        return _is_constant(value.__self__)
+    if isinstance(value, tuple | frozenset):
+        return all(map(_is_constant, value))
+    return value is _MISSING or isinstance(value, _CONSTANTS)

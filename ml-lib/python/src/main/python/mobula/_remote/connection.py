@@ -1,0 +1,179 @@
+"""The connection of a program or a worker to its JVM."""
+
+from __future__ import annotations
+
+import contextlib
+import itertools
+import os
+import socket
+import threading
+from collections.abc import Callable
+from queue import SimpleQueue
+from typing import Any, Generic, TypeVar
+
+from mobula._errors import MobulaError
+from mobula._remote import failures
+from mobula._remote.messages import Incoming, Kind, Outgoing
+
+T = TypeVar("T")
+
+active: Connection | None = None
+
+
+def current() -> Connection:
+    """Calls `init()` if nobody has."""
+    if active is not None:
+        return active
+    from mobula._remote.program import start_once
+
+    return start_once()
+
+
+class Held:
+    """An object in the JVM, which stays there as long as this one exists."""
+
+    __slots__ = ("connection", "number")
+
+    def __init__(self, connection: Connection, number: int) -> None:
+        self.connection = connection
+        self.number = number
+
+    def __del__(self) -> None:
+        self.connection.outbox.put(self.number)
+
+
+class Answer(Generic[T]):
+    """A value, or the way to make the exception. Each reader gets an exception of its own."""
+
+    def __init__(self, value: Any, failure: Callable[[], BaseException] | None = None) -> None:
+        self._value: T = value
+        self._failure = failure
+
+    def get(self) -> T:
+        if self._failure is not None:
+            raise self._failure()
+        return self._value
+
+
+class Connection:
+    """Any thread may send and ask. A subclass decides which threads read and write."""
+
+    def __init__(self, channel: socket.socket, program: str, namespace: str) -> None:
+        self.program = program
+        self.namespace = namespace
+        self.id = os.urandom(12).hex()
+        self.outbox: SimpleQueue[bytes | int] = SimpleQueue()
+        """Messages, and the numbers of dropped objects. A finalizer may use this kind of queue."""
+        self.end: str | None = None
+        self._socket = channel
+        self._stream = channel.makefile("rb")
+        self._numbers = itertools.count(1)
+        self._asked: dict[int, tuple[Callable[[Incoming], Any], Callable[[Answer[Any]], object]]] = {}
+        self._reading = threading.Lock()
+
+    def name(self, message: Outgoing, *objects: Held) -> Outgoing:
+        """Adds the numbers of the objects to the message."""
+        for held in objects:
+            if held.connection is not self:
+                raise MobulaError("REF_OF_OTHER_SESSION", "This ref or actor is from before shutdown(). Make it again")
+            message.numbers.append(held.number)
+        message.kept += objects
+        return message
+
+    def send(self, message: Outgoing) -> None:
+        if self.end is not None:
+            raise self._closed()
+        self.outbox.put(message.encode())
+
+    def order(self, message: Outgoing, count: int = 1) -> list[Held]:
+        """Lets the JVM make objects. A failure shows when they are used."""
+        made = [Held(self, next(self._numbers)) for _ in range(count)]
+        message.numbers[:0] = count, *[held.number for held in made]
+        self.send(message)
+        return made
+
+    def ask_later(self, question: Outgoing, read: Callable[[Incoming], T], take: Callable[[Answer[T]], object]) -> int:
+        """Both functions run on the reading thread, and must not block. Returns the question's number."""
+        number = next(self._numbers)
+        question.numbers.insert(int(question.kind is Kind.YIELDED), number)
+        self._asked[number] = read, take
+        self.send(question)
+        return number
+
+    def ask(self, question: Outgoing, read: Callable[[Incoming], T]) -> T:
+        answers: SimpleQueue[Answer[T]] = SimpleQueue()
+        number = self.ask_later(question, read, answers.put)
+        try:
+            answer = answers.get()
+        except BaseException:
+            self.abandon(number)
+            raise
+        return answer.get()
+
+    def confirm(self, question: Outgoing) -> None:
+        self.ask(question, lambda _: None)
+
+    def abandon(self, question: int) -> None:
+        with contextlib.suppress(MobulaError):
+            if question in self._asked:
+                self.send(Outgoing(Kind.ABANDON, question))
+
+    def waiting(self) -> contextlib.AbstractContextManager[None]:
+        """Surrounds a wait for other work."""
+        return contextlib.nullcontext()
+
+    def _write(self, first: bytes | int) -> None:
+        """Writes this item of the outbox with those after it. One thread at a time."""
+        items = [first, *[self.outbox.get() for _ in range(self.outbox.qsize())]]
+        messages = [item for item in items if isinstance(item, bytes)]
+        if len(messages) < len(items):
+            messages.append(Outgoing(Kind.DROP, *[item for item in items if isinstance(item, int)]).encode())
+        with contextlib.suppress(OSError):  # the reader reports the end
+            self._socket.sendall(b"".join(messages))
+
+    def _start_reader(self) -> None:
+        def read_all() -> None:
+            self._reading.acquire()
+            while self._read():
+                pass
+
+        threading.Thread(target=read_all, name="mobula-reader", daemon=True).start()
+
+    def _read(self) -> bool:
+        """Handles one message. Returns False at the end of the connection."""
+        try:
+            message = Incoming(self._stream)
+        except (EOFError, OSError):
+            self._ended()
+            return False
+        if message.kind == Kind.ANSWER:
+            read, take = self._asked.pop(message.number())
+            take(Answer(read(message)))
+        elif message.kind == Kind.FAILURE:
+            self._asked.pop(message.number())[1](Answer(None, failures.read(message)))
+        else:
+            self._take(message)
+        return True
+
+    def _take(self, message: Incoming) -> None:
+        raise NotImplementedError
+
+    def _ended(self) -> None:
+        self.end = self.end or "Mobula's JVM has ended. Call shutdown(), and then init() again"
+        self._stream.close()
+        while self._asked:
+            self._asked.popitem()[1][1](Answer(None, self._closed))
+
+    def _closed(self) -> MobulaError:
+        return MobulaError("SESSION_CLOSED", str(self.end))
+
+    def forked(self) -> None:
+        """Runs in the child, which must neither use the connection nor keep it open."""
+        self.end = (
+            "A forked process cannot use Mobula. Use tasks in place of multiprocessing, or its start method spawn"
+        )
+        if self._socket.fileno() >= 0:
+            os.close(self._socket.detach())
+
+
+os.register_at_fork(after_in_child=lambda: active.forked() if active else None)

@@ -1,0 +1,95 @@
+"""Facts about the cluster, and about the task or actor that runs here."""
+
+import collections
+import json
+import os
+from typing import Any, NoReturn
+
+from mobula._remote import options
+from mobula._remote.actors import ActorHandle, ask_for_handle
+from mobula._remote.connection import current
+from mobula._remote.messages import Incoming, Kind, Outgoing
+
+
+class ActorExit(BaseException):
+    """Not an `Exception`, so that user code does not swallow it."""
+
+
+class RuntimeContext:
+    """Describes the code that asks. A program has no task, actor or node."""
+
+    @property
+    def namespace(self) -> str:
+        return current().namespace
+
+    @property
+    def current_actor(self) -> ActorHandle:
+        if (handle := ask_for_handle(Outgoing(Kind.OWN_HANDLE))) is None:
+            raise RuntimeError("current_actor exists only inside an actor")
+        return handle
+
+    @property
+    def was_current_actor_reconstructed(self) -> bool:
+        return bool(_ask(Kind.CONTEXT).get("restarts"))
+
+    def get_job_id(self) -> str:
+        return current().program
+
+    def get_task_id(self) -> str | None:
+        """None in an actor."""
+        facts: dict[str, str] = _ask(Kind.CONTEXT)
+        return None if "actor" in facts else facts.get("task")
+
+    def get_actor_id(self) -> str | None:
+        facts: dict[str, str] = _ask(Kind.CONTEXT)
+        return facts.get("actor")
+
+    def get_node_id(self) -> str:
+        """The node's name. A program belongs to no node, unless there is only one."""
+        names = [node] if (node := _ask(Kind.CONTEXT).get("node")) else [one["NodeID"] for one in nodes()]
+        if len(names) != 1:
+            raise RuntimeError("This program runs on none of the nodes. nodes() lists them")
+        return str(names[0])
+
+
+def get_runtime_context() -> RuntimeContext:
+    return RuntimeContext()
+
+
+def exit_actor() -> NoReturn:
+    """Ends the actor whose method runs. It does not restart."""
+    if "actor" not in _ask(Kind.CONTEXT):
+        raise TypeError("exit_actor() works only inside an actor")
+    raise ActorExit
+
+
+def get_gpu_ids() -> list[int | str]:
+    """The GPUs of this task or actor."""
+    visible = os.environ.get("CUDA_VISIBLE_DEVICES", "") if "node" in _ask(Kind.CONTEXT) else ""
+    return [int(name) if name.isdigit() else name for name in visible.split(",") if name]
+
+
+def nodes() -> list[dict[str, Any]]:
+    """The living nodes."""
+    return [
+        {
+            "NodeID": name,
+            "NodeName": name,
+            "NodeManagerAddress": address,
+            "Alive": True,
+            "Resources": {options.RAY_NAMES.get(one, one): amount for one, amount in amounts.items() if ":" not in one},
+        }
+        for name, address, amounts in _ask(Kind.NODES)
+    ]
+
+
+def cluster_resources() -> dict[str, float]:
+    """The resources of all nodes, whether they are in use or not."""
+    total: collections.Counter[str] = collections.Counter()
+    for node in nodes():
+        total.update(node["Resources"])
+    return dict(total)
+
+
+def _ask(kind: Kind) -> Any:
+    return json.loads(current().ask(Outgoing(kind), Incoming.text))

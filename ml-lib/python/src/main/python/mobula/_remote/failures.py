@@ -1,0 +1,124 @@
+"""Carries exceptions from a worker to the caller, and turns Java's failures into Python's."""
+
+import contextlib
+import os
+import pickle
+import traceback
+import types
+from collections.abc import Callable
+from typing import Any
+
+import cloudpickle
+
+from mobula import exceptions
+from mobula._errors import MobulaError
+from mobula._remote.messages import Incoming
+from mobula._worker.errors import summary
+from mobula.exceptions import RayTaskError
+
+_OWN_FOLDER = os.path.dirname(__file__) + os.sep
+
+_CLASSES: dict[str, type[MobulaError]] = {
+    "ACTOR_CREATION_FAILED": exceptions.ActorDiedError,
+    "ACTOR_DIED": exceptions.ActorDiedError,
+    "ACTOR_NAME_TAKEN": exceptions.ActorAlreadyExistsError,
+    "ACTOR_UNAVAILABLE": exceptions.ActorUnavailableError,
+    "GET_TIMED_OUT": exceptions.GetTimeoutError,
+    "OBJECT_LOST": exceptions.ObjectLostError,
+    "OBJECT_LOST_LINEAGE_DROPPED": exceptions.ObjectLostError,
+    "OBJECT_LOST_RETRIES_EXHAUSTED": exceptions.ObjectLostError,
+    "OBJECT_STORE_FULL": exceptions.ObjectStoreFullError,
+    "OWNER_DIED": exceptions.OwnerDiedError,
+    "PLACEMENT_INFEASIBLE": exceptions.TaskUnschedulableError,
+    "POISON_TASK": exceptions.WorkerCrashedError,
+    "TASK_CANCELLED": exceptions.TaskCancelledError,
+    "TASK_LOST_RETRIES_EXHAUSTED": exceptions.WorkerCrashedError,
+    "TASK_MAY_HAVE_RUN": exceptions.WorkerCrashedError,
+}
+
+
+def pack(error: BaseException) -> tuple[str, bytes]:
+    """The summary of a worker's exception, and the pickle that `read` takes."""
+    report = traceback.TracebackException.from_exception(error)
+    report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDER)]
+    text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
+    cause = error.cause if isinstance(error, RayTaskError) else error
+    return summary(cause), pickle.dumps((summary(cause), text, _pickled(cause)))
+
+
+def _pickled(error: BaseException) -> bytes:
+    """Pickle calls the constructor with `args`, which fails or changes the text for many classes."""
+    with contextlib.suppress(Exception):
+        plain: bytes = cloudpickle.dumps(error)
+        if str(pickle.loads(plain)) == str(error):
+            return plain
+    with contextlib.suppress(Exception):
+        return bytes(cloudpickle.dumps(_WithoutConstructor(error)))
+    return b""
+
+
+class _WithoutConstructor:
+    def __init__(self, error: BaseException) -> None:
+        self._error = error
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return _make, (type(self._error), self._error.args, _attributes(self._error))
+
+
+def _attributes(error: BaseException) -> dict[str, Any]:
+    """Also those that are not in its `__dict__`, such as `errno`."""
+    members = (item for kind in type(error).__mro__ for item in vars(kind).items())
+    names = [name for name, member in members if isinstance(member, types.MemberDescriptorType)]
+    return {name: value for name in names if (value := getattr(error, name, None)) is not None} | vars(error)
+
+
+def _make(kind: type[BaseException], args: tuple[Any, ...], attributes: dict[str, Any]) -> BaseException:
+    error = kind.__new__(kind, *args)
+    error.args = args
+    for name, value in attributes.items():
+        with contextlib.suppress(AttributeError):  # `__new__` has set those that are read-only
+            setattr(error, name, value)
+    return error
+
+
+def read(message: Incoming) -> Callable[[], BaseException]:
+    """The exception is made later, because its pickle may import the user's modules."""
+    code, text = message.text(), message.text()
+    raised = next(message.blobs) if message.number() else None
+
+    def make() -> BaseException:
+        if raised is not None and code == "TASK_FAILED":
+            return _task_error(*pickle.loads(raised))
+        if code == "IllegalArgumentException":
+            return ValueError(text)
+        error = _CLASSES.get(code, MobulaError)(code, text)
+        error.__cause__ = None if raised is None else _task_error(*pickle.loads(raised))
+        return error
+
+    return make
+
+
+def _task_error(line: str, text: str, pickled: bytes) -> BaseException:
+    try:
+        cause = pickle.loads(pickled)
+    except Exception:
+        cause = RuntimeError(f"{line} (the exception itself cannot be pickled, or its class is missing here)")
+    return _of_both_classes(cause, text)
+
+
+def _of_both_classes(cause: BaseException, text: str) -> BaseException:
+    own = {"cause": cause, "traceback_str": text}
+    kind = type(cause)
+    members = {
+        "__module__": kind.__module__,
+        "__qualname__": kind.__qualname__,
+        "__str__": RayTaskError.__str__,
+        "__reduce__": lambda _: (_of_both_classes, (cause, text)),
+    }
+    # A StopIteration would silently end the loop in which the caller gets its results.
+    if isinstance(cause, Exception) and not isinstance(cause, StopIteration | StopAsyncIteration):
+        with contextlib.suppress(TypeError):  # some classes allow no subclass
+            bases = (RayTaskError,) if issubclass(RayTaskError, kind) else (kind, RayTaskError)
+            code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
+            return _make(type(kind.__name__, bases, members), cause.args, code | _attributes(cause) | own)
+    return _make(RayTaskError, (), {"code": "TASK_FAILED", **own})

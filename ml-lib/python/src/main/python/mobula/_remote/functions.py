@@ -1,0 +1,82 @@
+"""The decorator `remote`, and remote functions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, NoReturn, overload
+
+from mobula._remote import calls, options
+from mobula._remote.actors import ActorClass
+from mobula._remote.code import Code, Constant
+from mobula._remote.connection import Connection, Held, current
+from mobula._remote.messages import Kind, Outgoing
+from mobula._remote.options import Given
+
+_DEFAULT_RETRIES = 3
+
+
+@overload
+def remote(target: type, /, **given: Any) -> ActorClass: ...
+@overload
+def remote(target: Callable[..., Any], /, **given: Any) -> RemoteFunction: ...
+@overload
+def remote(**given: Any) -> Callable[[Any], Any]: ...
+def remote(target: Any = None, /, **given: Any) -> Any:
+    """Makes a function a remote function, and a class an actor class. Write `@remote` or `@remote(num_cpus=2)`."""
+    if target is None:
+        return lambda decorated: remote(decorated, **given)
+    if isinstance(target, RemoteFunction | ActorClass):
+        raise TypeError(f"{target.__name__} is remote already. Change its options with .options(…)")
+    if not callable(target):
+        raise TypeError(f"remote() takes a function or a class, not a {type(target).__name__}")
+    code = Code(target, getattr(target, "__name__", type(target).__name__))
+    return (ActorClass(code, {}) if isinstance(target, type) else RemoteFunction(code, {})).options(**given)
+
+
+class RemoteFunction(Constant):
+    """A function whose calls run as tasks."""
+
+    def __init__(self, code: Code, given: Given) -> None:
+        self.__name__ = code.name
+        self.__doc__ = code.target.__doc__
+        self._code = code
+        self._given = given
+        self._results = options.results(given, calls.is_generator(code.target))
+        self._options: Held | None = None
+        self._checked: tuple[Any, ...] | None = None
+
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self) | {"_options": None, "_checked": None}
+
+    def remote(self, /, *args: Any, **kwargs: Any) -> Any:
+        """Submits a task, and returns its ref at once. An argument that is a ref is replaced by its value."""
+        if (shape := (len(args), *kwargs)) != self._checked:
+            calls.check_arguments(self._code.target, self.__name__, args, kwargs)
+            self._checked = shape
+        connection = current()
+        order = connection.name(Outgoing(Kind.SUBMIT), self._sent_options(connection), self._code.held(connection))
+        calls.Arguments(list(args), kwargs, self._given.get("retry_exceptions")).write(connection, order, self.__name__)
+        return calls.submit(connection, order, self._results)
+
+    def _sent_options(self, connection: Connection) -> Held:
+        if self._options is not None and self._options.connection is connection:
+            return self._options
+        given = self._given
+        own = {
+            "name": self.__name__,
+            "results": self._results or 1,
+            "retries": options.retries(given.get("max_retries", _DEFAULT_RETRIES)),
+            "retriesExceptions": bool(given.get("retry_exceptions")),
+            "maxCalls": given.get("max_calls", 0),
+        }
+        sent = options.send_placed(connection, given, own, is_actor=False)
+        if not isinstance(given.get("scheduling_strategy"), options.Strategy):  # which places each task anew
+            self._options = sent
+        return sent
+
+    def options(self, **changes: Any) -> RemoteFunction:
+        """This function with other options."""
+        return RemoteFunction(self._code, options.changed(self._given, changes, options.OF_TASK, "tasks"))
+
+    def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
+        raise TypeError(f"{self.__name__} is a remote function. Call {self.__name__}.remote(…), and get() its result")

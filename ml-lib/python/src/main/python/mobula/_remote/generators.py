@@ -1,0 +1,101 @@
+"""The results of a remote generator."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from queue import SimpleQueue
+from typing import Any
+
+from mobula._remote.connection import Answer, Held
+from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._remote.refs import ObjectRef, loop_callback
+from mobula.exceptions import TaskCancelledError
+
+_Next = Answer["tuple[ObjectRef[Any], bool] | None"]
+"""A ref, and whether it has the generator's failure."""
+
+
+class ObjectRefGenerator:
+    """Gives a ref for each yielded value. If the generator fails, the last ref has its exception."""
+
+    def __init__(self, held: Held) -> None:
+        self._held = held
+        self._lock = threading.Lock()
+        self._next: _Next | None = None
+        self._listeners: set[Callable[[Any], object]] = set()
+        self._is_asked = False
+        self._is_cancelled = False
+
+    def next_ready(self) -> bool:
+        """Whether `next` would return at once."""
+        return self._watch(None)
+
+    def _watch(self, listener: Callable[[Any], object] | None) -> bool:
+        """Calls the listener when the next ref is there. Returns True instead if it is there already."""
+        with self._lock:
+            if self._next is not None:
+                return True
+            if listener is not None:
+                self._listeners.add(listener)
+            was_asked, self._is_asked = self._is_asked, True
+        if not was_asked:
+            connection = self._held.connection
+            try:
+                connection.ask_later(connection.name(Outgoing(Kind.NEXT), self._held), self._read, self._arrived)
+            except Exception:
+                self._is_asked = False
+                raise
+        return False
+
+    def _unwatch(self, listener: Callable[[Any], object]) -> None:
+        with self._lock:
+            self._listeners.discard(listener)
+
+    def _read(self, answer: Incoming) -> tuple[ObjectRef[Any], bool] | None:
+        number = next(answer.numbers, None)
+        return None if number is None else (ObjectRef(Held(self._held.connection, number)), bool(answer.number()))
+
+    def _arrived(self, answer: _Next) -> None:
+        with self._lock:
+            self._next, self._is_asked = answer, False
+            listeners, self._listeners = self._listeners, set()
+        for listener in listeners:
+            listener(None)
+
+    def _take(self, end: type[Exception]) -> ObjectRef[Any] | None:
+        """None if the next ref is not there."""
+        with self._lock:
+            if self._next is None:
+                return None
+            if (found := self._next.get()) is None:
+                if self._is_cancelled:
+                    raise TaskCancelledError("TASK_CANCELLED", "The generator was cancelled")
+                raise end
+            self._next = Answer(None) if found[1] else None
+            return found[0]
+
+    def __iter__(self) -> ObjectRefGenerator:
+        return self
+
+    def __next__(self) -> ObjectRef[Any]:
+        while (ref := self._take(StopIteration)) is None:
+            arrival: SimpleQueue[None] = SimpleQueue()
+            with self._held.connection.waiting():
+                if not self._watch(arrival.put):
+                    arrival.get()
+        return ref
+
+    def __aiter__(self) -> ObjectRefGenerator:
+        return self
+
+    async def __anext__(self) -> ObjectRef[Any]:
+        while (ref := self._take(StopAsyncIteration)) is None:
+            arrival, complete = loop_callback()
+            with self._held.connection.waiting():
+                if not self._watch(complete):
+                    await arrival
+        return ref
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        raise TypeError("only the caller of a remote generator can read it, but the refs that it gives can travel")

@@ -1,0 +1,193 @@
+"""`init` and `shutdown`, and the JVM that they start and end."""
+
+import atexit
+import codecs
+import contextlib
+import json
+import os
+import socket
+import subprocess
+import sys
+import tempfile
+import threading
+from pathlib import Path
+from typing import Any
+
+from mobula._client.variables import refuse_misspelt
+from mobula._errors import MobulaError
+from mobula._launcher import launcher
+from mobula._remote import connection, options
+from mobula._remote.connection import Connection
+from mobula._remote.messages import Incoming, Kind, Outgoing
+
+_OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory")
+_STORE_SHARE = 0.3
+_MAX_UNSENT_BYTES = 16 << 20
+_MAX_EXIT_SECONDS = 30
+_MAX_SOCKET_FOLDER_CHARS = 55
+
+_lock = threading.RLock()
+
+
+class _ProgramConnection(Connection):
+    """Other threads read and write, so Ctrl-C never cuts a message. The writer also joins the messages of a loop."""
+
+    def __init__(self, namespace: str | None, shows_output: bool) -> None:
+        self._jvm, channel = _start_jvm()
+        program = os.urandom(8).hex()
+        super().__init__(channel, program, namespace or program)
+        self._pid = os.getpid()
+        self._shows_output = shows_output
+        self._decoders = [codecs.getincrementaldecoder("utf-8")("replace") for _ in range(2)]
+        self._unsent_bytes = 0
+        self._start_reader()
+        self._writer = threading.Thread(target=self._write_all, name="mobula-writer", daemon=True)
+        self._writer.start()
+
+    def send(self, message: Outgoing) -> None:
+        super().send(message)
+        self._unsent_bytes += sum(map(len, message.blobs))
+        if self._unsent_bytes > _MAX_UNSENT_BYTES:  # a loop must not fill the memory faster than the JVM reads
+            self._unsent_bytes = 0
+            self.confirm(Outgoing(Kind.SYNC))
+
+    def _write_all(self) -> None:
+        while self.end is None or not self.outbox.empty():
+            self._write(self.outbox.get())
+
+    def _take(self, message: Incoming) -> None:
+        is_error = message.number()
+        text = self._decoders[is_error].decode(next(message.blobs))
+        with contextlib.suppress(Exception):  # a closed stream must not end the reader
+            if self._shows_output:
+                print(text, end="", file=sys.stderr if is_error else sys.stdout, flush=True)
+
+    def close(self) -> None:
+        if os.getpid() != self._pid:
+            return
+        self.end = "shutdown() was called"
+        self.outbox.put(b"")
+        self._writer.join(_MAX_EXIT_SECONDS)
+        with contextlib.suppress(OSError):
+            self._socket.shutdown(socket.SHUT_WR)
+        try:
+            self._jvm.communicate(timeout=_MAX_EXIT_SECONDS)  # it ends with its input
+        except subprocess.TimeoutExpired:
+            self._jvm.kill()
+            self._jvm.wait()
+        self._socket.close()
+
+    def forked(self) -> None:
+        super().forked()
+        if self._jvm.stdin is not None:
+            self._jvm.stdin.close()
+
+
+def _jvm_command() -> list[str]:
+    return [*launcher(), "run", "io.mobula.python.remote.ProgramMain"]
+
+
+def _start_jvm() -> tuple["subprocess.Popen[bytes]", socket.socket]:
+    parent = tempfile.gettempdir() if len(tempfile.gettempdir()) <= _MAX_SOCKET_FOLDER_CHARS else "/tmp"
+    with tempfile.TemporaryDirectory(prefix="mobula-", dir=parent) as folder, socket.socket(socket.AF_UNIX) as listener:
+        path = os.path.join(folder, "socket")
+        listener.bind(path)
+        listener.listen()
+        listener.settimeout(0.1)
+        # In a session of its own, it does not get the Ctrl-C that is meant for a `get`.
+        jvm = subprocess.Popen([*_jvm_command(), path], stdin=subprocess.PIPE, start_new_session=True)
+        while jvm.poll() is None:
+            with contextlib.suppress(TimeoutError):
+                channel = listener.accept()[0]
+                channel.settimeout(None)
+                return jvm, channel
+    raise MobulaError(
+        "PYTHON_START_FAILED", f"Mobula's JVM has ended with exit code {jvm.returncode}. `mobula version` shows why"
+    )
+
+
+def init(
+    address: str | None = None, *, ignore_reinit_error: bool = False, log_to_driver: bool = True, **given: Any
+) -> contextlib.AbstractContextManager[Any]:
+    """Connects this program to a cluster. If there is none, it starts an embedded node that ends with the program.
+
+    The address is `host:port`, `local` for an embedded node, or `auto` to insist on a cluster. Its default is
+    `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. The options are `namespace` and
+    `runtime_env`, and for an embedded node `num_cpus`, `num_gpus`, `resources` and `object_store_memory`. As a context
+    manager, the result calls `shutdown`.
+    """
+    if given.get("include_dashboard") is False:  # an embedded node has none
+        del given["include_dashboard"]
+    given = options.checked(given, ("namespace", "runtime_env", *_OF_EMBEDDED), "init()", ("env_vars", "working_dir"))
+    with _lock:
+        if connection.active is None:
+            refuse_misspelt(os.environ)
+            opened = _ProgramConnection(given.get("namespace"), log_to_driver)
+            try:
+                settings = _settings(opened, _address(opened, address), given)
+                opened.confirm(Outgoing(Kind.CONNECT).text(json.dumps(settings)))
+            except BaseException:
+                opened.close()
+                raise
+            connection.active = opened
+        elif not ignore_reinit_error:
+            raise RuntimeError("Mobula is running already. Call shutdown() first, or pass ignore_reinit_error=True")
+    session = contextlib.ExitStack()
+    session.callback(shutdown)
+    return session
+
+
+def start_once() -> Connection:
+    init(ignore_reinit_error=True)
+    return connection.current()
+
+
+def _address(opened: Connection, given: str | None) -> str | None:
+    running = opened.ask(Outgoing(Kind.ADDRESS), lambda answer: b"".join(answer.blobs).decode())
+    address = (os.environ.get("MOBULA_ADDRESS") or running) if given in (None, "auto") else given
+    if given == "auto" and not address:
+        raise ConnectionError("No cluster is running. Start one with `mobula cluster up`, or set MOBULA_ADDRESS")
+    return None if address in ("", "local", "embedded") else address
+
+
+def _settings(opened: Connection, address: str | None, given: options.Given) -> dict[str, Any]:
+    folder = given.get("runtime_env", {}).get("working_dir")
+    if folder is not None and not os.path.isdir(folder):
+        raise ValueError(f"working_dir is {folder!r}, but must be a folder of this machine")
+    settings: dict[str, Any] = {
+        "id": opened.program,
+        "namespace": opened.namespace,
+        "interpreter": sys.executable,
+        "python": "{}.{}".format(*sys.version_info),
+        "variables": options.variables(given),
+    }
+    if address is not None:
+        if unused := [name for name in _OF_EMBEDDED if name in given]:
+            raise ValueError(
+                f"{unused[0]} describes an embedded node, but this program connects to {address}."
+                ' Leave it out, or pass address="local"'
+            )
+        main = sys.modules["__main__"]
+        script = getattr(main, "__file__", None) if main.__spec__ is None else None
+        return settings | {"address": address, "folder": os.path.abspath(folder or Path(script or "cell").parent)}
+    memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
+    paths = [*filter(None, [settings["variables"].get("PYTHONPATH")]), *map(os.path.abspath, sys.path)]
+    return settings | {
+        "folder": os.path.abspath(folder or os.curdir),
+        "variables": settings["variables"] | {"PYTHONPATH": os.pathsep.join(paths)},
+        "resources": {"memory": int(memory * (1 - _STORE_SHARE))} | options.resources(given),
+        "storeBytes": int(given.get("object_store_memory", memory * _STORE_SHARE)),
+    }
+
+
+@atexit.register
+def shutdown() -> None:
+    """Ends the tasks and actors of this program, and its JVM. Does nothing inside a task or an actor."""
+    with _lock:
+        if isinstance(opened := connection.active, _ProgramConnection):
+            connection.active = None
+            opened.close()
+
+
+def is_initialized() -> bool:
+    return connection.active is not None

@@ -1,0 +1,146 @@
+"""Refs, and the functions that make and read them."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+from collections.abc import Callable, Generator
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+
+from mobula._remote.code import Constant
+from mobula._remote.connection import Answer, Connection, Held, current
+from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._remote.values import Inside, Packed, Received
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future
+
+T = TypeVar("T")
+_MAX_SECONDS = 1e9
+
+
+class ObjectRef(Constant, Generic[T]):
+    """A value that exists or will exist in the cluster. It is freed with its last ref."""
+
+    __slots__ = ("_held", "_id")
+
+    def __init__(self, held: Held, known_id: tuple[str, int] | None = None) -> None:
+        self._held = held
+        self._id = known_id or (held.connection.id, held.number)
+
+    def hex(self) -> str:
+        return f"{self._id[0]}{self._id[1] % 2**64:016x}"
+
+    def future(self) -> Future[T]:
+        """Its callbacks run on a thread of their own. It cannot be cancelled: use `cancel` with the ref."""
+        from concurrent.futures import Future
+
+        future: Future[T] = Future()
+        future.set_running_or_notify_cancel()
+
+        def complete(answer: Answer[list[Received]]) -> None:
+            try:
+                value = answer.get()[0].load()
+            except BaseException as error:
+                future.set_exception(error)
+            else:
+                future.set_result(value)
+
+        connection = current()
+        connection.ask_later(
+            *_question(connection, [self], None),
+            lambda answer: threading.Thread(target=complete, args=(answer,), daemon=True).start(),
+        )
+        return future
+
+    def __await__(self) -> Generator[Any, None, T]:
+        connection = current()
+        with connection.waiting():
+            values = yield from ask_async(connection, *_question(connection, [self], None)).__await__()
+        value: T = values[0].load()
+        return value
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return ObjectRef, (Inside(self._held), self._id)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, ObjectRef) and self._id == other._id
+
+    def __hash__(self) -> int:
+        return hash(self._id)
+
+    def __repr__(self) -> str:
+        return f"ObjectRef({self.hex()})"
+
+
+def put(value: T) -> ObjectRef[T]:
+    """Stores a copy of the value, so that many tasks can read it."""
+    if isinstance(value, ObjectRef):
+        raise TypeError("put() got a ref. Pass that ref on, or put it in a list")
+    connection = current()
+    question = Packed(value, "The value").write(connection, Outgoing(Kind.PUT))
+    return connection.ask(question, lambda answer: ObjectRef(Held(connection, answer.number())))
+
+
+@overload
+def get(object_refs: ObjectRef[T], *, timeout: float | None = None) -> T: ...
+@overload
+def get(object_refs: list[ObjectRef[T]], *, timeout: float | None = None) -> list[T]: ...
+def get(object_refs: Any, *, timeout: float | None = None) -> Any:
+    """Waits for the value of a ref, or for the values of a list of refs. Raises the first failure in their order."""
+    is_list = isinstance(object_refs, list)
+    refs = object_refs if is_list else [object_refs]
+    for ref in refs:
+        if not isinstance(ref, ObjectRef):
+            raise ValueError(
+                f"get() takes a ref or a list of refs, but got a value of type {type(ref).__name__}."
+                " A ref that is an argument of a task arrives as its value"
+            )
+    connection = current()
+    with connection.waiting():
+        received = connection.ask(*_question(connection, refs, timeout))
+    values = [value.load() for value in received]
+    return values if is_list else values[0]
+
+
+def _question(
+    connection: Connection, refs: list[ObjectRef[Any]], timeout: float | None
+) -> tuple[Outgoing, Callable[[Incoming], list[Received]]]:
+    count = len(refs)
+    question = connection.name(Outgoing(Kind.GET, nanoseconds(timeout), count), *[ref._held for ref in refs])
+    return question, lambda answer: [Received.read(connection, answer) for _ in range(count)]
+
+
+def nanoseconds(timeout: float | None) -> int:
+    """-1 without a limit."""
+    if timeout is not None and not timeout >= 0:
+        raise ValueError(f"timeout is {timeout}. Give seconds from 0 on, or None")
+    return -1 if timeout is None else int(min(timeout, _MAX_SECONDS) * 1e9)
+
+
+def loop_callback() -> tuple[Any, Callable[[Any], None]]:
+    """A future of the running event loop, and a function by which any thread sets its result."""
+    import asyncio  # slow to import
+
+    loop = asyncio.get_running_loop()
+    future = loop.create_future()
+
+    def set_result(result: Any) -> None:
+        if not future.done():
+            future.set_result(result)
+
+    def complete(result: Any) -> None:
+        with contextlib.suppress(RuntimeError):  # the loop is closed
+            loop.call_soon_threadsafe(set_result, result)
+
+    return future, complete
+
+
+async def ask_async(connection: Connection, question: Outgoing, read: Callable[[Incoming], T]) -> T:
+    future, complete = loop_callback()
+    number = connection.ask_later(question, read, complete)
+    try:
+        answer: Answer[T] = await future
+    finally:
+        connection.abandon(number)
+    return answer.get()

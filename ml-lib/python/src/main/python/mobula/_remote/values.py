@@ -1,0 +1,119 @@
+"""Values with the refs and handles in them. The pickle names those by their positions, so the JVM can count them."""
+
+from __future__ import annotations
+
+import contextvars
+import pickle
+import threading
+import types
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+import cloudpickle
+
+from mobula._remote.connection import Connection, Held
+from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._worker import memory, pickles
+
+_MIN_SHARED_BYTES = 1 << 20
+
+_inside: contextvars.ContextVar[list[Held]] = contextvars.ContextVar("inside")
+_mapping = threading.Lock()
+
+
+class Inside:
+    """Stands for a held object in the result of `__reduce__`."""
+
+    def __init__(self, held: Held) -> None:
+        self._held = held
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        inside = _inside.get(None)
+        if inside is None:
+            raise pickle.PicklingError(
+                "Only Mobula can pickle refs, actor handles and placement groups, because it counts their holders."
+                " Pass them as arguments or results, or store the value of a ref"
+            )
+        inside.append(self._held)
+        return _held_at, (len(inside) - 1,)
+
+
+def _held_at(position: int) -> Held:
+    """The factories of detached actors name this function."""
+    return _inside.get()[position]
+
+
+class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+    def reducer_override(self, part: Any) -> Any:
+        if type(part) is types.CodeType:  # cloudpickle drops the name of the file, which tracebacks need
+            return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
+        return super().reducer_override(part)
+
+
+def _in_file(file: str, make: Callable[..., types.CodeType], arguments: tuple[Any, ...]) -> types.CodeType:
+    """The factories of detached actors name this function."""
+    return make(*arguments).replace(co_filename=file)
+
+
+class Packed:
+    """A pickled value. Its arrays are copied only when it is written."""
+
+    def __init__(self, value: Any, what: str, pickler: Callable[..., pickle.Pickler] = Pickler) -> None:
+        self.inside: list[Held] = []
+        token = _inside.set(self.inside)
+        try:
+            self.pieces = pickles.Pickle(value, pickler_class=pickler).pieces()
+        except (TypeError, pickle.PicklingError) as error:
+            raise TypeError(f"{what} cannot travel: {error}. Create such an object inside the task or actor") from None
+        finally:
+            _inside.reset(token)
+        self.size = sum([piece.nbytes for piece in self.pieces])
+
+    def write(self, connection: Connection, message: Outgoing) -> Outgoing:
+        message.numbers.append(len(self.inside))
+        connection.name(message, *self.inside)
+        place = None
+        if self.size >= _MIN_SHARED_BYTES:
+            place = connection.ask(Outgoing(Kind.ROOM, self.size), lambda answer: _Place.read(connection, answer))
+        message.numbers.append(place is not None)
+        if place is None:
+            message.blobs.append(b"".join(self.pieces))
+            return message
+        memory.write(place.file, place.offset, self.pieces)
+        return connection.name(message, place.held)
+
+
+class _Place(memory.Place):
+    def __init__(self, held: Held, file: str, offset: int, size: int) -> None:
+        super().__init__(file, offset, size)
+        self.held = held
+
+    @staticmethod
+    def read(connection: Connection, message: Incoming) -> _Place | None:
+        if not message.number():
+            return None
+        return _Place(Held(connection, message.number()), message.text(), message.number(), message.number())
+
+
+class Received(NamedTuple):
+    """A value that has arrived. Load it once, because its arrays share these bytes."""
+
+    inside: list[Held]
+    content: bytearray | _Place
+
+    @staticmethod
+    def read(connection: Connection, message: Incoming) -> Received:
+        inside = [Held(connection, message.number()) for _ in range(message.number())]
+        return Received(inside, _Place.read(connection, message) or next(message.blobs))
+
+    def load(self) -> Any:
+        if isinstance(self.content, bytearray):
+            view = memoryview(self.content)
+        else:
+            with _mapping:
+                view = self.content.private()
+        token = _inside.set(self.inside)
+        try:
+            return pickles.load(view)
+        finally:
+            _inside.reset(token)
