@@ -1,5 +1,6 @@
 import importlib
 import os
+import signal
 import socket
 import sys
 import textwrap
@@ -8,7 +9,9 @@ import threading
 import pytest
 from control_api import ControlApi, Document
 from java_side import JavaSide
+from remote_tools import CLUSTER, LIMIT_SECONDS
 
+import mobula
 from mobula._flow.code_hash import project_roots
 from mobula._worker import libraries, targets
 from mobula._worker.calls import Calls
@@ -72,3 +75,27 @@ def server(monkeypatch, tmp_path, document):
         (tmp_path / "token").write_text("secret\n")
         yield server
     assert server.violations == []
+
+
+@pytest.fixture(scope="module")
+def shared_init(tmp_path_factory):
+    """One `init()` for a module. The embedded node has one CPU, so a task that waits must lend it."""
+    with pytest.MonkeyPatch.context() as patch:
+        for name in [name for name in os.environ if name.startswith("MOBULA_")]:
+            patch.delenv(name)
+        patch.setenv("MOBULA_DIR", CLUSTER or str(tmp_path_factory.mktemp("mobula")))
+        if CLUSTER:
+            mobula.init("auto", runtime_env={"working_dir": os.path.dirname(__file__)})
+        else:
+            mobula.init(num_cpus=1, object_store_memory=256 << 20)
+    yield
+    mobula.shutdown()
+
+
+@pytest.fixture
+def time_limit():
+    before = signal.signal(signal.SIGALRM, lambda *_: pytest.fail("The test hangs"))
+    signal.alarm(2 * LIMIT_SECONDS)
+    yield
+    signal.alarm(0)
+    signal.signal(signal.SIGALRM, before)

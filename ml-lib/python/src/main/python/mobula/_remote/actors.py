@@ -7,9 +7,7 @@ import pickle
 from collections.abc import Callable
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-import cloudpickle
-
-from mobula._remote import calls, options
+from mobula._remote import calls, options, pickler
 from mobula._remote.code import Code, Constant
 from mobula._remote.connection import Held, current
 from mobula._remote.messages import Incoming, Kind, Outgoing
@@ -19,6 +17,9 @@ from mobula._remote.values import Inside
 F = TypeVar("F")
 _METHOD_OPTIONS = "_mobula_options"
 _DEFAULT_COROUTINES = 1000
+
+own_description: tuple[Any, ...] = ()
+"""Describes the actor of this process, whose constructor cannot wait for an answer from itself."""
 
 
 class _Description(NamedTuple):
@@ -60,7 +61,7 @@ class ActorClass(Constant):
         description = self._describe(concurrency)
         connection = current()
         own = {
-            "description": base64.b64encode(cloudpickle.dumps(tuple(description))).decode(),
+            "description": base64.b64encode(pickler.dumps(tuple(description))).decode(),
             "namespace": given.get("namespace", connection.namespace),
             "restarts": given.get("max_restarts", 0),
             "retries": description.retries,
@@ -69,7 +70,7 @@ class ActorClass(Constant):
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
         question = connection.name(Outgoing(Kind.START), sent, self._code.held(connection))
-        calls.Arguments(list(args), kwargs, concurrency).write(connection, question, self.__name__)
+        calls.Arguments(list(args), kwargs, (concurrency, tuple(description))).write(connection, question, self.__name__)
         handle = ask_for_handle(question)
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description
@@ -192,6 +193,13 @@ def ask_for_handle(question: Outgoing) -> ActorHandle | None:
         return None if number is None else ActorHandle(_Actor(Held(connection, number), answer.text(), None))
 
     return connection.ask(question, read)
+
+
+def own_handle() -> ActorHandle:
+    if (handle := ask_for_handle(Outgoing(Kind.OWN_HANDLE))) is None:
+        raise RuntimeError("current_actor exists only inside an actor")
+    handle._mobula.description = _Description(*own_description)
+    return handle
 
 
 def get_actor(name: str, namespace: str | None = None) -> ActorHandle:

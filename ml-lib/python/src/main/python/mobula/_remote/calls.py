@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from mobula._remote import options
 from mobula._remote.connection import Connection
 from mobula._remote.generators import ObjectRefGenerator
-from mobula._remote.messages import Outgoing
+from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.refs import ObjectRef
 from mobula._remote.values import Packed, Received
 
@@ -15,7 +15,7 @@ class Arguments(NamedTuple):
     positional: list[Any]
     named: dict[str, Any]
     setting: Any
-    """The option `retry_exceptions`; for a constructor, the actor's `max_concurrency`."""
+    """The option `retry_exceptions`; for a constructor, the actor's `max_concurrency` and description."""
 
     def write(self, connection: Connection, message: Outgoing, callee: str) -> Outgoing:
         """Takes the refs out. The JVM waits for their values."""
@@ -44,10 +44,12 @@ class Arguments(NamedTuple):
 
 def submit(connection: Connection, order: Outgoing, results: int) -> Any:
     """A generator, None, a ref or a list of refs."""
-    made = connection.order(order, max(1, results))
+    is_method = order.kind is Kind.CALL
+    made = connection.order(order, results + is_method if results > 1 else 1)
     if results == options.STREAM:
         return ObjectRefGenerator(made[0])
-    return ObjectRef(made[0]) if results == 1 else [ObjectRef(held) for held in made[:results]] or None
+    refs: list[ObjectRef[Any]] = [ObjectRef(held, None, made[-1] if is_method else None) for held in made[:results]]
+    return refs[0] if results == 1 else refs or None
 
 
 def is_generator(function: Any) -> bool:

@@ -13,7 +13,8 @@ from typing import Any, NamedTuple
 
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Kind, Outgoing
-from mobula._remote.values import Packed, Pickler, Received
+from mobula._remote.pickler import Pickler
+from mobula._remote.values import Packed, Received
 from mobula._worker import libraries, processes
 
 _MAX_BYTES = 100 << 20
@@ -68,9 +69,9 @@ class Code:
             return sent.held
         by_value: list[Any] = []
         packed = self._pack(by_value)
-        variables = list(_variables(by_value))
+        variables = [*_variables(by_value), _Variable("the log level", _log_level, _log_level())]
         can_change = any(isinstance(part, type) for part in by_value) or not all(
-            _is_constant(v.value) for v in variables
+            map(_is_constant, [self.target, *(variable.value for variable in variables)])
         )
         if can_change and packed.size > _MAX_QUIET_BYTES:
             message = f"Each call of {self.name} pickles the {packed.size >> 20} MiB that it reads. {_REMEDY}"
@@ -84,10 +85,9 @@ class Code:
         return held
 
     def _pack(self, by_value: list[Any]) -> Packed:
-        level = sys.modules["logging"].root.level if "logging" in sys.modules else _DEFAULT_LOG_LEVEL
         try:
             packed = Packed(
-                (self.target, _Sources(by_value), level), self.name, functools.partial(_ListingPickler, by_value)
+                (self.target, _Sources(by_value), _log_level()), self.name, functools.partial(_ListingPickler, by_value)
             )
         except TypeError:
             for variable in reversed(list(_variables(by_value))):
@@ -99,6 +99,10 @@ class Code:
                 f" travel with code. {_REMEDY}"
             )
         return packed
+
+
+def _log_level() -> int:
+    return sys.modules["logging"].root.level if "logging" in sys.modules else _DEFAULT_LOG_LEVEL
 
 
 def load(code: Received) -> Any:

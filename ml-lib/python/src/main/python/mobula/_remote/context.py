@@ -6,7 +6,7 @@ import os
 from typing import Any, NoReturn
 
 from mobula._remote import options
-from mobula._remote.actors import ActorHandle, ask_for_handle
+from mobula._remote.actors import ActorHandle, own_handle
 from mobula._remote.connection import current
 from mobula._remote.messages import Incoming, Kind, Outgoing
 
@@ -24,9 +24,7 @@ class RuntimeContext:
 
     @property
     def current_actor(self) -> ActorHandle:
-        if (handle := ask_for_handle(Outgoing(Kind.OWN_HANDLE))) is None:
-            raise RuntimeError("current_actor exists only inside an actor")
-        return handle
+        return own_handle()
 
     @property
     def was_current_actor_reconstructed(self) -> bool:

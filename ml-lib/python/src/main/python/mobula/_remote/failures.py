@@ -8,10 +8,9 @@ import types
 from collections.abc import Callable
 from typing import Any
 
-import cloudpickle
-
 from mobula import exceptions
 from mobula._errors import MobulaError
+from mobula._remote import pickler
 from mobula._remote.messages import Incoming
 from mobula._worker.errors import summary
 from mobula.exceptions import RayTaskError
@@ -49,11 +48,11 @@ def pack(error: BaseException) -> tuple[str, bytes]:
 def _pickled(error: BaseException) -> bytes:
     """Pickle calls the constructor with `args`, which fails or changes the text for many classes."""
     with contextlib.suppress(Exception):
-        plain: bytes = cloudpickle.dumps(error)
+        plain = pickler.dumps(error)
         if str(pickle.loads(plain)) == str(error):
             return plain
     with contextlib.suppress(Exception):
-        return bytes(cloudpickle.dumps(_WithoutConstructor(error)))
+        return pickler.dumps(_WithoutConstructor(error))
     return b""
 
 
@@ -74,10 +73,9 @@ def _attributes(error: BaseException) -> dict[str, Any]:
 
 def _make(kind: type[BaseException], args: tuple[Any, ...], attributes: dict[str, Any]) -> BaseException:
     error = kind.__new__(kind, *args)
-    error.args = args
-    for name, value in attributes.items():
+    for name, value in {"args": args, **attributes}.items():
         with contextlib.suppress(AttributeError):  # `__new__` has set those that are read-only
-            setattr(error, name, value)
+            BaseException.__setattr__(error, name, value)  # also for a frozen dataclass
     return error
 
 
@@ -115,10 +113,13 @@ def _of_both_classes(cause: BaseException, text: str) -> BaseException:
         "__str__": RayTaskError.__str__,
         "__reduce__": lambda _: (_of_both_classes, (cause, text)),
     }
+    plain = _make(RayTaskError, (), {"code": "TASK_FAILED", **own})
     # A StopIteration would silently end the loop in which the caller gets its results.
     if isinstance(cause, Exception) and not isinstance(cause, StopIteration | StopAsyncIteration):
         with contextlib.suppress(TypeError):  # some classes allow no subclass
             bases = (RayTaskError,) if issubclass(RayTaskError, kind) else (kind, RayTaskError)
             code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
             return _make(type(kind.__name__, bases, members), cause.args, code | _attributes(cause) | own)
-    return _make(RayTaskError, (), {"code": "TASK_FAILED", **own})
+        cause.__cause__ = plain
+        return cause
+    return plain

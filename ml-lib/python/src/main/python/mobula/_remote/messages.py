@@ -17,7 +17,7 @@ class Kind(enum.IntEnum):
     OPTIONS = enum.auto()  # JSON, perhaps a group
     CODE = enum.auto()  # id, value
     SUBMIT = enum.auto()  # options, code, arguments, list of refs
-    CALL = enum.auto()  # options, actor, arguments, list of refs
+    CALL = enum.auto()  # options, actor, arguments, list of refs. Several results are followed by the whole call
     CANCEL = enum.auto()  # ref or stream, whether with children
     ABANDON = enum.auto()  # a question
 
@@ -27,11 +27,11 @@ class Kind(enum.IntEnum):
     ROOM = enum.auto()  # size -> perhaps a place
     PUT = enum.auto()  # value -> ref
     GET = enum.auto()  # nanoseconds, list of refs -> values
-    WAIT = enum.auto()  # nanoseconds, count, list of refs -> positions
+    WAIT = enum.auto()  # nanoseconds, count, whether to fetch, list of refs -> positions
     NEXT = enum.auto()  # stream -> perhaps a ref, and whether it is the stream's failure
     START = enum.auto()  # options, code, arguments, list of refs -> actor, id
     FIND = enum.auto()  # namespace, name -> perhaps actor, id
-    DESCRIBE = enum.auto()  # actor -> JSON
+    DESCRIBE = enum.auto()  # actor -> its description
     KILL = enum.auto()  # actor, whether it may restart
     RESERVE = enum.auto()  # JSON, value -> group, ref
     UNRESERVE = enum.auto()  # group

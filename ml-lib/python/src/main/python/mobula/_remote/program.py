@@ -16,7 +16,7 @@ from typing import Any
 from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
 from mobula._launcher import launcher
-from mobula._remote import connection, options
+from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
 from mobula._remote.messages import Incoming, Kind, Outgoing
 
@@ -76,6 +76,7 @@ class _ProgramConnection(Connection):
             self._jvm.kill()
             self._jvm.wait()
         self._socket.close()
+        values.unmap_stores()
 
     def forked(self) -> None:
         super().forked()

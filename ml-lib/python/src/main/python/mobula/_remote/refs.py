@@ -22,10 +22,12 @@ _MAX_SECONDS = 1e9
 class ObjectRef(Constant, Generic[T]):
     """A value that exists or will exist in the cluster. It is freed with its last ref."""
 
-    __slots__ = ("_held", "_id")
+    __slots__ = ("_held", "_id", "_method_call")
 
-    def __init__(self, held: Held, known_id: tuple[str, int] | None = None) -> None:
+    def __init__(self, held: Held, known_id: tuple[str, int] | None = None, method_call: Held | None = None) -> None:
         self._held = held
+        self._method_call = method_call
+        """The call of an actor whose result, or one of whose results, this is."""
         self._id = known_id or (held.connection.id, held.number)
 
     def hex(self) -> str:
@@ -40,6 +42,7 @@ class ObjectRef(Constant, Generic[T]):
 
         def complete(answer: Answer[list[Received]]) -> None:
             try:
+                waiting.close()
                 value = answer.get()[0].load()
             except BaseException as error:
                 future.set_exception(error)
@@ -47,8 +50,11 @@ class ObjectRef(Constant, Generic[T]):
                 future.set_result(value)
 
         connection = current()
+        question = _question(connection, [self], None)
+        waiting = contextlib.ExitStack()
+        waiting.enter_context(connection.waiting())  # a future does not tell when somebody begins to wait for it
         connection.ask_later(
-            *_question(connection, [self], None),
+            *question,
             lambda answer: threading.Thread(target=complete, args=(answer,), daemon=True).start(),
         )
         return future
@@ -61,7 +67,8 @@ class ObjectRef(Constant, Generic[T]):
         return value
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return ObjectRef, (Inside(self._held), self._id)
+        inside = {held: Inside(held) for held in (self._held, self._method_call) if held}
+        return ObjectRef, (inside[self._held], self._id, self._method_call and inside[self._method_call])
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, ObjectRef) and self._id == other._id
@@ -87,7 +94,7 @@ def get(object_refs: ObjectRef[T], *, timeout: float | None = None) -> T: ...
 @overload
 def get(object_refs: list[ObjectRef[T]], *, timeout: float | None = None) -> list[T]: ...
 def get(object_refs: Any, *, timeout: float | None = None) -> Any:
-    """Waits for the value of a ref, or for the values of a list of refs. Raises the first failure in their order."""
+    """Waits for the value of a ref, or for the values of a list of refs. Any failure ends the wait."""
     is_list = isinstance(object_refs, list)
     refs = object_refs if is_list else [object_refs]
     for ref in refs:

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 from mobula._errors import MobulaError
-from mobula._remote import calls, code, failures, options
+from mobula._remote import actors, calls, code, failures, options
 from mobula._remote.connection import Connection
 from mobula._remote.context import ActorExit
 from mobula._remote.messages import Incoming, Kind, Outgoing
@@ -45,7 +45,8 @@ class Runner:
         self._instance: Any = None
         self._loop: Any = None
         self._slots: Any = None
-        self.run: Callable[[Call], object] = self._run_here
+        self.run: Callable[[Call], Any] = self._run_here
+        """Returns a future if the call runs on another thread."""
 
     def read(self, message: Incoming) -> Call:
         call = Call(message.number(), message.number(), message.text() if message.number() else None)
@@ -93,6 +94,7 @@ class Runner:
         self._end(call, end)
 
     def _construct(self, kind: type, arguments: calls.Arguments) -> None:
+        concurrency, actors.own_description = arguments.setting
         make = functools.partial(kind, *arguments.positional, **arguments.named)
         if calls.is_async(kind):
             import asyncio
@@ -100,16 +102,16 @@ class Runner:
             async def make_in_loop() -> Any:
                 return make()
 
-            self._loop, self._slots = asyncio.new_event_loop(), asyncio.Semaphore(arguments.setting)
+            self._loop, self._slots = asyncio.new_event_loop(), asyncio.Semaphore(concurrency)
             self._instance = self._loop.run_until_complete(make_in_loop())
             threading.Thread(target=self._loop.run_forever, name="mobula-actor", daemon=True).start()
             self.run = lambda call: asyncio.run_coroutine_threadsafe(self._run_in_loop(call), self._loop)
             return
         self._instance = make()
-        if arguments.setting > 1:
+        if concurrency > 1:
             from concurrent.futures import ThreadPoolExecutor
 
-            threads = ThreadPoolExecutor(arguments.setting, "mobula-actor")
+            threads = ThreadPoolExecutor(concurrency, "mobula-actor")
             self.run = lambda call: threads.submit(self._run_here, call)
 
     def _begin(self, call: Call) -> Any:

@@ -5,14 +5,12 @@ from __future__ import annotations
 import contextvars
 import pickle
 import threading
-import types
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-import cloudpickle
-
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._remote.pickler import Pickler
 from mobula._worker import memory, pickles
 
 _MIN_SHARED_BYTES = 1 << 20
@@ -43,18 +41,6 @@ def _held_at(position: int) -> Held:
     return _inside.get()[position]
 
 
-class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
-    def reducer_override(self, part: Any) -> Any:
-        if type(part) is types.CodeType:  # cloudpickle drops the name of the file, which tracebacks need
-            return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
-        return super().reducer_override(part)
-
-
-def _in_file(file: str, make: Callable[..., types.CodeType], arguments: tuple[Any, ...]) -> types.CodeType:
-    """The factories of detached actors name this function."""
-    return make(*arguments).replace(co_filename=file)
-
-
 class Packed:
     """A pickled value. Its arrays are copied only when it is written."""
 
@@ -79,8 +65,15 @@ class Packed:
         if place is None:
             message.blobs.append(b"".join(self.pieces))
             return message
-        memory.write(place.file, place.offset, self.pieces)
+        with _mapping:
+            memory.write(place.file, place.offset, self.pieces)
         return connection.name(message, place.held)
+
+
+def unmap_stores() -> None:
+    """A mapping would keep the memory of an embedded node after its end."""
+    with _mapping:
+        memory.unmap_unused()
 
 
 class _Place(memory.Place):

@@ -83,9 +83,14 @@ def cancel(ray_waitable: ObjectRef[Any] | ObjectRefGenerator, *, force: bool = F
         if not recursive:
             raise ValueError("Mobula does not have recursive=False for generators")
         ray_waitable._is_cancelled = True
-    elif not isinstance(ray_waitable, ObjectRef):
+        work = ray_waitable._held
+    elif isinstance(ray_waitable, ObjectRef):
+        if force and ray_waitable._method_call:
+            raise ValueError("force=True cannot end the call of an actor. kill() ends the whole actor")
+        work = ray_waitable._method_call or ray_waitable._held
+    else:
         raise TypeError(f"cancel() takes a ref or a remote generator, not a {type(ray_waitable).__name__}")
     connection = current()
-    order = connection.name(Outgoing(Kind.CANCEL), ray_waitable._held)
+    order = connection.name(Outgoing(Kind.CANCEL), work)
     order.numbers.append(recursive)
     connection.send(order)

@@ -62,7 +62,8 @@ class _WorkerConnection(Connection):
         if (call := self._calls.get()) is None:
             return False
         self.call = call.number
-        self._runner.run(call)
+        if future := self._runner.run(call):
+            future.add_done_callback(lambda _: self.flush())  # the result is gone by then
         self.call = 0
         return True
 

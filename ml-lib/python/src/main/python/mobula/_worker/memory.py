@@ -20,10 +20,11 @@ _MADV_POPULATE_READ = 22
 _libc = ctypes.CDLL(None, use_errno=True)
 _libc.mmap.restype = ctypes.c_void_p
 _libc.mmap.argtypes = [ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int, ctypes.c_int, ctypes.c_int, ctypes.c_int64]
+_libc.munmap.argtypes = [ctypes.c_void_p, ctypes.c_size_t]
 _libc.madvise.argtypes = [ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int]
 
-_addresses: dict[tuple[int, int], int] = {}
-"""The start of each mapped store, by inode and protection. A mapping stays, so a page faults only at its first use."""
+_addresses: dict[tuple[int, int, int], int] = {}
+"""The start of each mapped store, by inode, size and protection. A mapping stays, so a page faults only once."""
 
 ended_loans: collections.deque[int] = collections.deque()
 """The loans whose last view is gone. Java keeps a place pinned until it hears of this."""
@@ -67,7 +68,7 @@ class Loan(Place):
 
 def _start(file: str, protection: int = mmap.PROT_READ) -> int:
     status = os.stat(file)
-    key = status.st_ino, protection
+    key = status.st_ino, status.st_size, protection
     if key not in _addresses:
         with open(file, "r+b") as store:
             address = _libc.mmap(None, status.st_size, protection, mmap.MAP_SHARED, store.fileno(), 0)
@@ -75,6 +76,15 @@ def _start(file: str, protection: int = mmap.PROT_READ) -> int:
             raise OSError(ctypes.get_errno(), "Cannot map the object store: " + os.strerror(ctypes.get_errno()))
         _addresses[key] = address
     return _addresses[key]
+
+
+def unmap_unused() -> None:
+    """Keeps the mappings that may have views. No thread may `write` meanwhile."""
+    for inode, size, protection in list(_addresses):
+        if protection & mmap.PROT_WRITE:
+            _libc.munmap(_addresses.pop((inode, size, protection)), size)
+    _populate.cache_clear()
+    private_pages.forget()
 
 
 def write(file: str, offset: int, pieces: list[memoryview]) -> None:

@@ -73,6 +73,11 @@ def of(file: str) -> PrivatePages | None:
     return _of(file, os.stat(file).st_ino) if sys.platform == "linux" and sys.byteorder == "little" else None
 
 
+def forget() -> None:
+    """Each mapping then ends with its last place."""
+    _of.cache_clear()
+
+
 @functools.cache
 def _of(file: str, inode: int) -> PrivatePages | None:
     try:

@@ -58,6 +58,7 @@ record IdleWorkers(String program, Map<String, String> variables, int threads) {
 
     void giveBack(Worker worker) {
         if (!worker.isAlive()) return;
+        worker.forgetTask();
         synchronized (ALL) {
             ALL.addFirst(new Idle(this, worker, System.nanoTime()));
             if (ALL.size() > MAX_WORKERS) closeOldest();

@@ -50,7 +50,9 @@ record Orders(Peer peer) {
         ObjectRef<Object> whole = isConcurrent ? actor.callAsync(new MethodCall.Started(call)) : actor.call(call);
         if (call.results() == 1) return List.of(whole);
         TaskBuilder light = peer.scope.session().task().name(call.method()).cpus(0);
-        return light.submitMany(call.results(), new MethodCall.Results(whole));
+        var refs = new ArrayList<Object>(light.submitMany(call.results(), new MethodCall.Results(whole)));
+        refs.add(whole); // for a cancel
+        return refs;
     }
 
     void cancel(Message order) {

@@ -14,6 +14,7 @@ import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -29,6 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 record Questions(Peer peer) {
     /** A wait without a limit may run its task on the waiting thread, which Ctrl-C interrupts. */
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
+
+    private static final Duration FAILURE_CHECK_PAUSE = Duration.ofMillis(200);
+    private static final int REFS_PER_PAUSE = 10_000;
 
     Peer.Answer read(Message question) {
         HeldObjects held = peer.held;
@@ -72,10 +76,27 @@ record Questions(Peer peer) {
 
     private Peer.Answer get(Duration limit, List<ObjectRef<Pickled>> refs) {
         long endNanos = System.nanoTime() + limit.toNanos();
-        return answer -> refs.stream()
-                .map(ref -> ref.get(Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()))))
-                .toList()
-                .forEach(value -> peer.held.writeValue(value, answer));
+        return answer -> {
+            var values = new ArrayList<Pickled>(refs.size());
+            for (ObjectRef<Pickled> ref : refs) {
+                if (values.size() + 1 < refs.size() && ref.state() == Future.State.RUNNING)
+                    awaitFirst(refs.subList(values.size(), refs.size()), endNanos);
+                values.add(ref.get(Duration.ofNanos(Math.max(0, endNanos - System.nanoTime()))));
+            }
+            values.forEach(value -> peer.held.writeValue(value, answer));
+        };
+    }
+
+    /** Throws if a later ref fails meanwhile, because the first task may wait for that one for ever. */
+    private void awaitFirst(List<ObjectRef<Pickled>> refs, long endNanos) {
+        Mobula session = peer.scope.session();
+        Duration pause = FAILURE_CHECK_PAUSE.multipliedBy(1 + refs.size() / REFS_PER_PAUSE);
+        while (endNanos - System.nanoTime() > pause.toNanos()
+                && session.await(refs.subList(0, 1), 1, pause).ready().isEmpty()) {
+            session.getAll(session.await(refs, refs.size(), Duration.ZERO).ready().stream()
+                    .filter(ref -> ref.state() != Future.State.SUCCESS)
+                    .toList());
+        }
     }
 
     /** Answers with the positions of the ready refs. A task that could not be submitted has ended. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /** The object of an actor of a Python program. Its worker has the instance. Thread safety: any thread. */
 final class RemoteActor implements AutoCloseable {
@@ -20,12 +19,11 @@ final class RemoteActor implements AutoCloseable {
 
     private final Worker worker;
     private final String description;
-    private final Consumer<String> loss = Providers.get().actorLoss();
 
     private RemoteActor(Worker worker, String description) {
         this.worker = worker;
         this.description = description;
-        worker.whenLost(loss);
+        worker.whenLost(Providers.get().actorLoss());
     }
 
     /** @param description the methods and their options, for a program that finds the actor by its name */
@@ -55,6 +53,9 @@ final class RemoteActor implements AutoCloseable {
                 method.inputs().call());
         try {
             return call.await(stream);
+        } catch (InterruptedException interrupt) {
+            // A loss interrupts the calls, and only those that end with the loss itself are retried.
+            throw worker.loss().orElseThrow(() -> interrupt);
         } finally {
             call.stop();
         }
@@ -65,15 +66,24 @@ final class RemoteActor implements AutoCloseable {
                 Worker.Target.method(method.method()),
                 method.results(),
                 method.inputs().call());
-        CompletableFuture<Object> result = call.later().thenApplyAsync(method::result, Thread::startVirtualThread);
-        var _ = result.whenComplete((_, _) -> call.stop());
+        var result = new CompletableFuture<Object>() {
+            @Override
+            public boolean cancel(boolean interrupts) {
+                worker.loss().ifPresentOrElse(this::completeExceptionally, call::stop);
+                return super.cancel(interrupts);
+            }
+        };
+        var _ = call.later()
+                .thenApply(method::result)
+                .handleAsync(
+                        (value, failure) -> failure == null ? result.complete(value) : result.completeExceptionally(failure),
+                        Thread::startVirtualThread);
         return result;
     }
 
     /** Ends this life, as the death of its process would. */
     void crash() {
-        loss.accept("it was killed with no_restart=False");
-        worker.kill();
+        worker.crash("it was killed with no_restart=False");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.spi.SubmitLimit;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class Worker {
     private final Map<Long, OpenCall> calls = new ConcurrentHashMap<>();
     private final Map<Long, Integer> callsByCode = new ConcurrentHashMap<>();
     private final AtomicLong lastCall = new AtomicLong();
-    private final CompletableFuture<String> loss = new CompletableFuture<>();
+    private final CompletableFuture<WorkerLostException> loss = new CompletableFuture<>();
     private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private volatile boolean isClosed;
 
@@ -89,13 +90,14 @@ final class Worker {
 
     private void read() {
         try {
-            peer.read(this::take);
+            // A task that waited for room could not lend its CPUs to the tasks that would make room.
+            SubmitLimit.exempt(() -> peer.read(this::take));
         } finally {
             awaitBriefly(end);
             process.close();
             gone.complete(null);
             WorkerLostException why = end.join();
-            if (!isClosed) loss.complete(why.why());
+            if (!isClosed) loss.complete(why);
             calls.values().forEach(call -> call.fail(why));
             peer.held.dropAll();
         }
@@ -111,6 +113,11 @@ final class Worker {
 
     void workFor(Peer.Scope scope) {
         peer.scope = scope;
+    }
+
+    /** The context of a task would keep its arguments alive. */
+    void forgetTask() {
+        workFor(new Peer.Scope(peer.scope.session(), peer.scope.program(), Optional.empty(), Optional.empty()));
     }
 
     OpenCall run(Target target, int results, List<Pickled> inputs) {
@@ -147,7 +154,18 @@ final class Worker {
     }
 
     void whenLost(Consumer<String> listener) {
-        var _ = loss.thenAccept(listener);
+        var _ = loss.thenAccept(lost -> listener.accept(lost.why()));
+    }
+
+    /** Empty while the process lives, and after it was closed. */
+    Optional<WorkerLostException> loss() {
+        return loss.isDone() ? Optional.of(loss.join()) : Optional.empty();
+    }
+
+    /** Kills the process, which then counts as lost. */
+    void crash(String why) {
+        loss.complete(new WorkerLostException(why));
+        kill();
     }
 
     /** Raises {@code KeyboardInterrupt} in the function, and then ends the process, whose state is unknown. */
@@ -163,7 +181,7 @@ final class Worker {
                 .join();
     }
 
-    void kill() {
+    private void kill() {
         isClosed = true;
         process.kill();
         peer.close();

@@ -1,0 +1,260 @@
+import asyncio
+import contextlib
+import os
+import threading
+
+import numpy as np
+import pytest
+from remote_tools import Keeper, call, echo, fail, hang, has_ended, note, noted, until
+
+import mobula
+from mobula import exceptions, get, put, remote
+from mobula.util import placement_group, remove_placement_group
+from mobula.util.scheduling_strategies import NodeAffinitySchedulingStrategy, PlacementGroupSchedulingStrategy
+
+pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
+
+
+@remote
+class Gate:
+    def __init__(self):
+        self.opened = asyncio.Event()
+
+    async def wait(self, file):
+        note(file)
+        try:
+            return await self.opened.wait()
+        finally:
+            note(file)
+
+    async def open(self):
+        self.opened.set()
+
+    async def call(self, function, *args):
+        return function(*args)
+
+    async def each(self, refs):
+        for ref in refs:
+            yield await ref
+
+
+each_kind = pytest.mark.parametrize(
+    "kind", [Keeper, Keeper.options(max_concurrency=2), Gate], ids=["plain", "threaded", "async"]
+)
+
+
+def pid_of(actor):
+    def ask():
+        with contextlib.suppress(exceptions.ActorUnavailableError):
+            return get(actor.call.remote(os.getpid))
+
+    return until(ask)
+
+
+def test_calls_keep_their_order_and_survive_failures():
+    keeper = Keeper.remote(echo.remote(0))
+    for number in range(1, 50):
+        keeper.add.remote(echo.remote(number) if number % 2 else number)
+    for ref in keeper.call.remote(fail, KeyError()), keeper.add.remote(call.remote(fail, KeyError())):
+        with pytest.raises(KeyError):
+            get(ref)
+    assert get(list(keeper.each.remote())) == list(range(50))
+    assert get(keeper.call.options(num_returns=2).remote(divmod, 7, 2)) == [3, 1]
+
+
+def test_large_arguments_and_results():
+    array = np.arange(3_000_000)
+    assert np.array_equal(get(Keeper.remote(array).add.remote(array)), [array, array])
+
+
+def test_a_failed_constructor_is_the_cause():
+    @remote
+    class Broken:
+        def __init__(self):
+            raise KeyError("setting")
+
+        def work(self): ...
+
+    with pytest.raises(exceptions.ActorDiedError, match="setting") as caught:
+        get(Broken.remote().work.remote())
+    assert isinstance(caught.value.__cause__, KeyError)
+
+
+def test_a_constructor_can_call_its_own_actor(tmp_path):
+    @remote
+    class Starter:
+        def __init__(self):
+            mobula.get_runtime_context().current_actor.work.remote()
+
+        def work(self):
+            return note(tmp_path / "runs")
+
+    get(Starter.remote().work.remote())
+    until(lambda: len(noted(tmp_path / "runs")) == 2)
+
+
+def test_a_handle_inside_values_keeps_its_actor_until_they_are_dropped():
+    outer = echo.remote([put({"actor": Keeper.remote()})])
+    other = pid_of(Keeper.remote())
+    until(lambda: has_ended(other))
+    pid = pid_of(get(get(outer)[0])["actor"])
+    del outer
+    until(lambda: has_ended(pid))
+
+
+@each_kind
+def test_an_idle_actor_does_not_keep_its_last_result(kind):
+    maker = kind.remote()
+    pid = pid_of(get(maker.call.remote(lambda: Keeper.remote())))
+    until(lambda: has_ended(pid))
+
+
+def test_a_dropped_actor_frees_its_cpu():
+    assert len({pid_of(Keeper.options(num_cpus=1).remote()) for _ in range(3)}) == 3
+
+
+def test_coroutines_overlap_and_can_be_cancelled(tmp_path):
+    gate, file = Gate.remote(), tmp_path / "notes"
+    first, second = gate.wait.remote(file), gate.wait.remote(file)
+    part, _ = gate.wait.options(num_returns=2).remote(file)
+    until(lambda: len(noted(file)) == 3)
+    for ref in first, part:
+        with pytest.raises(ValueError, match="force"):
+            mobula.cancel(ref, force=True)
+        mobula.cancel(ref)
+        with pytest.raises(exceptions.TaskCancelledError):
+            get(ref)
+    until(lambda: len(noted(file)) == 5)
+    assert get(list(gate.each.remote([put(1), echo.remote(2)]))) == [1, 2]
+    gate.open.remote()
+    assert get(second)
+
+
+def test_a_cancelled_call_that_waits_never_runs(tmp_path):
+    keeper = Keeper.remote()
+    keeper.call.remote(until, (tmp_path / "go").exists)
+    waiting = keeper.add.remote(1)
+    mobula.cancel(waiting)
+    with pytest.raises(exceptions.TaskCancelledError):
+        get(waiting)
+    (tmp_path / "go").touch()
+    assert get(keeper.add.remote(2)) == [2]
+
+
+def test_a_threaded_actor_has_exactly_its_threads():
+    @remote(max_concurrency=3)
+    class Meeting:
+        def __init__(self):
+            self.barrier = threading.Barrier(3)
+
+        def meet(self):
+            self.barrier.wait()
+            return get(put(threading.get_ident()))
+
+    meeting = Meeting.remote()
+    assert len(set(get([meeting.meet.remote() for _ in range(9)]))) == 3
+
+
+def test_names():
+    name = "my actor/1:ü"
+    named = Keeper.options(name=name)
+    first = named.remote(1)
+    assert get(call.remote(lambda: get(mobula.get_actor(name).add.remote(2)))) == [1, 2]
+    assert named.options(get_if_exists=True).remote() == first
+    with pytest.raises(exceptions.ActorAlreadyExistsError):
+        named.remote()
+    with pytest.raises(ValueError, match="no actor"):
+        mobula.get_actor(name, "other")
+    mobula.kill(first)
+    assert get(named.remote(3).add.remote()) == [3]
+
+
+@each_kind
+def test_restarts_and_retries(kind, tmp_path):
+    actor = kind.options(max_restarts=1, max_task_retries=1).remote()
+    assert get(actor.call.options(retry_exceptions=True).remote(lambda: 1 / (note(tmp_path / "tries") - 1))) == 1
+    assert get(actor.call.remote(lambda: note(tmp_path / "runs") > 1 or os._exit(1)))
+    assert get(actor.call.remote(lambda: mobula.get_runtime_context().was_current_actor_reconstructed))
+    with pytest.raises(exceptions.ActorDiedError):
+        get(actor.call.remote(os._exit, 1))
+
+
+@pytest.mark.parametrize("retries", [0, -1])
+def test_kill_can_restart_once(retries, tmp_path):
+    class Noting:
+        def __init__(self, file):
+            note(file)
+
+        def call(self, function):
+            return function()
+
+    actor = remote(Noting, max_restarts=-1, max_task_retries=retries).remote(put(tmp_path / "lives"))
+    first = pid_of(actor)
+    mobula.kill(actor, no_restart=False)
+    assert [first, pid_of(actor)] == noted(tmp_path / "lives")
+
+
+@each_kind
+def test_kill_ends_a_busy_actor(kind, tmp_path):
+    actor = kind.options(max_restarts=1).remote()
+    busy = actor.call.remote(hang, tmp_path / "pid")
+    (pid,) = until(lambda: noted(tmp_path / "pid"))
+    mobula.kill(actor)
+    with pytest.raises(exceptions.ActorDiedError):
+        get(busy)
+    until(lambda: has_ended(pid))
+
+
+@each_kind
+def test_exit_actor_is_final(kind):
+    actor = kind.options(max_restarts=1, max_task_retries=1).remote()
+    pid = pid_of(actor)
+    for function in mobula.actor.exit_actor, os.getpid:
+        with pytest.raises(exceptions.ActorDiedError):
+            get(actor.call.remote(function))
+    until(lambda: has_ended(pid))
+
+
+def test_mistakes_are_named():
+    with pytest.raises(TypeError, match=r"Keeper\.remote"):
+        Keeper()
+    keeper = Keeper.remote()
+    with pytest.raises(TypeError, match=r"add\.remote"):
+        keeper.add()
+    with pytest.raises(AttributeError, match="add, call, each"):
+        keeper.items.remote()
+    with pytest.raises(ValueError, match="max_pending_calls"):
+        Keeper.options(max_pending_calls=1)
+
+
+def test_a_group_holds_its_cpus_until_it_is_removed():
+    bundles = [{"CPU": node["Resources"]["CPU"]} for node in mobula.nodes()]
+    group = placement_group(bundles, "STRICT_SPREAD")
+    inside = {"scheduling_strategy": PlacementGroupSchedulingStrategy(group), "num_cpus": 0.5}
+    assert get(call.options(**inside).remote(lambda: get(echo.options(**inside).remote(1)))) == 1
+    actor = Keeper.options(**inside).remote()
+    pid = pid_of(actor)
+    with pytest.raises(ValueError, match="no bundle"):
+        echo.options(**inside).options(num_cpus=9).remote(1)
+    outside, second = echo.remote(2), placement_group(bundles)
+    assert not second.wait(0.1)
+    assert mobula.wait([outside], timeout=0)[0] == []
+    remove_placement_group(second)
+    remove_placement_group(group)
+    assert get(outside) == 2
+    until(lambda: has_ended(pid))
+
+
+def test_work_runs_on_the_chosen_nodes():
+    def where():
+        return mobula.get_runtime_context().get_node_id()
+
+    names = [node["NodeID"] for node in mobula.nodes()]
+    array = put(np.zeros(1_000_000))
+    for name in names:
+        there = call.options(scheduling_strategy=NodeAffinitySchedulingStrategy(name, soft=False))
+        assert get(there.remote(where)) == name
+        array = there.remote(np.add, array, 1)
+    assert (get(array) == len(names)).all()
+    spread = [Keeper.options(scheduling_strategy="SPREAD").remote() for _ in names]
+    assert set(get([actor.call.remote(where) for actor in spread])) == set(names)

@@ -1,0 +1,171 @@
+"""Whole programs, each in a process of its own."""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+import pytest
+import remote_tools
+from remote_tools import CLUSTER, has_ended, noted, until
+
+import mobula
+
+pytestmark = pytest.mark.usefixtures("time_limit")
+on_cluster = pytest.mark.skipif(not CLUSTER, reason="needs a cluster")
+
+IMPORTS = "import os, sys, mobula\nfrom mobula import get, put\nfrom remote_tools import *\n"
+
+
+@pytest.fixture
+def start(tmp_path, monkeypatch):
+    """Starts a script that has a module beside it, from another folder. `PIDS` is a file for notes."""
+    folder = tmp_path / "project"
+    folder.mkdir()
+    shutil.copy(remote_tools.__file__, folder)
+    monkeypatch.setenv("PYTHONPATH", str(Path(mobula.__file__).parents[1]), prepend=os.pathsep)
+    monkeypatch.setenv("MOBULA_DIR", CLUSTER or str(tmp_path))
+    programs = []
+
+    def start(text, *before):
+        (folder / "main.py").write_text(f"{IMPORTS}PIDS = Path({str(tmp_path / 'pids')!r})\n{textwrap.dedent(text)}")
+        command = [sys.executable, "-u", *before, folder / "main.py"]
+        programs.append(subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, start_new_session=True))
+        return programs[-1]
+
+    yield start
+    for program in programs:
+        with program:
+            program.kill()
+
+
+def lines(program):
+    output = program.communicate()[0]
+    assert program.returncode == 0
+    return output.splitlines()
+
+
+def test_ctrl_c_ends_only_the_wait_and_a_kill_ends_everything(start, tmp_path):
+    program = start("""
+        import signal
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        idle, busy = Keeper.remote(), Keeper.remote()
+        get(idle.call.remote(note, PIDS))
+        refs = [busy.call.remote(hang, PIDS), call.remote(hang, PIDS)]
+        try:
+            print(mobula._remote.connection.active._jvm.pid)
+            get(refs)
+        except KeyboardInterrupt:
+            print(get(idle.add.remote(1)), mobula.wait(refs, timeout=0)[0])
+        get(refs)
+    """)
+    jvm = int(program.stdout.readline())
+    until(lambda: len(noted(tmp_path / "pids")) == 3)
+    os.killpg(program.pid, signal.SIGINT)
+    assert program.stdout.readline() == "[1] []\n"
+    program.kill()
+    until(lambda: all(map(has_ended, [jvm, *noted(tmp_path / "pids")])))
+
+
+def test_a_forked_child_is_refused_and_its_parent_goes_on_also_in_a_preview(start):
+    text = """
+        ref = put(1)
+        if os.fork() == 0:
+            try:
+                get(ref)
+            except mobula.MobulaError as error:
+                print(error, flush=True)
+            sys.exit()
+        os.wait()
+        get(call.remote(print, "last line", ref))
+    """
+    refusal, last = lines(start(text, "-m", "mobula._preview"))
+    assert "forked process" in refusal
+    assert last.endswith("last line 1")
+
+
+def test_arrays_and_functions_outlive_shutdown_but_refs_do_not(start):
+    program = start("""
+        import numpy as np
+        with mobula.init():
+            old = [put(np.ones(2_000_000)), call.remote(np.ones, 2_000_000)]
+            arrays = get(old)
+        mobula.init(log_to_driver=False)
+        get(call.remote(print, "hidden"))
+        get([put(np.zeros(2_000_000)) for _ in range(6)])
+        print(np.min(arrays), np.max(arrays))
+        try:
+            get(old)
+        except mobula.MobulaError as error:
+            print(error.code)
+    """)
+    assert lines(program) == ["1.0 1.0", "REF_OF_OTHER_SESSION"]
+
+
+def test_another_python_and_a_dead_jvm_are_reported(start):
+    program = start("""
+        from unittest import mock
+        init = mobula.init
+        with mock.patch("sys.version_info", (3, 99)):
+            init()
+        for _ in range(2):
+            try:
+                get(echo.remote(1))
+            except mobula.MobulaError as error:
+                print(repr(str(error)))
+            mobula._remote.connection.active._jvm.kill()
+    """)
+    version, death = lines(program)
+    assert "runs in Python 3.99" in version
+    assert "JVM has ended" in death
+
+
+@on_cluster
+def test_a_detached_actor_serves_and_restarts_after_its_program(start):
+    first = start("""
+        mobula.init(namespace="shared")
+        TEXT = "x" * 20_000
+
+        @mobula.remote(name="kept", lifetime="detached", max_restarts=1, max_task_retries=1)
+        class Kept:
+            def __init__(self, data):
+                self.size = len(data) + len(TEXT)
+
+            def grow(self):
+                self.size += 1
+                return get(echo.remote(self.size))
+
+            def crash_once(self):
+                return note(PIDS) > 1 or os._exit(1)
+
+        print(get(Kept.remote(bytes(10_000)).grow.remote()))
+    """)
+    assert lines(first) == ["30001"]
+    second = start("""
+        kept = mobula.get_actor("kept", "shared")
+        try:
+            print(get(kept.grow.remote()), get(kept.crash_once.remote()), get(kept.grow.remote()))
+        finally:
+            mobula.kill(kept)
+    """)
+    assert lines(second) == ["30002 True 30001"]
+
+
+@on_cluster
+def test_tasks_actors_and_values_survive_a_killed_node(start):
+    program = start("""
+        node = max(one["NodeID"] for one in mobula.nodes())
+        there = {"scheduling_strategy": mobula.util.scheduling_strategies.NodeAffinitySchedulingStrategy(node, True)}
+        actor = Keeper.options(max_restarts=1, max_task_retries=1, **there).remote(1)
+        get(actor.add.remote(2))
+        value = call.options(**there).remote(bytes, 5_000_000)
+        mobula.wait([value], fetch_local=False)
+        task = call.options(num_cpus=0, **there).remote(lambda: len(noted(PIDS)) or hang(PIDS))
+        until(lambda: noted(PIDS))
+        os.kill(int(os.environ["TESTS_LAST_NODE_PID"]), 9)
+        print(get(task), len(get(value)), get(actor.add.remote(3)))
+    """)
+    assert lines(program) == ["1 5000000 [1, 3]"]

@@ -1,0 +1,366 @@
+import asyncio
+import dataclasses
+import functools
+import json
+import logging
+import os
+import pickle
+import re
+import socket
+import subprocess
+import sys
+import threading
+
+import numpy as np
+import pytest
+from remote_tools import call, echo, fail, hang, has_ended, note, noted, until
+
+import mobula
+from mobula import exceptions, get, put, remote
+from mobula._remote.messages import Kind
+
+pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
+
+light = call.options(num_cpus=0)
+
+
+def test_both_ends_have_the_same_kinds(pytestconfig):
+    java = pytestconfig.rootpath / "ml-lib/python/src/main/java/io/mobula/python/remote/Kind.java"
+    assert re.findall(r"^    ([A-Z_]+)", java.read_text(), re.MULTILINE) == [kind.name for kind in Kind]
+
+
+def test_only_direct_refs_become_values():
+    one = echo.remote(1)
+    found = get(call.remote(lambda *args, **kwargs: (args, kwargs), one, [one], one, self=put(None)))
+    assert found == ((1, [one], 1), {"self": None})
+    assert get([found[0][1][0], one, one]) == [1, 1, 1]
+    assert get([]) == []
+
+
+def test_thousands_of_dependencies():
+    assert get(call.remote(lambda *values: values, *map(echo.remote, range(2000)))) == tuple(range(2000))
+
+
+def test_a_failure_passes_along_a_long_chain():
+    last = call.remote(fail, KeyError("first"))
+    for _ in range(2000):
+        last = echo.remote(last)
+    with pytest.raises(KeyError, match="first"):
+        get(last)
+
+
+def test_waiting_tasks_lend_their_cpus():
+    @remote
+    def depth(left):
+        return left and 1 + get(depth.remote(left - 1))
+
+    assert get(depth.remote(4)) == 4
+
+
+def test_a_ref_outlives_the_worker_that_made_it():
+    pid, refs = get(call.options(max_calls=1).remote(lambda: (os.getpid(), [put(1), echo.remote(2)])))
+    until(lambda: has_ended(pid))
+    assert get(refs) == [1, 2]
+
+
+def test_numbers_of_results(tmp_path):
+    assert get(echo.options(num_returns=2).remote("ab")) == ["a", "b"]
+    for wrong in "a", "abc":
+        with pytest.raises(ValueError, match="num_returns"):
+            get(echo.options(num_returns=2).remote(wrong)[0])
+    assert call.options(num_returns=0).remote(note, tmp_path / "ran") is None
+    until((tmp_path / "ran").exists)
+
+
+def test_variables_reach_children_and_nobody_else():
+    own = call.options(runtime_env={"env_vars": {"COLOUR": "red"}})
+    assert get(own.remote(lambda: get(call.remote(os.getenv, "COLOUR")))) == "red"
+    assert get(call.remote(os.getenv, "COLOUR")) is None
+
+
+def test_each_cell_takes_effect():
+    notebook = {"__name__": "__main__", "remote": remote}
+    for cell, expected in [
+        ("x = 1\ndef helper(): return x\n@remote\ndef f(): return helper()", 1),
+        ("x = [2]", [2]),
+        ("x.append(3)", [2, 3]),
+        ("def helper(): return 4", 4),
+        ("class C: n = 5\n@remote\ndef f(): return C.n", 5),
+        ("C.n = 6", 6),
+        *((f"f = remote(lambda: {n})", n) for n in range(70)),
+    ]:
+        exec(cell, notebook)
+        assert get(notebook["f"].remote()) == expected
+
+
+def test_a_changed_callable_object_takes_effect():
+    items = [1]
+    total = remote(functools.partial(sum, items))
+    first = total.remote()
+    items.append(2)
+    assert get([first, total.remote()]) == [1, 3]
+
+
+def test_a_class_that_comes_back_still_reads_the_programs_variables():
+    class Scaled(Exception):
+        def read(self):
+            return factor
+
+    factor = 1
+    assert type(get(echo.remote(Scaled()))) is Scaled
+    with pytest.raises(Scaled):
+        get(call.remote(fail, Scaled()))
+    factor = 2
+    assert Scaled().read() == get(call.remote(Scaled().read)) == 2
+
+
+def odd_errors():
+    class Keywords(Exception):
+        def __init__(self, *, code):
+            super().__init__(f"code {code}")
+            self.code = code
+
+    class Prefixed(Exception):
+        def __init__(self, name):
+            super().__init__(f"no {name}")
+
+    @dataclasses.dataclass(frozen=True)
+    class Frozen(Exception):
+        count: int
+
+    class Final(Exception):
+        def __init_subclass__(cls):
+            raise TypeError
+
+    return [
+        (lambda: Keywords(code=7), "code"),
+        (lambda: Prefixed("x"), "args"),
+        (lambda: Frozen(3), "count"),
+        (lambda: Final(1), "args"),
+        (lambda: Exception("x" * 200_000), "args"),
+        (lambda: FileNotFoundError(2, "gone", "a.txt"), "filename"),
+        (lambda: json.JSONDecodeError("bad", "{x", 1), "pos"),
+        (lambda: UnicodeDecodeError("utf-8", b"\xff", 0, 1, "bad"), "object"),
+        (lambda: subprocess.CalledProcessError(3, "ls", output="out"), "output"),
+        (lambda: exceptions.GetTimeoutError("GET_TIMED_OUT", "late"), "code"),
+    ]
+
+
+@pytest.mark.parametrize(("make", "attribute"), odd_errors())
+def test_an_exception_keeps_its_class_and_attributes_through_two_tasks(make, attribute):
+    with pytest.raises(type(make())) as caught:
+        get(call.remote(lambda: get(call.remote(lambda: fail(make())))))
+    assert getattr(caught.value, attribute) == getattr(make(), attribute)
+
+
+def test_a_traceback_has_the_users_lines_only():
+    with pytest.raises(exceptions.RayTaskError) as caught:
+        get(remote(lambda: 1 / 0).remote())
+    assert re.findall(r'File "(.*)"', str(caught.value)) == [__file__]
+    assert "1 / 0" in str(caught.value)
+
+
+def test_exceptions_that_cannot_keep_their_class():
+    with pytest.raises(exceptions.RayTaskError, match="KeyError"):
+        get(call.remote(lambda: fail(KeyError(threading.Lock()))))
+    with pytest.raises(exceptions.RayTaskError):
+        list(map(get, [call.remote(fail, StopIteration())]))
+
+
+def test_a_failure_ends_the_wait_for_a_list(tmp_path):
+    endless = light.remote(hang, tmp_path / "pid")
+    with pytest.raises(KeyError):
+        get([endless, call.remote(fail, KeyError())])
+    mobula.cancel(endless)
+
+
+@pytest.mark.parametrize(("retried", "attempts"), [(False, 1), (True, 3), ([LookupError], 3), ([OSError], 1)])
+def test_retries_of_exceptions(tmp_path, retried, attempts):
+    with pytest.raises(KeyError) as caught:
+        get(call.options(max_retries=2, retry_exceptions=retried).remote(lambda: {}[note(tmp_path / "runs")]))
+    assert caught.value.args == (attempts,)
+
+
+@pytest.mark.parametrize(("retries", "crashes"), [(None, 3), (-1, 5)])
+def test_a_crashed_task_runs_again(tmp_path, retries, crashes):
+    assert get(call.options(max_retries=retries).remote(lambda: note(tmp_path / "runs") > crashes or os._exit(1)))
+
+
+@pytest.mark.parametrize("retries", [0, 1])
+def test_crashes_use_up_the_retries(tmp_path, retries):
+    with pytest.raises(exceptions.WorkerCrashedError):
+        get(call.options(max_retries=retries).remote(lambda: sys.exit(note(tmp_path / "runs"))))
+    assert len(noted(tmp_path / "runs")) == retries + 1
+
+
+def test_cancel_ends_a_task_its_children_and_its_dependents(tmp_path):
+    file = tmp_path / "pids"
+    parent = call.remote(lambda: note(file) and get(call.remote(hang, file)))
+    dependent = echo.remote(parent)
+    until(lambda: len(noted(file)) == 2)
+    mobula.cancel(parent)
+    for ref in parent, dependent:
+        with pytest.raises(exceptions.TaskCancelledError):
+            get(ref)
+    until(lambda: has_ended(noted(file)[1]))
+
+
+def test_cancel_can_spare_the_children(tmp_path):
+    file, go = tmp_path / "pids", tmp_path / "go"
+    parent = call.remote(lambda: note(file) and get(call.remote(lambda: (note(file), until(go.exists), note(file)))))
+    until(lambda: len(noted(file)) == 2)
+    mobula.cancel(parent, recursive=False)
+    until(lambda: has_ended(noted(file)[0]))
+    go.touch()
+    until(lambda: len(noted(file)) == 3)
+
+
+def test_a_task_can_cancel_but_values_stay(tmp_path):
+    refs = [put(1), light.remote(hang, tmp_path / "pid")]
+    get(call.remote(lambda: list(map(mobula.cancel, refs))))
+    assert get(refs[0]) == 1
+    with pytest.raises(exceptions.TaskCancelledError):
+        get(refs[1])
+
+
+def test_wait_and_timeouts(tmp_path):
+    slow, failed, done = refs = [light.remote(until, (tmp_path / "go").exists), call.remote(int, "x"), put(1)]
+    assert mobula.wait(refs, num_returns=2) == ([failed, done], [slow])
+    assert mobula.wait(refs, num_returns=3, timeout=0) == ([failed, done], [slow])
+    assert mobula.wait(refs) == ([failed], [slow, done])
+    assert get([done, done], timeout=0) == [1, 1]
+    for late in slow, [done, slow]:
+        with pytest.raises(exceptions.GetTimeoutError):
+            get(late, timeout=0.01)
+    (tmp_path / "go").touch()
+    assert get(slow)
+
+
+def test_a_generator_gives_its_values_early_and_its_failure_last(tmp_path):
+    @remote
+    def numbers():
+        yield [put(1)]
+        until((tmp_path / "go").exists)
+        yield None
+        raise KeyError
+
+    stream, done = numbers.remote(), put(0)
+    assert get(get(next(stream))) == [1]
+    assert mobula.wait([stream, done]) == ([done], [stream])
+    (tmp_path / "go").touch()
+    assert mobula.wait([stream]) == ([stream], [])
+    second, failed = stream
+    assert get(second) is None
+    for ref in failed, echo.remote(failed):
+        with pytest.raises(KeyError):
+            get(ref)
+
+
+def test_a_crashed_generator_gives_each_value_once(tmp_path):
+    @remote
+    def numbers():
+        yield 1
+        yield note(tmp_path / "runs") > 1 or os._exit(1)
+
+    assert get(list(numbers.remote())) == [1, True]
+
+
+def test_a_cancelled_generator_does_not_look_complete(tmp_path):
+    stream = remote(lambda: (yield hang(tmp_path / "pid"))).remote()
+    (pid,) = until(lambda: noted(tmp_path / "pid"))
+    mobula.cancel(stream)
+    with pytest.raises(exceptions.TaskCancelledError):
+        get(list(stream))
+    until(lambda: has_ended(pid))
+
+
+def test_await_in_a_program_and_in_a_task():
+    async def main():
+        streamed = [await ref async for ref in echo.options(num_returns="streaming").remote([1, 2])]
+        return streamed + await asyncio.gather(echo.remote(3), put(4))
+
+    assert asyncio.run(main()) == get(call.remote(main)) == [1, 2, 3, 4]
+
+
+def test_a_task_that_waits_for_a_future_lends_its_cpu():
+    assert get(call.remote(lambda: echo.remote(1).future().result())) == 1
+    assert isinstance(call.remote(int, "x").future().exception(), ValueError)
+
+
+@pytest.mark.parametrize("count", [10, 50_000, 3_000_000])
+def test_a_write_to_an_array_reaches_nobody_else(count):
+    array = np.ones(count)
+    refs = [put(array), echo.remote(array), remote(lambda: np.ones(count)).remote()]
+    array.fill(2)
+    for ref in refs:
+        get(ref).fill(3)
+        get(call.remote(np.ndarray.fill, ref, 4))
+        assert get(ref).sum() == get(call.remote(np.sum, ref)) == count
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+def test_a_large_array_is_not_copied():
+    def mapping(array):
+        with open("/proc/self/maps") as lines:
+            return next(line for line in lines if array.ctypes.data < int(re.split("[- ]", line)[1], 16))
+
+    assert "/dev/shm/" in get(call.remote(mapping, put(np.ones(1_000_000))))
+
+
+def test_dropped_values_leave_room_and_a_kept_array_stays():
+    kept = get(put(np.full(4_000_000, -1)))
+    for number in range(10):
+        assert get(echo.remote(np.full(4_000_000, number)))[-1] == number
+    assert (kept == -1).all()
+
+
+def test_output_and_logging_reach_the_program(capsys, caplog):
+    @remote
+    def talk(word):
+        print(word, "größer")
+        os.write(1, f"{word} raw\n".encode())
+        logging.getLogger("own").info("%s logged", word)
+
+    def has_arrived():
+        out, err = capsys.readouterr()
+        seen[:] = seen[0] + out, seen[1] + err
+        return "second größer" in seen[0] and "second raw" in seen[0] and "second logged" in seen[1]
+
+    seen = ["", ""]
+    get(talk.remote("first"))
+    caplog.set_level(logging.INFO)
+    get(talk.remote("second"))
+    until(has_arrived)
+    assert "first logged" not in seen[1]
+
+
+@pytest.mark.parametrize(
+    ("mistake", "kind", "text"),
+    [
+        (lambda: echo(1), TypeError, r"echo\.remote"),
+        (lambda: echo.remote(1, 2), TypeError, "too many"),
+        (lambda: echo.options(accelerator_type="A"), ValueError, "accelerator_type"),
+        (lambda: echo.options(max_restarts=1), ValueError, "max_restarts"),
+        (lambda: echo.options(runtime_env={"pip": ["x"]}), ValueError, "pip"),
+        (lambda: echo.options(num_cpus=-1), ValueError, "num_cpus"),
+        (lambda: mobula.init(dashboard_port=1), ValueError, "dashboard_port"),
+        (lambda: mobula.init(), RuntimeError, "already"),
+        (lambda: get(1), ValueError, "takes a ref"),
+        (lambda: pickle.dumps(put(1)), pickle.PicklingError, "Only Mobula"),
+        (lambda: echo.remote(threading.Lock()), TypeError, "argument of echo"),
+        (lambda: get(call.remote(lambda: threading.Lock())), TypeError, "The result"),
+    ],
+)
+def test_mistakes_are_named(mistake, kind, text):
+    with pytest.raises(kind, match=text):
+        mistake()
+
+
+def test_a_closure_that_cannot_travel_is_refused():
+    lock, huge = threading.Lock(), np.zeros(1 << 30, np.uint8)
+    with pytest.raises(TypeError, match="'lock'"):
+        remote(lambda: lock).remote()
+    with socket.socket() as channel, pytest.raises(TypeError, match="'channel'"):
+        remote(lambda: channel).remote()
+    with pytest.raises(ValueError, match=r"1,024 MiB.*put\(\)"):
+        remote(lambda: huge).remote()
