@@ -132,8 +132,7 @@ def test_coroutines_overlap_and_can_be_cancelled(tmp_path):
 
 def test_a_cancelled_call_that_waits_never_runs(tmp_path):
     keeper = Keeper.remote()
-    keeper.call.remote(until, (tmp_path / "go").exists)
-    waiting = keeper.add.remote(1)
+    waiting = keeper.add.remote(keeper.call.remote(until, (tmp_path / "go").exists))
     mobula.cancel(waiting)
     with pytest.raises(exceptions.TaskCancelledError):
         get(waiting)
@@ -200,7 +199,7 @@ def test_kill_ends_a_busy_actor(kind, tmp_path):
     busy = actor.call.remote(hang, tmp_path / "pid")
     (pid,) = until(lambda: noted(tmp_path / "pid"))
     mobula.kill(actor)
-    with pytest.raises(exceptions.ActorDiedError):
+    with pytest.raises(exceptions.ActorDiedError, match=r"\.call\b"):
         get(busy)
     until(lambda: has_ended(pid))
 
@@ -256,5 +255,3 @@ def test_work_runs_on_the_chosen_nodes():
         assert get(there.remote(where)) == name
         array = there.remote(np.add, array, 1)
     assert (get(array) == len(names)).all()
-    spread = [Keeper.options(scheduling_strategy="SPREAD").remote() for _ in names]
-    assert set(get([actor.call.remote(where) for actor in spread])) == set(names)

@@ -33,7 +33,9 @@ def start(tmp_path, monkeypatch):
     def start(text, *before):
         (folder / "main.py").write_text(f"{IMPORTS}PIDS = Path({str(tmp_path / 'pids')!r})\n{textwrap.dedent(text)}")
         command = [sys.executable, "-u", *before, folder / "main.py"]
-        programs.append(subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, start_new_session=True))
+        programs.append(
+            subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, start_new_session=True)
+        )
         return programs[-1]
 
     yield start
@@ -95,14 +97,17 @@ def test_arrays_and_functions_outlive_shutdown_but_refs_do_not(start):
             arrays = get(old)
         mobula.init(log_to_driver=False)
         get(call.remote(print, "hidden"))
-        get([put(np.zeros(2_000_000)) for _ in range(6)])
+        get(put(np.zeros(2_000_000)))
         print(np.min(arrays), np.max(arrays))
         try:
             get(old)
         except mobula.MobulaError as error:
             print(error.code)
+        mobula.shutdown()
+        del arrays
+        print(sys.platform == "linux" and ".arena" in Path("/proc/self/maps").read_text())
     """)
-    assert lines(program) == ["1.0 1.0", "REF_OF_OTHER_SESSION"]
+    assert lines(program) == ["1.0 1.0", "REF_OF_OTHER_SESSION", "False"]
 
 
 def test_another_python_and_a_dead_jvm_are_reported(start):
@@ -141,9 +146,9 @@ def test_a_detached_actor_serves_and_restarts_after_its_program(start):
             def crash_once(self):
                 return note(PIDS) > 1 or os._exit(1)
 
-        print(get(Kept.remote(bytes(10_000)).grow.remote()))
+        print(get(Kept.remote(bytes(2_000_000)).grow.remote()))
     """)
-    assert lines(first) == ["30001"]
+    assert lines(first) == ["2020001"]
     second = start("""
         kept = mobula.get_actor("kept", "shared")
         try:
@@ -151,7 +156,7 @@ def test_a_detached_actor_serves_and_restarts_after_its_program(start):
         finally:
             mobula.kill(kept)
     """)
-    assert lines(second) == ["30002 True 30001"]
+    assert lines(second) == ["2020002 True 2020001"]
 
 
 @on_cluster

@@ -299,12 +299,13 @@ def test_a_write_to_an_array_reaches_nobody_else(count):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
-def test_a_large_array_is_not_copied():
+@pytest.mark.parametrize("count", [100_000, 1_000_000])
+def test_a_large_array_is_not_copied(count):
     def mapping(array):
         with open("/proc/self/maps") as lines:
             return next(line for line in lines if array.ctypes.data < int(re.split("[- ]", line)[1], 16))
 
-    assert "/dev/shm/" in get(call.remote(mapping, put(np.ones(1_000_000))))
+    assert "/dev/shm/" in get(call.remote(mapping, put(np.ones(count))))
 
 
 def test_dropped_values_leave_room_and_a_kept_array_stays():

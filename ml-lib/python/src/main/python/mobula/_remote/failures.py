@@ -35,6 +35,8 @@ _CLASSES: dict[str, type[MobulaError]] = {
     "TASK_MAY_HAVE_RUN": exceptions.WorkerCrashedError,
 }
 
+_REMEDIES = {"OBJECT_STORE_FULL": " Without a cluster, init(object_store_memory=…) sets the size."}
+
 
 def pack(error: BaseException) -> tuple[str, bytes]:
     """The summary of a worker's exception, and the pickle that `read` takes."""
@@ -89,7 +91,7 @@ def read(message: Incoming) -> Callable[[], BaseException]:
             return _task_error(*pickle.loads(raised))
         if code == "IllegalArgumentException":
             return ValueError(text)
-        error = _CLASSES.get(code, MobulaError)(code, text)
+        error = _CLASSES.get(code, MobulaError)(code, text + _REMEDIES.get(code, ""))
         error.__cause__ = None if raised is None else _task_error(*pickle.loads(raised))
         return error
 

@@ -14,7 +14,7 @@ final class CallOptions {
     private static final int MOST_KEPT = 256;
     private static final String LAMBDA = "lambda$";
 
-    private record Key(BodyCode code, InheritedSettings inherited) {}
+    private record Key(BodyCode code, String taskName, InheritedSettings inherited) {}
 
     private record Entry(Key key, TaskOptions options) {}
 
@@ -35,9 +35,11 @@ final class CallOptions {
     @SuppressWarnings("ReferenceEquality") // compares identity first, which is cheaper than comparing the code
     TaskOptions of(Body body, MobulaSession caller) {
         Entry before = last;
-        if (before != null && before.key.code == body.code() && before.key.inherited.equals(caller.inherited()))
-            return before.options;
-        var key = new Key(body.code(), caller.inherited());
+        if (before != null
+                && before.key.code == body.code()
+                && before.key.taskName.equals(body.taskName())
+                && before.key.inherited.equals(caller.inherited())) return before.options;
+        var key = new Key(body.code(), body.taskName(), caller.inherited());
         TaskOptions options = known.get(key);
         if (options == null) {
             caller.runtime().warnings().check(body);
@@ -51,7 +53,7 @@ final class CallOptions {
 
     private TaskOptions make(Key key) {
         return new TaskOptions(
-                name(key.code),
+                name(key),
                 lane.shape,
                 spec.policy().maxTaskRetries(),
                 settings.retry(),
@@ -63,8 +65,9 @@ final class CallOptions {
      * The name of the call, for example {@code hits.increment} for a method reference and {@code hits.(lambda in run)}
      * for a lambda.
      */
-    private String name(BodyCode code) {
-        String method = code.name();
+    private String name(Key key) {
+        boolean namesItself = !key.taskName.equals(key.code.taskName());
+        String method = namesItself ? key.taskName : key.code.name();
         if (method.startsWith(LAMBDA)) {
             String rest = method.substring(LAMBDA.length());
             int end = rest.indexOf('$');

@@ -68,7 +68,11 @@ final class HeldObjects {
 
     Pickled readValue(Message message) {
         List<Object> inside = message.list(() -> read(message));
-        return new Pickled(inside, message.flag() ? this.<MemorySegment>read(message) : message.blob());
+        return new Pickled(
+                inside,
+                message.flag()
+                        ? this.<MemorySegment>read(message)
+                        : message.blob().asReadOnly());
     }
 
     void writeValue(Pickled value, Message message) {

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Thread safety: one thread reads, and any may write.
  */
+@SuppressWarnings("ByteBufferBackingArray") // both buffers are allocated here
 final class MessageSocket {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_HEAP_BYTES = 1 << 20;

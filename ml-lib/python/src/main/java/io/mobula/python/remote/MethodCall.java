@@ -38,7 +38,12 @@ record MethodCall(String method, int results, Inputs inputs) implements ActorCal
         }
     }
 
-    record Streamed(MethodCall call) implements ActorStream<RemoteActor, Pickled> {
+    record Streamed(MethodCall call) implements ActorStream<RemoteActor, Pickled>, NamedBody {
+        @Override
+        public String taskName() {
+            return call.method;
+        }
+
         @Override
         public void on(RemoteActor actor, Emitter<? super Pickled> out) throws InterruptedException {
             var _ = actor.call(call, out);

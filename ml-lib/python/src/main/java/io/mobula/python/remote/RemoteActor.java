@@ -76,7 +76,8 @@ final class RemoteActor implements AutoCloseable {
         var _ = call.later()
                 .thenApply(method::result)
                 .handleAsync(
-                        (value, failure) -> failure == null ? result.complete(value) : result.completeExceptionally(failure),
+                        (value, failure) ->
+                                failure == null ? result.complete(value) : result.completeExceptionally(failure),
                         Thread::startVirtualThread);
         return result;
     }

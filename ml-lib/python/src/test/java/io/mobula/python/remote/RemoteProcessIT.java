@@ -38,7 +38,9 @@ class RemoteProcessIT {
             Map<String, String> variables = builder.environment();
             variables.put("PYTHONDONTWRITEBYTECODE", "1");
             variables.put("TESTS_CLUSTER_DIR", dir.toString());
-            variables.put("TESTS_LAST_NODE_PID", Long.toString(cluster.nodes().getLast().pid()));
+            variables.put(
+                    "TESTS_LAST_NODE_PID",
+                    Long.toString(cluster.nodes().getLast().pid()));
             Process tests = builder.start();
             try {
                 assertEquals(0, tests.waitFor(), Files.readString(output));
