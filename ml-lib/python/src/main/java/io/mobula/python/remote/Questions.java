@@ -17,10 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import tools.jackson.databind.JsonNode;
@@ -102,15 +100,19 @@ record Questions(Peer peer) {
     /** Answers with the positions of the ready refs. A task that could not be submitted has ended. */
     private Peer.Answer await(Duration limit, int count, boolean fetches, List<Object> refs) {
         return answer -> {
-            var open = new LinkedHashMap<ObjectRef<?>, Integer>();
+            var open = new ArrayList<ObjectRef<?>>();
             for (int position = 0; position < refs.size(); position++) {
-                if (refs.get(position) instanceof ObjectRef<?> ref) open.put(ref, position);
+                if (refs.get(position) instanceof ObjectRef<?> ref) open.add(ref);
                 else answer.add(position);
             }
             int missing = count - (refs.size() - open.size());
             if (missing <= 0) return;
-            Ready<Object> found = peer.scope.session().await(open.keySet(), missing, limit);
-            found.ready().forEach(ref -> answer.add(Objects.requireNonNull(open.get(ref))));
+            Ready<Object> found = peer.scope.session().await(open, missing, limit);
+            int next = 0; // the ready refs keep their order
+            for (ObjectRef<?> ref : found.ready()) {
+                while (!ref.equals(refs.get(next))) next++;
+                answer.add(next++);
+            }
             if (fetches)
                 found.ready().forEach(ref -> {
                     var _ = ref.toCompletableFuture();
