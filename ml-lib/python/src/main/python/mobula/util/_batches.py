@@ -1,0 +1,91 @@
+"""Pickles joblib's batches so that they share their large arrays."""
+
+import hashlib
+import io
+import pickle
+import threading
+import types
+from collections import OrderedDict
+from collections.abc import Callable
+from typing import Any
+
+import cloudpickle
+
+import mobula
+from mobula.actor import ActorHandle, ActorMethod
+from mobula.util.placement_group import PlacementGroup
+
+_MIN_SHARED_BYTES = 1 << 18
+_MAX_UNUSED_BYTES = 1 << 30
+
+_BUFFERS = {pickle.PickleBuffer, bytes}
+"""NumPy pickles the content of an array as one of these."""
+_LEFT_TO_MOBULA = {mobula.ObjectRef, ActorHandle, ActorMethod, PlacementGroup, types.CodeType}
+"""Only Mobula's own pickler counts the holders of refs, and keeps the file names of code."""
+
+
+class BatchPacker:
+    """Finds a stored buffer by the hash of its content, so a changed array is stored anew. Any thread may pack."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._stored: OrderedDict[object, tuple[mobula.ObjectRef[Any], int]] = OrderedDict()
+        """Refs and their sizes. The last one was used most recently."""
+        self._stored_bytes = 0
+
+    def pack(self, batch: Callable[[], Any]) -> tuple[Any, ...]:
+        """The arguments for a task that calls `run_batch`."""
+        stream = io.BytesIO()
+        pickler = _Pickler(stream)
+        pickler.dump(batch)
+        limit = _MAX_UNUSED_BYTES + sum(memoryview(buffer).nbytes for buffer in pickler.buffers)
+        with self._lock:
+            refs = [self._store(buffer) for buffer in pickler.buffers]
+            while self._stored_bytes > limit:
+                _, (_, size) = self._stored.popitem(last=False)
+                self._stored_bytes -= size
+        return stream.getvalue(), pickler.others, *refs
+
+    def _store(self, buffer: Any) -> mobula.ObjectRef[Any]:
+        content = pickle.PickleBuffer(buffer).raw()
+        key = type(buffer), content.readonly, hashlib.sha256(content).digest()
+        if key not in self._stored:
+            self._stored[key] = mobula.put(buffer), content.nbytes
+            self._stored_bytes += content.nbytes
+        self._stored.move_to_end(key)
+        return self._stored[key][0]
+
+
+class _Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+    """Moves some parts into two lists. The pickle names the list and the position."""
+
+    def __init__(self, stream: io.BytesIO) -> None:
+        super().__init__(stream, protocol=5)
+        self.buffers: list[Any] = []
+        self.others: list[Any] = []
+        self._places: dict[int, tuple[bool, int]] = {}
+
+    def persistent_id(self, part: Any) -> tuple[bool, int] | None:
+        is_buffer = type(part) in _BUFFERS and memoryview(part).nbytes >= _MIN_SHARED_BYTES
+        if not is_buffer and type(part) not in _LEFT_TO_MOBULA:
+            return None
+        if id(part) not in self._places:
+            parts = self.buffers if is_buffer else self.others
+            self._places[id(part)] = is_buffer, len(parts)
+            parts.append(part)
+        return self._places[id(part)]
+
+
+class _Unpickler(pickle.Unpickler):
+    buffers: tuple[Any, ...]
+    others: list[Any]
+
+    def persistent_load(self, place: tuple[bool, int]) -> Any:
+        is_buffer, position = place
+        return (self.buffers if is_buffer else self.others)[position]
+
+
+def run_batch(pickled: bytes, others: list[Any], *buffers: Any) -> Any:
+    unpickler = _Unpickler(io.BytesIO(pickled))
+    unpickler.buffers, unpickler.others = buffers, others
+    return unpickler.load()()
