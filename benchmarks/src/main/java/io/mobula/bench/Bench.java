@@ -138,6 +138,8 @@ public final class Bench {
             return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
         if (section.kind() == Section.Kind.PYTHON)
             return new PythonRuns(options, folders, guard).install(section.peers());
+        if (section.kind() == Section.Kind.REMOTE)
+            return new RemoteRuns(options, folders, guard).install(section.peers());
         if (section.kind() == Section.Kind.KEYS) return new KeyRuns(options, folders, guard).install(section.peers());
         var rates = new WarmRates(section.benchmarks(), options, folders, guard);
         List<Measurement> columns = new ArrayList<>(List.of(rates::measureMobula));

@@ -124,6 +124,7 @@ record Benchmark(String name, Unit unit, String description) {
                         WholeProgram.BENCHMARKS,
                         TableCase.BENCHMARKS,
                         PythonRuns.ALL,
+                        RemoteRuns.ALL,
                         KeyRuns.ALL,
                         ALL,
                         EmbeddingService.ALL,

@@ -14,6 +14,7 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
         DURABLE("<!-- figures of mobula bench, durable steps -->"),
         TABLES("<!-- figures of mobula bench, tables -->"),
         PYTHON("<!-- figures of mobula bench, python -->"),
+        REMOTE("<!-- figures of mobula bench, remote functions -->"),
         KEYS("<!-- figures of mobula bench, keys -->");
 
         private final String marker;
@@ -73,6 +74,11 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
             offered.add(new Section(
                     Kind.PYTHON,
                     PythonRuns.ALL,
+                    peers.stream().filter(Peer.RAY::equals).toList()));
+        if (selection.names(RemoteRuns.PREFIX))
+            offered.add(new Section(
+                    Kind.REMOTE,
+                    RemoteRuns.ALL,
                     peers.stream().filter(Peer.RAY::equals).toList()));
         if (selection.names(KeyRuns.PREFIX) || peers.contains(Peer.PEKKO))
             offered.add(new Section(

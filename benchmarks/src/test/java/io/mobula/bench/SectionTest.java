@@ -29,6 +29,13 @@ class SectionTest {
     }
 
     @Test
+    void remoteFunctionsHaveATableOfTheirOwn() {
+        assertEquals(
+                List.of(new Section(Kind.REMOTE, RemoteRuns.ALL, List.of(Peer.RAY))),
+                sections("--only", "remote", "--peer", "ray"));
+    }
+
+    @Test
     void besideOtherPeersOfTablesRayRunsOnlyTables() {
         assertEquals(
                 List.of(new Section(Kind.TABLES, TableCase.BENCHMARKS, List.of(Peer.DAFT, Peer.RAY, Peer.DUCKDB))),

@@ -36,6 +36,7 @@ final class Benchmarks {
                                    Python, which checks their results. --only python runs Python code on Python workers, in the
                                    environment of Ray. --only fastapi runs a FastAPI application as a replica, in that
                                    environment too. --only keys runs actors by key and saved maps, and writes some gigabytes.
+                                   --only remote runs a Python program with remote functions, in the environment of Ray.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.
@@ -45,6 +46,7 @@ final class Benchmarks {
                                      <!-- figures of mobula bench, durable steps -->   with peers that have durable steps
                                      <!-- figures of mobula bench, tables -->
                                      <!-- figures of mobula bench, python -->
+                                     <!-- figures of mobula bench, remote functions -->
                                      <!-- figures of mobula bench, keys -->
                                      <!-- figures of mobula bench -->                  all others
                   --nodes N,...    Instead, start a cluster of each size and run 100,000 tasks on it. Prints the times, the memory and
