@@ -7,16 +7,21 @@ from manual.sources import GeneratedPage
 
 def page() -> GeneratedPage:
     """Names each export, because `automodule` would miss those that the package imports at their first use."""
-    names = sorted(mobula.__all__, key=lambda name: (_kind(name) != "function", _kind(name), name))
+    names = sorted(exports(), key=lambda name: (_kind(name) != "function", _kind(name), name))
     text = (
         "# Python API\n\n"
-        "These are the names that the package `mobula` exports. [Mobula from Python](python-client.md) explains them."
+        "These are the names that the package `mobula` exports. [Mobula from Python](python-client.md) and"
+        " [Tasks and actors in Python](python-tasks.md) explain them."
     )
     directives = [".. currentmodule:: mobula\n"]
     for name in names:
         members = "" if _kind(name) == "function" else "   :members:\n   :undoc-members:\n"
         directives.append(f".. auto{_kind(name)}:: {name}\n{members}")
     return GeneratedPage("Python API", "python-api.md", f"{text}\n\n" + fenced("{eval-rst}", "\n".join(directives)))
+
+
+def exports() -> list[str]:
+    return [name for name in dir(mobula) if not name.startswith("_") and callable(getattr(mobula, name))]
 
 
 def _kind(name: str) -> str:

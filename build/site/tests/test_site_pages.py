@@ -113,7 +113,8 @@ def test_the_http_reference_follows_references_between_the_parts() -> None:
 
 def test_the_python_reference_has_every_export_also_those_that_are_imported_late() -> None:
     text = python_api.page().text
-    assert text.count(".. auto") == len(mobula.__all__)
+    assert text.count(".. auto") == len(python_api.exports())
+    assert {"remote", *mobula.__all__} <= set(python_api.exports())
     assert all(line in text for line in ("autoclass:: Client", "autofunction:: connect", "autoexception:: RunFailed"))
 
 

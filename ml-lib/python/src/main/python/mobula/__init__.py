@@ -7,18 +7,30 @@ from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deplo
 from mobula.training import Worker, current_worker
 
 if TYPE_CHECKING:
-    from mobula import actor, exceptions, util
+    from mobula import actor as actor
+    from mobula import exceptions as exceptions
+    from mobula import util as util
     from mobula._client.client import Client, Deployment, connect
     from mobula._client.run import LogEntry, Run
     from mobula._flow.steps import Steps
     from mobula._flow.workflow import Workflow, workflow
-    from mobula._remote.actors import get_actor, kill, method
-    from mobula._remote.context import cluster_resources, get_gpu_ids, get_runtime_context, nodes
-    from mobula._remote.functions import remote
-    from mobula._remote.generators import ObjectRefGenerator
-    from mobula._remote.program import init, is_initialized, shutdown
-    from mobula._remote.refs import ObjectRef, get, put
-    from mobula._remote.waiting import cancel, wait
+    from mobula._remote.actors import get_actor as get_actor
+    from mobula._remote.actors import kill as kill
+    from mobula._remote.actors import method as method
+    from mobula._remote.context import cluster_resources as cluster_resources
+    from mobula._remote.context import get_gpu_ids as get_gpu_ids
+    from mobula._remote.context import get_runtime_context as get_runtime_context
+    from mobula._remote.context import nodes as nodes
+    from mobula._remote.functions import remote as remote
+    from mobula._remote.generators import ObjectRefGenerator as ObjectRefGenerator
+    from mobula._remote.program import init as init
+    from mobula._remote.program import is_initialized as is_initialized
+    from mobula._remote.program import shutdown as shutdown
+    from mobula._remote.refs import ObjectRef as ObjectRef
+    from mobula._remote.refs import get as get
+    from mobula._remote.refs import put as put
+    from mobula._remote.waiting import cancel as cancel
+    from mobula._remote.waiting import wait as wait
     from mobula.tuning import Trial, TrialStopped
 else:
     # Each worker imports this package, so the larger parts are imported at their first use.
@@ -37,6 +49,9 @@ else:
         "tuning": ("Trial", "TrialStopped"),
     }
 
+    def __dir__():
+        return sorted({*globals(), *(name for names in _MODULES.values() for name in names)})
+
     def __getattr__(name):
         for module, names in _MODULES.items():
             if name in names:
@@ -47,6 +62,7 @@ else:
         raise AttributeError(f"module 'mobula' has no attribute {name!r}")
 
 
+# Without the names for remote functions: with `import *`, `get` or `wait` would hide those of released programs.
 __all__ = [
     "BadInput",
     "Client",
@@ -57,8 +73,6 @@ __all__ = [
     "Media",
     "Mistake",
     "MobulaError",
-    "ObjectRef",
-    "ObjectRefGenerator",
     "Run",
     "RunFailed",
     "StepFailed",
@@ -69,26 +83,8 @@ __all__ = [
     "WebResponse",
     "Worker",
     "Workflow",
-    "actor",
-    "cancel",
-    "cluster_resources",
     "connect",
     "current_worker",
     "deployment_file",
-    "exceptions",
-    "get",
-    "get_actor",
-    "get_gpu_ids",
-    "get_runtime_context",
-    "init",
-    "is_initialized",
-    "kill",
-    "method",
-    "nodes",
-    "put",
-    "remote",
-    "shutdown",
-    "util",
-    "wait",
     "workflow",
 ]
