@@ -71,7 +71,7 @@
             </goals>
             <configuration>
               <executable>${python.environment}/bin/coverage</executable>
-              <commandlineArgs>run -m pytest --quiet</commandlineArgs>
+              <commandlineArgs>run -m pytest --quiet --ignore-glob=*/test_remote_*</commandlineArgs>
             </configuration>
           </execution>
           <execution>

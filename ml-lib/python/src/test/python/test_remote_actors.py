@@ -67,6 +67,18 @@ def test_large_arguments_and_results():
     assert np.array_equal(get(Keeper.remote(array).add.remote(array)), [array, array])
 
 
+def test_a_constructor_can_await():
+    @remote
+    class Loaded:
+        async def __init__(self, refs):
+            self.value = await refs[0]
+
+        def read(self):
+            return self.value
+
+    assert get(Loaded.remote([echo.remote(7)]).read.remote()) == 7
+
+
 def test_a_failed_constructor_is_the_cause():
     @remote
     class Broken:

@@ -114,6 +114,12 @@ def test_a_class_that_comes_back_still_reads_the_programs_variables():
     assert Scaled().read() == get(call.remote(Scaled().read)) == 2
 
 
+def test_the_programs_of_the_manual_run(pytestconfig, capsys):
+    page = (pytestconfig.rootpath / "docs/python-tasks.md").read_text()
+    exec("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)), {"__name__": "__main__"})
+    assert f"$ python squares.py\n{capsys.readouterr().out.splitlines()[-1]}\n" in page
+
+
 def odd_errors():
     class Keywords(Exception):
         def __init__(self, *, code):

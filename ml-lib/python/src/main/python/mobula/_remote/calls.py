@@ -56,8 +56,9 @@ def is_generator(function: Any) -> bool:
     return inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
 
 
-def is_async(kind: type) -> bool:
-    return any(inspect.iscoroutinefunction(one) or inspect.isasyncgenfunction(one) for one in methods(kind).values())
+def is_async(kind: Any) -> bool:
+    functions = (kind.__init__, *methods(kind).values())
+    return any(inspect.iscoroutinefunction(one) or inspect.isasyncgenfunction(one) for one in functions)
 
 
 def methods(kind: type) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from mobula._launcher import launcher
 from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
 from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._worker import folders
 
 _OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory")
 _STORE_SHARE = 0.3
@@ -122,6 +123,8 @@ def init(
     given = options.checked(given, ("namespace", "runtime_env", *_OF_EMBEDDED), "init()", ("env_vars", "working_dir"))
     with _lock:
         if connection.active is None:
+            if folders.current is not None:
+                raise RuntimeError("A step, a trial or a replica cannot use remote functions. Call a plain function")
             refuse_misspelt(os.environ)
             opened = _ProgramConnection(given.get("namespace"), log_to_driver)
             try:

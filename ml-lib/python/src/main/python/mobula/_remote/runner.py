@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import inspect
 import os
 import sys
 import threading
@@ -93,14 +94,18 @@ class Runner:
         call.task = None
         self._end(call, end)
 
-    def _construct(self, kind: type, arguments: calls.Arguments) -> None:
+    def _construct(self, kind: Any, arguments: calls.Arguments) -> None:
         concurrency, actors.own_description = arguments.setting
         make = functools.partial(kind, *arguments.positional, **arguments.named)
         if calls.is_async(kind):
             import asyncio
 
             async def make_in_loop() -> Any:
-                return make()
+                if not inspect.iscoroutinefunction(kind.__init__):
+                    return make()
+                instance = kind.__new__(kind)
+                await instance.__init__(*arguments.positional, **arguments.named)
+                return instance
 
             self._loop, self._slots = asyncio.new_event_loop(), asyncio.Semaphore(concurrency)
             self._instance = self._loop.run_until_complete(make_in_loop())

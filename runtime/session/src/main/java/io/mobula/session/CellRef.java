@@ -332,7 +332,7 @@ public final class CellRef<T extends @Nullable Object>
 
     @Override
     public int hashCode() {
-        return Long.hashCode(cell.number);
+        return cell.key().hashCode();
     }
 
     @Override
