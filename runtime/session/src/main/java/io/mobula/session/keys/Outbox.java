@@ -149,7 +149,7 @@ final class Outbox {
         NavigableSet<Long> numbers = left.get(group);
         if (numbers == null) return;
         synchronized (numbers) {
-            for (Long number : numbers) {
+            for (Long number : List.copyOf(numbers)) {
                 numbers.remove(number);
                 try {
                     each.accept(number, OutboxCall.parse(commits.store().get(KeyEntries.openCall(number))));
