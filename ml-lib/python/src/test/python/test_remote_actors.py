@@ -256,6 +256,15 @@ def test_a_group_holds_its_cpus_until_it_is_removed():
     until(lambda: has_ended(pid))
 
 
+def test_children_can_inherit_a_group_that_has_all_cpus():
+    group = placement_group([{"CPU": node["Resources"]["CPU"]} for node in mobula.nodes()], "STRICT_SPREAD")
+    inside = PlacementGroupSchedulingStrategy(group, placement_group_capture_child_tasks=True)
+    parent = Keeper.options(scheduling_strategy=inside).remote()
+    assert get(parent.call.remote(lambda: get(call.remote(lambda: get(echo.remote(1)))))) == 1
+    remove_placement_group(group)
+    assert get(call.remote(lambda: get(echo.remote(2)))) == 2
+
+
 def test_work_runs_on_the_chosen_nodes():
     def where():
         return mobula.get_runtime_context().get_node_id()

@@ -70,9 +70,8 @@ class ActorClass(Constant):
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
         question = connection.name(Outgoing(Kind.START), sent, self._code.held(connection))
-        calls.Arguments(list(args), kwargs, (concurrency, tuple(description))).write(
-            connection, question, self.__name__
-        )
+        arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), options.of_children(given))
+        arguments.write(connection, question, self.__name__)
         handle = ask_for_handle(question)
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description

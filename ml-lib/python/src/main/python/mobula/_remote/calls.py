@@ -16,6 +16,7 @@ class Arguments(NamedTuple):
     named: dict[str, Any]
     setting: Any
     """The option `retry_exceptions`; for a constructor, the actor's `max_concurrency` and description."""
+    inherited: options.Strategy | None = None
 
     def write(self, connection: Connection, message: Outgoing, callee: str) -> Outgoing:
         """Takes the refs out. The JVM waits for their values."""

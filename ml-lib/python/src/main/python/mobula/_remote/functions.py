@@ -55,11 +55,13 @@ class RemoteFunction(Constant):
             self._checked = shape
         connection = current()
         order = connection.name(Outgoing(Kind.SUBMIT), self._sent_options(connection), self._code.held(connection))
-        calls.Arguments(list(args), kwargs, self._given.get("retry_exceptions")).write(connection, order, self.__name__)
+        retried, inherited = self._given.get("retry_exceptions"), options.of_children(self._given)
+        calls.Arguments(list(args), kwargs, retried, inherited).write(connection, order, self.__name__)
         return calls.submit(connection, order, self._results)
 
     def _sent_options(self, connection: Connection) -> Held:
-        if self._options is not None and self._options.connection is connection:
+        can_reuse = options.strategy_of(self._given) is None  # a strategy places each task anew
+        if can_reuse and self._options is not None and self._options.connection is connection:
             return self._options
         given = self._given
         own = {
@@ -70,7 +72,7 @@ class RemoteFunction(Constant):
             "maxCalls": given.get("max_calls", 0),
         }
         sent = options.send_placed(connection, given, own, is_actor=False)
-        if not isinstance(given.get("scheduling_strategy"), options.Strategy):  # which places each task anew
+        if can_reuse:
             self._options = sent
         return sent
 

@@ -96,9 +96,9 @@ class PlacementGroupSchedulingStrategy(options.Strategy):
     placement_group_bundle_index: int = -1
     placement_group_capture_child_tasks: bool | None = None
 
-    def __post_init__(self) -> None:
-        if self.placement_group_capture_child_tasks:
-            raise ValueError("Mobula does not have placement_group_capture_child_tasks. Pass the group to the task")
+    def of_children(self) -> options.Strategy | None:
+        captures = self.placement_group_capture_child_tasks
+        return dataclasses.replace(self, placement_group_bundle_index=-1) if captures else None
 
     def place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
         if (group := self.placement_group) is None:

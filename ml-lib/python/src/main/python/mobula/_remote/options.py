@@ -25,6 +25,24 @@ class Strategy:
         """The options for one task or actor, and the objects that these name."""
         raise NotImplementedError
 
+    def of_children(self) -> "Strategy | None":
+        """The default for the work that a task or an actor with this strategy starts."""
+        return None
+
+
+inherited: Strategy | None = None
+"""The default that the task or actor of this worker gives to its work."""
+
+
+def strategy_of(given: Given) -> Strategy | None:
+    chosen = given.get("scheduling_strategy", inherited)
+    return chosen if isinstance(chosen, Strategy) else None
+
+
+def of_children(given: Given) -> Strategy | None:
+    strategy = strategy_of(given)
+    return strategy.of_children() if strategy else None
+
 
 def _is_amount(value: Any) -> bool:
     return isinstance(value, numbers.Real) and 0 <= float(value) < math.inf
@@ -129,7 +147,8 @@ def send(connection: Connection, own: Given, *named: Held) -> Held:
 
 def send_placed(connection: Connection, given: Given, own: Given, *, is_actor: bool) -> Held:
     needed = ({} if is_actor else {"cpu": 1.0}) | resources(given)
-    strategy = given.get("scheduling_strategy")
-    place, named = strategy.place(needed, is_actor) if isinstance(strategy, Strategy) else ({}, [])
-    common = {"resources": needed, "variables": variables(given), "spreads": strategy == "SPREAD"}
+    strategy = strategy_of(given)
+    place, named = strategy.place(needed, is_actor) if strategy else ({}, [])
+    spreads = given.get("scheduling_strategy") == "SPREAD"
+    common = {"resources": needed, "variables": variables(given), "spreads": spreads}
     return send(connection, {**own, **common, **place, **({"name": given["name"]} if "name" in given else {})}, *named)

@@ -3,6 +3,7 @@
 import atexit
 import codecs
 import contextlib
+import dataclasses
 import json
 import os
 import socket
@@ -136,9 +137,18 @@ def init(
             connection.active = opened
         elif not ignore_reinit_error:
             raise RuntimeError("Mobula is running already. Call shutdown() first, or pass ignore_reinit_error=True")
-    session = contextlib.ExitStack()
-    session.callback(shutdown)
-    return session
+    return _Session(connection.current().namespace)
+
+
+@dataclasses.dataclass(frozen=True)
+class _Session(contextlib.AbstractContextManager[Any]):
+    namespace: str
+
+    def __exit__(self, *_: object) -> None:
+        shutdown()
+
+    def __repr__(self) -> str:
+        return f"Mobula(namespace={self.namespace!r})"
 
 
 def start_once() -> Connection:

@@ -96,6 +96,7 @@ class Runner:
 
     def _construct(self, kind: Any, arguments: calls.Arguments) -> None:
         concurrency, actors.own_description = arguments.setting
+        options.inherited = arguments.inherited
         make = functools.partial(kind, *arguments.positional, **arguments.named)
         if calls.is_async(kind):
             import asyncio
@@ -125,7 +126,9 @@ class Runner:
         if call.method is None:
             targets.restore_folder()
         function = call.code() if call.method is None else getattr(self._instance, call.method)
-        positional, named, call.retried = calls.Arguments.load(call.values)
+        positional, named, call.retried, inherited = calls.Arguments.load(call.values)
+        if call.method is None:
+            options.inherited = inherited
         call.values = []
         return function(*positional, **named)
 
