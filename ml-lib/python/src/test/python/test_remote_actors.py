@@ -177,6 +177,7 @@ def test_names():
     with pytest.raises(ValueError, match="no actor"):
         mobula.get_actor(name, "other")
     mobula.kill(first)
+    until(lambda: isinstance(first.add.remote().future().exception(), exceptions.ActorDiedError))
     assert get(named.remote(3).add.remote()) == [3]
 
 

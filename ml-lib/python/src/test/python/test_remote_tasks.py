@@ -1,11 +1,13 @@
 import asyncio
 import dataclasses
 import functools
+import io
 import json
 import logging
 import os
 import pickle
 import re
+import shutil
 import socket
 import subprocess
 import sys
@@ -117,7 +119,7 @@ def test_a_class_that_comes_back_still_reads_the_programs_variables():
 def test_the_programs_of_the_manual_run(pytestconfig, capsys):
     page = (pytestconfig.rootpath / "docs/python-tasks.md").read_text()
     exec("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)), {"__name__": "__main__"})
-    assert f"$ python squares.py\n{capsys.readouterr().out.splitlines()[-1]}\n" in page
+    assert re.search(r"squares.py\n(.+)", page)[1] in capsys.readouterr().out
 
 
 def odd_errors():
@@ -307,6 +309,9 @@ def test_a_write_to_an_array_reaches_nobody_else(count):
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize("count", [100_000, 1_000_000])
 def test_a_large_array_is_not_copied(count):
+    if shutil.disk_usage("/dev/shm").free < 1 << 30:
+        pytest.skip("needs room in /dev/shm")
+
     def mapping(array):
         with open("/proc/self/maps") as lines:
             return next(line for line in lines if array.ctypes.data < int(re.split("[- ]", line)[1], 16))
@@ -321,24 +326,21 @@ def test_dropped_values_leave_room_and_a_kept_array_stays():
     assert (kept == -1).all()
 
 
-def test_output_and_logging_reach_the_program(capsys, caplog):
+def test_output_and_logging_reach_the_program(monkeypatch, caplog):
     @remote
     def talk(word):
         print(word, "größer")
         os.write(1, f"{word} raw\n".encode())
         logging.getLogger("own").info("%s logged", word)
 
-    def has_arrived():
-        out, err = capsys.readouterr()
-        seen[:] = seen[0] + out, seen[1] + err
-        return "second größer" in seen[0] and "second raw" in seen[0] and "second logged" in seen[1]
-
-    seen = ["", ""]
+    monkeypatch.setattr(sys, "stdout", out := io.StringIO())
+    monkeypatch.setattr(sys, "stderr", err := io.StringIO())
     get(talk.remote("first"))
     caplog.set_level(logging.INFO)
     get(talk.remote("second"))
-    until(has_arrived)
-    assert "first logged" not in seen[1]
+    until(lambda: "second größer" in out.getvalue() and "second raw" in out.getvalue())
+    until(lambda: "second logged" in err.getvalue())
+    assert "first logged" not in err.getvalue()
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,8 @@ from mobula.util.queue import Empty, Full, Queue
 
 LARGE = 200_000
 
+pytestmark = pytest.mark.usefixtures("time_limit")
+
 
 @pytest.fixture(scope="module", autouse=True)
 def node(tmp_path_factory):

@@ -131,13 +131,15 @@ class Connection:
         with contextlib.suppress(OSError):  # the reader reports the end
             self._socket.sendall(b"".join(messages))
 
-    def _start_reader(self) -> None:
+    def _start_reader(self) -> threading.Thread:
         def read_all() -> None:
             self._reading.acquire()
             while self._read():
                 pass
 
-        threading.Thread(target=read_all, name="mobula-reader", daemon=True).start()
+        reader = threading.Thread(target=read_all, name="mobula-reader", daemon=True)
+        reader.start()
+        return reader
 
     def _read(self) -> bool:
         """Handles one message. Returns False at the end of the connection."""

@@ -42,7 +42,7 @@ class _ProgramConnection(Connection):
         self._shows_output = shows_output
         self._decoders = [codecs.getincrementaldecoder("utf-8")("replace") for _ in range(2)]
         self._unsent_bytes = 0
-        self._start_reader()
+        self._reader = self._start_reader()
         self._writer = threading.Thread(target=self._write_all, name="mobula-writer", daemon=True)
         self._writer.start()
 
@@ -77,6 +77,7 @@ class _ProgramConnection(Connection):
         except subprocess.TimeoutExpired:
             self._jvm.kill()
             self._jvm.wait()
+        self._reader.join(_MAX_EXIT_SECONDS)  # it prints the last lines
         self._socket.close()
         values.unmap_stores()
 

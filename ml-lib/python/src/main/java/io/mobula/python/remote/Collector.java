@@ -3,6 +3,7 @@ package io.mobula.python.remote;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs the garbage collector after Python has dropped something. Objects and actors end when their refs and handles are
@@ -14,20 +15,46 @@ final class Collector {
     /** Bounds the share of the time that these collections take. */
     private static final int PAUSE_PER_DURATION = 30;
 
+    /** A collection pays for this many reserved bytes in each nanosecond that it takes. */
+    private static final int BYTES_PER_NANO = 16;
+
+    private static final AtomicLong RESERVED_BYTES = new AtomicLong();
+    private static final long MAX_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final AtomicBoolean IS_DUE = new AtomicBoolean();
     private static volatile long pauseNanos = MIN_PAUSE_NANOS;
+    private static volatile long lastDropNanos;
 
     private Collector() {}
 
     static void soon() {
+        lastDropNanos = System.nanoTime();
         if (!IS_DUE.get() && IS_DUE.compareAndSet(false, true))
-            CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS).execute(Collector::collect);
+            after(pauseNanos, () -> {
+                IS_DUE.set(false);
+                collect();
+            });
     }
 
+    /** A loop of large values should reuse the places that it has dropped, because new pages are much slower. */
+    static void beforeReserving(long sizeBytes) {
+        long durationNanos = pauseNanos / PAUSE_PER_DURATION;
+        if (RESERVED_BYTES.addAndGet(sizeBytes) > durationNanos * BYTES_PER_NANO && IS_DUE.get()) collect();
+    }
+
+    /** Collects again after growing pauses, because a result that is on its way holds its refs a little longer. */
     private static void collect() {
-        IS_DUE.set(false);
+        long dropNanos = lastDropNanos;
         long beginNanos = System.nanoTime();
+        RESERVED_BYTES.set(0);
         System.gc();
         pauseNanos = Math.max(MIN_PAUSE_NANOS, PAUSE_PER_DURATION * (System.nanoTime() - beginNanos));
+        if (beginNanos - dropNanos < MAX_REPEAT_NANOS)
+            after(pauseNanos + 2 * (beginNanos - dropNanos), () -> {
+                if (lastDropNanos == dropNanos) collect();
+            });
+    }
+
+    private static void after(long nanos, Runnable work) {
+        CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(work);
     }
 }

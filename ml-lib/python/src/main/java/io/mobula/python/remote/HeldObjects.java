@@ -84,6 +84,7 @@ final class HeldObjects {
 
     /** Writes a place that Python can fill, if the store has one. */
     void writeRoom(long sizeBytes, Message message) {
+        Collector.beforeReserving(sizeBytes);
         var _ = lend(store.reserve(sizeBytes), message);
     }
 
