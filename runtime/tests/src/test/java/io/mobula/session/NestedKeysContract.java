@@ -130,6 +130,23 @@ interface NestedKeysContract extends ContractBase {
     }
 
     @Test
+    default void aFurtherCallOfARepeatDoesNotTakeTheReceiptOfAnotherLambda() {
+        KeyHandle<Numbers> other = numbers().of("called once more");
+        Gate gate = gate();
+
+        ObjectRef<Void> call = numbers().of("filling a cache").run(own -> {
+            if (gate.isMarked("crash"))
+                own.add(other.call(n -> n.snapshot().getFirst()).get());
+            own.add(other.call(n -> n.add(7)).get());
+            Crash.once(gate, "crash");
+        });
+
+        call.get();
+        assertEquals(List.of(7), read(other));
+        assertEquals(List.of(7, 1), read(numbers().of("filling a cache")));
+    }
+
+    @Test
     default void aCallThatIsUndoneSendsNothing() throws InterruptedException {
         KeyHandle<Numbers> other = numbers().of("not called");
         KeyHandle<Numbers> key = numbers().of("cancelled");

@@ -10,7 +10,6 @@ import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMaps;
-import io.mobula.session.state.StateStorage;
 import io.mobula.system.LazyLogger;
 import io.mobula.wire.value.ItemTypes;
 import java.util.ArrayList;
@@ -73,21 +72,21 @@ final class AwakeKey {
 
     private byte[] encode(Object snapshot) {
         return maps == null
-                ? storage().encodeState(snapshot)
-                : SavedMaps.encodeSnapshot(() -> storage().encodeState(snapshot, maps().usedValues()));
+                ? shard.storage().encodeState(snapshot)
+                : SavedMaps.encodeSnapshot(() -> shard.storage().encodeState(snapshot, maps().usedValues()));
     }
 
     private String digest(Object state) {
         ClassLoader classes = object().getClass().getClassLoader();
-        return storage()
+        return shard.storage()
                 .digest(state, classes, part -> part instanceof ActorHandle<?> actor ? actor.id() : part)
                 .sha256();
     }
 
     private Object load(byte[] state) {
         try {
-            Object loaded =
-                    Objects.requireNonNull(storage().loadState(new SavedValue(state, List.of()), shard.session()));
+            Object loaded = Objects.requireNonNull(
+                    shard.storage().loadState(new SavedValue(state, List.of()), shard.session()));
             ItemTypes.checkSnapshot(object(), loaded);
             return loaded;
         } catch (CodeException changed) {
@@ -148,10 +147,6 @@ final class AwakeKey {
         changes.put(KeyEntries.timer(key, name), EntryNames.bytes(timer.dueMillis()));
         changes.put(KeyEntries.due(timer), new byte[0]);
         return Optional.of(timer);
-    }
-
-    private StateStorage storage() {
-        return StateStorage.of(shard.session().runtime());
     }
 
     /** Whether {@link #close} runs code of the user. */

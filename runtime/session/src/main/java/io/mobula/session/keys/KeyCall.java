@@ -15,20 +15,22 @@ import org.jspecify.annotations.Nullable;
  */
 record KeyCall<R extends @Nullable Object>(
         MobulaSession from,
-        GroupName group,
+        KeyClient client,
         ShardRequest.InTurn request,
         Body named,
         long timeoutNanos,
         ActorRoute.Submit<R> how) {
+    GroupName group() {
+        return client.group();
+    }
+
     KeyCall<R> with(ShardRequest.InTurn other) {
-        return new KeyCall<>(from, group, other, named, timeoutNanos, how);
+        return new KeyCall<>(from, client, other, named, timeoutNanos, how);
     }
 
     /** Failure: {@code KEYS_NOT_DEFINED}. */
     CellRef<R> submit(int level) {
         Body body = Body.of(new ShardRequest.Envelope(request));
-        return how.submit(
-                KeyClient.of(from, group).route(request.key()),
-                new ActorRoute.Call(from, level, body, named, timeoutNanos));
+        return how.submit(client.route(request.key()), new ActorRoute.Call(from, level, body, named, timeoutNanos));
     }
 }

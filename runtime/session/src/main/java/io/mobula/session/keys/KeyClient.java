@@ -65,6 +65,10 @@ final class KeyClient {
         checkedType = type;
     }
 
+    GroupName group() {
+        return group;
+    }
+
     int shards() {
         return routes().byShard.length();
     }

@@ -1,7 +1,5 @@
 package io.mobula.session.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorContext;
@@ -26,7 +24,6 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -88,13 +85,10 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
             case ShardRequest.Once once -> once.id();
             case ShardRequest.Fire timer
             when !open.timers().hasFailed(timer) ->
-                idOf(shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
-            default -> idOf(shard.callers() + " " + call.owner + " " + call.push.task() + " " + call.push.id());
+                CallIds.of(
+                        shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
+            default -> CallIds.of(shard.callers() + " " + call.owner + " " + call.push.task() + " " + call.push.id());
         };
-    }
-
-    static String idOf(String text) {
-        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     }
 
     static boolean isStream(ShardRequest request) {
@@ -161,8 +155,8 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     private Runnable runOnce(RunningTask task, ShardRequest.Once once, Changes changes) throws Throwable {
         // Earlier calls of its caller may have been withdrawn, and will be sent again.
         if (Objects.requireNonNull(body).isInterrupted()) throw new InterruptedException();
-        String values = open.receipts().hashOfValues(once.request(), session());
-        Optional<Receipts.Result> earlier = open.receipts().find(once, values, session());
+        String hash = open.receipts().hash(once.request(), session());
+        Optional<Receipts.Result> earlier = open.receipts().find(once, hash, session());
         if (earlier.isPresent()) {
             var _ = task.in(() -> setResult(earlier.get()));
             isInReceipt = true;
@@ -172,7 +166,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         boolean hasEffects = !changes.isEmpty() || calls != null;
         // A large value is cheaper to read again than to save.
         boolean isKept = !isStream(once) && (hasEffects || !(result instanceof Outcome.Stored));
-        isInReceipt = open.receipts().add(once, values, Optional.of(ran.end).filter(_ -> isKept), hasEffects, changes);
+        isInReceipt = open.receipts().add(once, hash, Optional.of(ran.end).filter(_ -> isKept), hasEffects, changes);
         return ran.applied;
     }
 

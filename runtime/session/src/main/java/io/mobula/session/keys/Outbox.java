@@ -5,25 +5,18 @@ import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
-import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.value.StrictPayloads;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 
 /**
@@ -40,10 +33,7 @@ final class Outbox {
     private final KeyShard shard;
     private final ShardCommits commits;
     private final ReceiptReleases releases;
-    private final AtomicLong lastNumber = new AtomicLong();
-
-    /** The numbers of the saved calls that could not be sent yet, or that an earlier life has left, for each called name. */
-    private final Map<GroupName, NavigableSet<Long>> left = new ConcurrentHashMap<>();
+    private final OutboxEntries entries;
 
     /** For each key whose calls wait for a commit: completes when they are sent. */
     private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
@@ -53,34 +43,13 @@ final class Outbox {
     Outbox(KeyShard shard, ShardCommits commits) {
         this.shard = shard;
         this.commits = commits;
-        this.releases = new ReceiptReleases(shard, commits);
-        commits.store().withPrefix(KeyEntries.OPEN_CALLS).forEach(entry -> {
-            lastNumber.set(KeyEntries.numberIn(entry.name()));
-            leave(lastNumber.get(), OutboxCall.parse(entry.value()));
-        });
-    }
-
-    ReceiptReleases releases() {
-        return releases;
-    }
-
-    private void leave(long number, OutboxCall call) {
-        left.computeIfAbsent(call.group(), _ -> new ConcurrentSkipListSet<>()).add(number);
+        this.entries = new OutboxEntries(commits.store());
+        this.releases = new ReceiptReleases(shard, commits, entries);
     }
 
     /** The caller must apply the changes to the store, and then run the result. */
     Runnable addChanges(List<OutboxCall> calls, Changes changes) {
-        var open = new HashMap<Long, OutboxCall>();
-        for (OutboxCall call : calls) {
-            OutboxCallProto fields = call.fields(); // first, because an answer drops the request
-            if (call.answered.getNow(false)) {
-                releases.add(call, changes);
-            } else {
-                long number = lastNumber.incrementAndGet();
-                changes.put(KeyEntries.openCall(number), fields.toByteArray());
-                open.put(number, call);
-            }
-        }
+        Map<Long, OutboxCall> open = entries.add(calls, System.currentTimeMillis(), changes);
         return () -> open.forEach(this::removeAtEnd);
     }
 
@@ -90,7 +59,7 @@ final class Outbox {
         var _ = call.answered
                 .thenCompose(hasAnswer -> {
                     if (hasAnswer) return remove(number, call);
-                    leave(number, call);
+                    entries.leave(number, call);
                     return DONE;
                 })
                 .whenComplete((_, _) -> shard.queues().nestedCallEnded(ShardActors.MAX_LEVEL));
@@ -98,10 +67,7 @@ final class Outbox {
 
     private CompletableFuture<Void> remove(long number, OutboxCall call) {
         if (shard.isProcessClosing()) return DONE; // the answer may only tell of that end
-        var changes = new Changes();
-        changes.remove(KeyEntries.openCall(number));
-        releases.add(call, changes);
-        return commits.add(changes);
+        return commits.add(OutboxEntries.end(number, call, System.currentTimeMillis()));
     }
 
     /** Runs the sends of a turn when it is saved, after those of the key's earlier turns. */
@@ -142,23 +108,7 @@ final class Outbox {
      * <p>Failure: {@code KEYS_NOT_DEFINED}; the calls stay.
      */
     void sendLeftCalls(GroupName group) {
-        takeLeftCalls(group, this::sendAgain);
-    }
-
-    private void takeLeftCalls(GroupName group, BiConsumer<Long, OutboxCall> each) {
-        NavigableSet<Long> numbers = left.get(group);
-        if (numbers == null) return;
-        synchronized (numbers) {
-            for (Long number : List.copyOf(numbers)) {
-                numbers.remove(number);
-                try {
-                    each.accept(number, OutboxCall.parse(commits.store().get(KeyEntries.openCall(number))));
-                } catch (RuntimeException notSent) {
-                    numbers.add(number);
-                    throw notSent;
-                }
-            }
-        }
+        entries.takeLeft(group, this::sendAgain);
     }
 
     private void sendAgain(long number, OutboxCall entry) {
@@ -169,7 +119,7 @@ final class Outbox {
         read(entry).ifPresent(request -> {
             var call = new KeyCall<Object>(
                     shard.session(),
-                    entry.group(),
+                    KeyClient.of(shard.session(), entry.group()),
                     request,
                     Questions.nameOf(request),
                     entry.fields().getTimeoutNanos(),
@@ -207,11 +157,12 @@ final class Outbox {
 
     /** Sends the left calls and the releases that are due, on another thread. */
     void tend() {
-        if (shard.isLeaving() || (!releases.isDue() && left.values().stream().allMatch(Set::isEmpty))) return;
+        if (shard.isLeaving()
+                || (!releases.isDue() && entries.groupsWithLeftCalls().isEmpty())) return;
         if (!tending.compareAndSet(false, true)) return;
         THREADS.execute(() -> {
             try {
-                left.keySet().forEach(this::sendOrGiveUp);
+                entries.groupsWithLeftCalls().forEach(this::sendOrGiveUp);
                 releases.sendDue();
             } catch (RuntimeException failure) {
                 LOG.debug("Could not look after the calls of the {} to other keys", shard.group(), failure);
@@ -227,7 +178,7 @@ final class Outbox {
             sendLeftCalls(group);
         } catch (ActorDiedException undefined) {
             if (shard.isRemoved(group))
-                takeLeftCalls(group, (number, call) -> giveUp(number, call, "those keys were removed"));
+                entries.takeLeft(group, (number, call) -> giveUp(number, call, "those keys were removed"));
         }
     }
 }

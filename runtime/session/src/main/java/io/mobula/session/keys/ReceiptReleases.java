@@ -5,7 +5,6 @@ import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
 import io.mobula.session.ActorRoute;
-import io.mobula.session.state.EntryNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,31 +18,19 @@ import java.util.stream.Collectors;
  * <p>Thread safety: any thread, but one at a time may send.
  */
 final class ReceiptReleases {
-    /** A copy of a call from an earlier life may still be on its way. */
-    private static final long DELAY_MILLIS = 30_000;
-
-    private static final int MAX_CALLS_AT_ONCE = 1_024;
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private final KeyShard shard;
     private final ShardCommits commits;
-
-    /** All entries before this name were removed. */
-    private volatile byte[] from = KeyEntries.ENDED_CALLS;
+    private final OutboxEntries entries;
 
     /** No entry is due before this time. */
     private volatile long nextMillis;
 
-    ReceiptReleases(KeyShard shard, ShardCommits commits) {
+    ReceiptReleases(KeyShard shard, ShardCommits commits, OutboxEntries entries) {
         this.shard = shard;
         this.commits = commits;
-    }
-
-    /** Adds a call that cannot be repeated once these changes are saved. */
-    void add(OutboxCall call, Changes changes) {
-        byte[] name = KeyEntries.endedCall(
-                System.currentTimeMillis() + DELAY_MILLIS, call.fields().getId());
-        changes.put(name, call.fields().toBuilder().clearRequest().build().toByteArray());
+        this.entries = entries;
     }
 
     boolean isDue() {
@@ -54,21 +41,16 @@ final class ReceiptReleases {
     void sendDue() {
         long nowMillis = System.currentTimeMillis();
         while (true) {
-            List<Entry> due = commits.store()
-                    .withPrefix(KeyEntries.ENDED_CALLS, from)
-                    .takeWhile(entry -> KeyEntries.numberIn(entry.name()) <= nowMillis)
-                    .limit(MAX_CALLS_AT_ONCE)
-                    .toList();
+            List<Entry> due = entries.dueReleases(nowMillis);
             if (due.isEmpty()) break;
             // The store also shows changes that are not saved, and never will be if another life has taken over.
             commits.add(new Changes())
                     .orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)
                     .join();
             send(due);
-            due.forEach(entry -> commits.removeLater(entry.name()));
-            from = EntryNames.after(due.getLast().name());
+            entries.released(due, commits::removeLater);
         }
-        nextMillis = nowMillis + DELAY_MILLIS / 3;
+        nextMillis = nowMillis + OutboxEntries.RELEASE_DELAY_MILLIS / 3;
     }
 
     /** A release that fails is not repeated, so that keys without a node hold up no others. Their receipts expire. */
@@ -87,7 +69,8 @@ final class ReceiptReleases {
                                     .add(call.fields().getId());
                         }
                     } catch (ActorDiedException noCode) {
-                        if (!shard.isRemoved(group)) calls.forEach(call -> add(call, later));
+                        if (!shard.isRemoved(group))
+                            calls.forEach(call -> OutboxEntries.addEnded(call, System.currentTimeMillis(), later));
                     }
                 });
         if (!later.isEmpty()) {

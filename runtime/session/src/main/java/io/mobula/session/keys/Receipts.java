@@ -6,6 +6,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
+import io.mobula.entries.EntryStore;
 import io.mobula.entries.proto.ReceiptProto;
 import io.mobula.session.MobulaSession;
 import java.time.Duration;
@@ -41,35 +42,44 @@ final class Receipts {
         this.commits = commits;
     }
 
-    /** Call it before the body runs, which may change its values. */
-    String hashOfValues(ShardRequest.InTurn request, MobulaSession session) {
+    /** Hashes the captured values, and the code of a lambda. Call it before the body runs, which may change the values. */
+    String hash(ShardRequest.InTurn request, MobulaSession session) {
         Object values =
                 request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
         ClassLoader classes =
                 Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
-        return shard.storage().digest(values, classes, UnaryOperator.identity()).sha256();
+        @Nullable Object[] parts = {OutboxCall.lambdaHash(request), values};
+        return shard.storage().digest(parts, classes, UnaryOperator.identity()).sha256();
     }
 
     /** The result for a call that must not run, because it has run before. */
-    Optional<Result> find(ShardRequest.Once call, String hashOfValues, MobulaSession session) {
-        byte[] entry = commits.store().get(KeyEntries.receipt(call.id()));
-        if (entry == null) return Optional.empty();
-        ReceiptProto receipt = KeyEntries.parse(ReceiptProto.parser(), entry);
-        boolean isEqual = receipt.getValuesSha256().equals(hashOfValues);
+    Optional<Result> find(ShardRequest.Once call, String hash, MobulaSession session) {
+        return findBinding(commits.store(), call.id(), hash).map(receipt -> resultOf(receipt, call, hash, session));
+    }
+
+    /** The receipt that keeps a call from running. A call that has changed nothing runs again if its result is of no use. */
+    static Optional<ReceiptProto> findBinding(EntryStore store, String id, String hash) {
+        return Optional.ofNullable(store.get(KeyEntries.receipt(id)))
+                .map(entry -> KeyEntries.parse(ReceiptProto.parser(), entry))
+                .filter(receipt -> receipt.getHasEffects()
+                        || (receipt.hasResult() && receipt.getValuesSha256().equals(hash)));
+    }
+
+    private Result resultOf(ReceiptProto receipt, ShardRequest.Once call, String hash, MobulaSession session) {
+        boolean isEqual = receipt.getValuesSha256().equals(hash);
         if (isEqual && receipt.hasResult()) {
             var saved = (@Nullable Object[]) shard.decode(receipt.getResult(), session);
-            return Optional.of(new Result(saved[0], (Throwable) saved[1]));
+            return new Result(saved[0], (Throwable) saved[1]);
         }
-        if (!receipt.getHasEffects()) return Optional.empty();
         String message =
                 "This call of %s has run before the calling key lost its node, %s. Its changes are saved, and it was not run again. %s"
                         .formatted(
                                 shard.describe(call.key()),
-                                isEqual ? "and its result is lost" : "but with other values",
+                                isEqual ? "and its result is lost" : "but with other values or code",
                                 isEqual
                                         ? "Return plain values, not refs or streams"
                                         : "Pass the calling key such values as the time or a random id, so that a repeat has the same");
-        return Optional.of(new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, null)));
+        return new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, null));
     }
 
     /**
@@ -77,11 +87,10 @@ final class Receipts {
      *
      * @param result empty if it must not be kept
      */
-    boolean add(
-            ShardRequest.Once call, String hashOfValues, Optional<Result> result, boolean hasEffects, Changes changes) {
+    boolean add(ShardRequest.Once call, String hash, Optional<Result> result, boolean hasEffects, Changes changes) {
         ReceiptProto.Builder receipt = ReceiptProto.newBuilder()
                 .setWrittenMillis(System.currentTimeMillis())
-                .setValuesSha256(hashOfValues)
+                .setValuesSha256(hash)
                 .setHasEffects(hasEffects);
         result.flatMap(kept -> shard.tryToEncode(new @Nullable Object[] {kept.value, kept.thrown}))
                 .ifPresent(receipt::setResult);

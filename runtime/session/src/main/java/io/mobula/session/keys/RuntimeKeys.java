@@ -98,10 +98,11 @@ public final class RuntimeKeys implements KeyService {
             Target target, ShardRequest.InTurn request, Body named, ActorRoute.Submit<R> how) {
         MobulaSession session = session(target.group());
         var group = new GroupName(session.namespace(), target.group().name());
-        KeyClient.of(session, group).checkIsA(target.group().type());
+        KeyClient client = KeyClient.of(session, group);
+        client.checkIsA(target.group().type());
         // An interrupt may come after the turn's changes have entered a commit, and must not take its calls back then.
         MobulaSession from = runningTurn() == null ? session : session.outlivingItsBody();
-        return new KeyCall<>(from, group, request, named, target.timeoutNanos(), how);
+        return new KeyCall<>(from, client, request, named, target.timeoutNanos(), how);
     }
 
     /** Submits the call at the level of the calling thread. */

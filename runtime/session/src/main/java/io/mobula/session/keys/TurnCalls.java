@@ -7,7 +7,6 @@ import io.mobula.entries.Changes;
 import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.CellRef;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +29,13 @@ final class TurnCalls {
     private final List<OutboxCall> calls = new ArrayList<>();
     private final Map<Receiver, List<Runnable>> held = new LinkedHashMap<>();
     private final CompletableFuture<Void> saved = new CompletableFuture<>();
-
-    /** The number of calls for each key and method. So a further call of a repeated turn shifts no ids but those of its kind. */
-    private final Map<String, Integer> counts = new HashMap<>();
+    private final CallIds ids;
 
     TurnCalls(KeyTurn turn, KeyShard shard, Outbox outbox) {
         this.turn = turn;
         this.shard = shard;
         this.outbox = outbox;
+        this.ids = new CallIds(turn.id());
     }
 
     /** Sends the call now, after those that it must not overtake. */
@@ -88,10 +86,8 @@ final class TurnCalls {
 
     private OutboxCall describe(KeyCall<?> call) {
         ShardRequest.InTurn request = call.request();
-        String kind = String.join(
-                " ", call.group().definitionStream(), call.named().code().taskName(), request.key());
         OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
-                .setId(KeyTurn.idOf(turn.id() + " " + counts.merge(kind, 1, Integer::sum) + " " + kind))
+                .setId(ids.next(call.group(), request.key(), call.named().code()))
                 .setFromKey(turn.key())
                 .setNamespace(call.group().namespace())
                 .setName(call.group().name())
@@ -129,6 +125,6 @@ final class TurnCalls {
 
     /** For an undone turn that will not be repeated. */
     synchronized void releaseReceipts(Changes changes) {
-        calls.forEach(call -> outbox.releases().add(call, changes));
+        calls.forEach(call -> OutboxEntries.addEnded(call, System.currentTimeMillis(), changes));
     }
 }
