@@ -20,6 +20,7 @@ from remote_tools import call, echo, fail, hang, has_ended, note, noted, until
 import mobula
 from mobula import exceptions, get, put, remote
 from mobula._remote.messages import Kind
+from mobula.experimental.tqdm_ray import tqdm
 
 pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
 
@@ -373,3 +374,22 @@ def test_a_closure_that_cannot_travel_is_refused():
         remote(lambda: channel).remote()
     with pytest.raises(ValueError, match=r"1,024 MiB.*put\(\)"):
         remote(lambda: huge).remote()
+
+
+def test_a_dynamic_function_returns_one_ref_with_all_refs():
+    count = remote(lambda end: (number for number in range(end)), num_returns="dynamic")
+    assert get(get(count.remote(3))) == [0, 1, 2]
+
+
+def test_a_large_put_is_a_copy_with_and_without_refs_inside():
+    array = np.arange(1 << 18)
+    alone, with_ref = put(array), put((array, put("inside")))
+    array[:] = 0
+    assert np.array_equal(get(echo.remote(alone)), np.arange(1 << 18))
+    assert np.array_equal(get(with_ref)[0], get(alone))
+    assert get(get(with_ref)[1]) == "inside"
+
+
+def test_progress_is_printed_in_whole_lines(capsys):
+    assert list(tqdm("abc", desc="letters", flush_interval_s=3600)) == ["a", "b", "c"]
+    assert re.search(r"^letters: 3 of 3 items in \d+ s$", capsys.readouterr().err, re.MULTILINE)

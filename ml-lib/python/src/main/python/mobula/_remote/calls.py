@@ -1,4 +1,4 @@
-"""What calls of functions, constructors and methods have in common."""
+"""The arguments and results of calls of functions, constructors and methods."""
 
 import inspect
 from typing import Any, NamedTuple

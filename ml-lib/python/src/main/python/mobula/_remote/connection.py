@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import itertools
 import os
@@ -39,7 +40,7 @@ class Held:
         self.number = number
 
     def __del__(self) -> None:
-        self.connection.outbox.put(self.number)
+        self.connection.dropped.append(self.number)
 
 
 class Answer(Generic[T]):
@@ -62,9 +63,10 @@ class Connection:
         self.program = program
         self.namespace = namespace
         self.id = os.urandom(12).hex()
-        self.outbox: SimpleQueue[bytes | int] = SimpleQueue()
-        """Messages, and the numbers of dropped objects. A finalizer may use this kind of queue."""
+        self.dropped: collections.deque[int] = collections.deque()
+        """The numbers of the objects whose end the JVM has not been told."""
         self.end: str | None = None
+        self._outbox: collections.deque[bytes] = collections.deque()
         self._socket = channel
         self._stream = channel.makefile("rb")
         self._numbers = itertools.count(1)
@@ -83,7 +85,10 @@ class Connection:
     def send(self, message: Outgoing) -> None:
         if self.end is not None:
             raise self._closed()
-        self.outbox.put(message.encode())
+        self._post(message)
+
+    def _post(self, message: Outgoing) -> None:
+        raise NotImplementedError
 
     def order(self, message: Outgoing, count: int = 1) -> list[Held]:
         """Lets the JVM make objects. A failure shows when they are used."""
@@ -118,18 +123,29 @@ class Connection:
             if question in self._asked:
                 self.send(Outgoing(Kind.ABANDON, question))
 
+    def send_drops(self) -> None:
+        """Tells of the dropped objects before the next message, and not some time later."""
+        if drops := self._take_drops():
+            self.send(drops)
+
+    def _take_drops(self) -> Outgoing | None:
+        numbers = []
+        with contextlib.suppress(IndexError):  # another thread has taken the last one
+            while self.dropped:
+                numbers.append(self.dropped.popleft())
+        return Outgoing(Kind.DROP, *numbers) if numbers else None
+
     def waiting(self) -> contextlib.AbstractContextManager[None]:
         """Surrounds a wait for other work."""
         return contextlib.nullcontext()
 
-    def _write(self, first: bytes | int) -> None:
-        """Writes this item of the outbox with those after it. One thread at a time."""
-        items = [first, *[self.outbox.get() for _ in range(self.outbox.qsize())]]
-        messages = [item for item in items if isinstance(item, bytes)]
-        if len(messages) < len(items):
-            messages.append(Outgoing(Kind.DROP, *[item for item in items if isinstance(item, int)]).encode())
+    def _write(self) -> None:
+        """Writes the outbox and the drops. One thread at a time."""
+        # The drops are taken first, so that none overtakes a message that names its object.
+        drops = self._take_drops() if self.dropped else None
+        batch = [self._outbox.popleft() for _ in range(len(self._outbox))]
         with contextlib.suppress(OSError):  # the reader reports the end
-            self._socket.sendall(b"".join(messages))
+            self._socket.sendall(b"".join([*batch, drops.encode()] if drops else batch))
 
     def _start_reader(self) -> threading.Thread:
         def read_all() -> None:

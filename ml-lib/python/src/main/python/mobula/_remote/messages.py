@@ -26,6 +26,8 @@ class Kind(enum.IntEnum):
     CONNECT = enum.auto()  # JSON
     ROOM = enum.auto()  # size -> perhaps a place
     PUT = enum.auto()  # value -> ref
+    BEGIN_PUT = enum.auto()  # size of a value without refs -> perhaps a place
+    END_PUT = enum.auto()  # that place -> ref
     GET = enum.auto()  # nanoseconds, list of refs -> values
     WAIT = enum.auto()  # nanoseconds, count, whether to fetch, list of refs -> positions
     NEXT = enum.auto()  # stream -> perhaps a ref, and whether it is the stream's failure

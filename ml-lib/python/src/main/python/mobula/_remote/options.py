@@ -83,8 +83,8 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
         '"DEFAULT", "SPREAD" or an object of mobula.util.scheduling_strategies',
     ),
     "num_returns": (
-        lambda value: value == "streaming" or (type(value) is int and 0 <= value <= _MAX_RESULTS),
-        f'a whole number from 0 to {_MAX_RESULTS:,}, or "streaming"',
+        lambda value: value in ("streaming", "dynamic") or (type(value) is int and 0 <= value <= _MAX_RESULTS),
+        f'a whole number from 0 to {_MAX_RESULTS:,}, "streaming" or "dynamic"',
     ),
     "retry_exceptions": (
         lambda value: isinstance(value, bool) or _are_exceptions(value),
@@ -134,6 +134,8 @@ def variables(given: Given) -> dict[str, str]:
 
 def results(given: Given, is_generator: bool) -> int:
     count = given.get("num_returns", "streaming" if is_generator else 1)
+    if count == "dynamic":
+        raise ValueError('num_returns="dynamic" is only for functions. Use "streaming" for a method')
     return STREAM if count == "streaming" else int(count)
 
 

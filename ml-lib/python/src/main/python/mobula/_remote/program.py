@@ -12,6 +12,7 @@ import sys
 import tempfile
 import threading
 from pathlib import Path
+from queue import Empty, SimpleQueue
 from typing import Any
 
 from mobula._client.variables import refuse_misspelt
@@ -25,6 +26,9 @@ from mobula._worker import folders
 _OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory")
 _STORE_SHARE = 0.3
 _MAX_UNSENT_BYTES = 16 << 20
+_MAX_UNCUT_BYTES = 2048
+"""A local socket takes a message of this size whole or not at all."""
+_MAX_DROP_DELAY_SECONDS = 0.05
 _MAX_EXIT_SECONDS = 30
 _MAX_SOCKET_FOLDER_CHARS = 55
 
@@ -32,7 +36,10 @@ _lock = threading.RLock()
 
 
 class _ProgramConnection(Connection):
-    """Other threads read and write, so Ctrl-C never cuts a message. The writer also joins the messages of a loop."""
+    """Other threads read and write, so Ctrl-C never cuts a message. The writer also joins the messages of a loop.
+
+    A caller writes a short message itself if it is a question, or the first order after one. That saves a thread switch.
+    """
 
     def __init__(self, namespace: str | None, shows_output: bool) -> None:
         self._jvm, channel = _start_jvm()
@@ -42,20 +49,36 @@ class _ProgramConnection(Connection):
         self._shows_output = shows_output
         self._decoders = [codecs.getincrementaldecoder("utf-8")("replace") for _ in range(2)]
         self._unsent_bytes = 0
+        self._follows_order = False
+        self._writing = threading.RLock()
+        self._wake_ups: SimpleQueue[None] = SimpleQueue()
         self._reader = self._start_reader()
         self._writer = threading.Thread(target=self._write_all, name="mobula-writer", daemon=True)
         self._writer.start()
 
-    def send(self, message: Outgoing) -> None:
-        super().send(message)
-        self._unsent_bytes += sum(map(len, message.blobs))
+    def _post(self, message: Outgoing) -> None:
+        encoded = message.encode()
+        is_order = message.kind < Kind.ADDRESS
+        is_in_loop, self._follows_order = self._follows_order and is_order, is_order
+        if not is_in_loop and len(encoded) <= _MAX_UNCUT_BYTES and not self._outbox:
+            with self._writing, contextlib.suppress(OSError):  # the reader reports the end
+                self._socket.sendall(encoded)
+            return
+        self._outbox.append(encoded)
+        if self._wake_ups.empty():
+            self._wake_ups.put(None)
+        self._unsent_bytes += len(encoded)
         if self._unsent_bytes > _MAX_UNSENT_BYTES:  # a loop must not fill the memory faster than the JVM reads
             self._unsent_bytes = 0
             self.confirm(Outgoing(Kind.SYNC))
 
     def _write_all(self) -> None:
-        while self.end is None or not self.outbox.empty():
-            self._write(self.outbox.get())
+        while self.end is None or self._outbox:
+            with contextlib.suppress(Empty):
+                self._wake_ups.get(timeout=_MAX_DROP_DELAY_SECONDS)
+            if self._outbox or self.dropped:
+                with self._writing:
+                    self._write()
 
     def _take(self, message: Incoming) -> None:
         is_error = message.number()
@@ -68,7 +91,7 @@ class _ProgramConnection(Connection):
         if os.getpid() != self._pid:
             return
         self.end = "shutdown() was called"
-        self.outbox.put(b"")
+        self._wake_ups.put(None)
         self._writer.join(_MAX_EXIT_SECONDS)
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_WR)
@@ -88,7 +111,8 @@ class _ProgramConnection(Connection):
 
 
 def _jvm_command() -> list[str]:
-    return [*launcher(), "run", "io.mobula.python.remote.ProgramMain"]
+    # This JVM only passes messages on. The optimizing compiler would take more time from the workers than it saves.
+    return [*launcher(), "run", "-XX:TieredStopAtLevel=1", "io.mobula.python.remote.ProgramMain"]
 
 
 def _start_jvm() -> tuple["subprocess.Popen[bytes]", socket.socket]:

@@ -85,7 +85,7 @@ def put(value: T) -> ObjectRef[T]:
     if isinstance(value, ObjectRef):
         raise TypeError("put() got a ref. Pass that ref on, or put it in a list")
     connection = current()
-    question = Packed(value, "The value").write(connection, Outgoing(Kind.PUT))
+    question = Packed(value, "The value").as_object(connection)
     return connection.ask(question, lambda answer: ObjectRef(Held(connection, answer.number())))
 
 

@@ -58,16 +58,30 @@ class Packed:
     def write(self, connection: Connection, message: Outgoing) -> Outgoing:
         message.numbers.append(len(self.inside))
         connection.name(message, *self.inside)
-        place = None
-        if self.size >= _MIN_SHARED_BYTES:
-            place = connection.ask(Outgoing(Kind.ROOM, self.size), lambda answer: _Place.read(connection, answer))
+        place = self._write_to_store(connection, Kind.ROOM)
         message.numbers.append(place is not None)
         if place is None:
             message.blobs.append(b"".join(self.pieces))
             return message
+        return connection.name(message, place)
+
+    def as_object(self, connection: Connection) -> Outgoing:
+        """The question that stores the value."""
+        if not self.inside and (place := self._write_to_store(connection, Kind.BEGIN_PUT)):
+            return connection.name(Outgoing(Kind.END_PUT), place)
+        return self.write(connection, Outgoing(Kind.PUT))
+
+    def _write_to_store(self, connection: Connection, question: Kind) -> Held | None:
+        """None if the value is small, or the store has no place for it."""
+        if self.size < _MIN_SHARED_BYTES:
+            return None
+        connection.send_drops()  # their places may be free then
+        place = connection.ask(Outgoing(question, self.size), lambda answer: _Place.read(connection, answer))
+        if place is None:
+            return None
         with _mapping:
             memory.write(place.file, place.offset, self.pieces)
-        return connection.name(message, place.held)
+        return place.held
 
 
 def unmap_stores() -> None:

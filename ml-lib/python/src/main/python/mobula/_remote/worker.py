@@ -77,8 +77,8 @@ class _WorkerConnection(Connection):
         super()._ended()
         self._calls.put(None)
 
-    def send(self, message: Outgoing) -> None:
-        super().send(message)
+    def _post(self, message: Outgoing) -> None:
+        self._outbox.append(message.encode())
         if self._asked and self._has_reader.acquire(blocking=False):
             self._start_reader()
         self.flush()
@@ -89,8 +89,8 @@ class _WorkerConnection(Connection):
                 return  # a finalizer or a signal handler prints, and the loop below will send that
             self._is_writing = True
             try:
-                while not self.outbox.empty():
-                    self._write(self.outbox.get())
+                while self._outbox or self.dropped:
+                    self._write()
             finally:
                 self._is_writing = False
 

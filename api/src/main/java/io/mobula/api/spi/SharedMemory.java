@@ -1,5 +1,7 @@
 package io.mobula.api.spi;
 
+import io.mobula.api.ObjectRef;
+import io.mobula.api.Mobula;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
@@ -16,6 +18,17 @@ public interface SharedMemory {
     /** @param file a path that children of this process can open */
     record Place(String file, long offset) {}
 
+    /** An object whose bytes a child process is writing. {@link #close} gives it up, unless it was sealed. */
+    interface OpenObject extends AutoCloseable {
+        MemorySegment place();
+
+        /** @param value the announced value, with {@link #place} as its segment */
+        ObjectRef<?> seal(Object value);
+
+        @Override
+        void close();
+    }
+
     /** The store of the task or actor on this thread. {@link #NONE} if there is none, or if its store has no file. */
     static SharedMemory current() {
         return Providers.get().sharedMemory();
@@ -28,6 +41,15 @@ public interface SharedMemory {
 
     /** Reserves a place that a child process fills through the file. Waits for room, and is empty if there is none. */
     default Optional<MemorySegment> reserve(long sizeBytes) {
+        return Optional.empty();
+    }
+
+    /**
+     * Begins a {@link Mobula#put} whose bytes a child process writes, which saves a copy. Empty if the store has no file.
+     *
+     * @param emptyValue the value with an empty segment, which must be its last part. It has no refs
+     */
+    default Optional<OpenObject> reserveObject(Mobula session, Object emptyValue, long sizeBytes) {
         return Optional.empty();
     }
 

@@ -318,12 +318,16 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
     }
 
     <T extends @Nullable Object> ObjectRef<T> put(T value, String name) {
+        CellRef<T> ref = beginPut(name);
+        var _ = runtime().payloads().seal(value, ref.cell);
+        return ref;
+    }
+
+    /** The ref of a new object. The caller completes its cell. */
+    public <T extends @Nullable Object> CellRef<T> beginPut(String name) {
         MobulaSession here = here();
         here.checkOpen();
-        Cell cell = Cell.ofPut(runtime().self(), runtime().process().nextNumber(), name, here.nextId(PUT_CODE));
-        CellRef<T> ref = here.handle(cell);
-        var _ = runtime().payloads().seal(value, cell);
-        return ref;
+        return here.handle(Cell.ofPut(runtime().self(), runtime().process().nextNumber(), name, here.nextId(PUT_CODE)));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.Mobula;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.spi.SharedMemory;
 import java.lang.foreign.MemorySegment;
@@ -58,7 +60,9 @@ final class HeldObjects {
     }
 
     void drop(long number) {
-        if (objects.remove(number) instanceof ObjectStream<?> stream) stream.close();
+        Object dropped = objects.remove(number);
+        if (dropped instanceof ObjectStream<?> stream) stream.close();
+        else if (dropped instanceof SharedMemory.OpenObject object) object.close();
         Collector.soon();
     }
 
@@ -78,23 +82,30 @@ final class HeldObjects {
     void writeValue(Pickled value, Message message) {
         message.add(value.held().size());
         value.held().forEach(inside -> message.add(add(inside)));
-        if (!lend(Optional.of(value.bytes()).filter(bytes -> bytes.byteSize() >= MIN_LENT_BYTES), message))
-            message.add(value.bytes());
+        if (value.bytes().byteSize() < MIN_LENT_BYTES) message.add(false).add(value.bytes());
+        else if (!lend(value.bytes(), value.bytes(), message)) message.add(value.bytes());
     }
 
     /** Writes a place that Python can fill, if the store has one. */
     void writeRoom(long sizeBytes, Message message) {
         Collector.beforeReserving(sizeBytes);
-        var _ = lend(store.reserve(sizeBytes), message);
+        store.reserve(sizeBytes).ifPresentOrElse(place -> lend(place, place, message), () -> message.add(false));
     }
 
-    private boolean lend(Optional<MemorySegment> bytes, Message message) {
-        Optional<SharedMemory.Place> place = bytes.flatMap(store::placeOf);
+    /** Like {@link #writeRoom}, but the place lies within a new object. */
+    void writeOpenObject(long sizeBytes, Mobula session, Message message) {
+        Collector.beforeReserving(sizeBytes);
+        Optional<SharedMemory.OpenObject> object = store.reserveObject(session, Pickled.withoutRefs(MemorySegment.NULL), sizeBytes);
+        if (object.isEmpty()) message.add(false);
+        else if (!lend(object.get().place(), object.get(), message)) object.get().close();
+    }
+
+    /** @param owner keeps the place while Python holds it */
+    @CanIgnoreReturnValue
+    private boolean lend(MemorySegment bytes, Object owner, Message message) {
+        Optional<SharedMemory.Place> place = store.placeOf(bytes);
         message.add(place.isPresent());
-        place.ifPresent(at -> message.add(add(bytes.orElseThrow()))
-                .add(at.file())
-                .add(at.offset())
-                .add(bytes.orElseThrow().byteSize()));
+        place.ifPresent(at -> message.add(add(owner)).add(at.file()).add(at.offset()).add(bytes.byteSize()));
         return place.isPresent();
     }
 }

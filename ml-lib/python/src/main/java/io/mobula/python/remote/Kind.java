@@ -16,6 +16,8 @@ enum Kind {
     CONNECT,
     ROOM,
     PUT,
+    BEGIN_PUT,
+    END_PUT,
     GET,
     WAIT,
     NEXT,

@@ -36,7 +36,7 @@ final class Peer {
     private final MessageSocket socket;
     private final Orders orders = new Orders(this);
     private final Questions questions = new Questions(this);
-    private final Map<Long, Thread> answering = new ConcurrentHashMap<>();
+    private final AnswerThreads answering = new AnswerThreads();
 
     Peer(MessageSocket socket, Scope scope) {
         this.socket = socket;
@@ -52,7 +52,7 @@ final class Peer {
             // The process has ended, or this side has closed the connection.
         } finally {
             socket.close();
-            answering.values().forEach(Thread::interrupt);
+            answering.interruptAll();
         }
     }
 
@@ -62,7 +62,7 @@ final class Peer {
             case CANCEL -> orders.cancel(message);
             case OPTIONS, CODE, SUBMIT, CALL ->
                 held.make(message.list(message::number), () -> orders.carryOut(message));
-            case ABANDON -> Optional.ofNullable(answering.get(message.number())).ifPresent(Thread::interrupt);
+            case ABANDON -> answering.interrupt(message.number());
             case PRINTED, BLOCKED, RESUMED, YIELDED, RETURNED, RAISED, EXITED -> aboutCall.accept(message);
             default -> answerLater(message.number(), message);
         }
@@ -70,12 +70,7 @@ final class Peer {
 
     private void answerLater(long number, Message question) {
         Answer answer = readQuestion(question);
-        Thread thread = Thread.ofVirtual().name("mobula-python-answer").unstarted(() -> {
-            send(answer(number, answer));
-            answering.remove(number);
-        });
-        answering.put(number, thread);
-        thread.start();
+        answering.start(number, () -> send(answer(number, answer)));
     }
 
     /** Runs on the reading thread, because the next message may drop the objects that the question names. */

@@ -9,4 +9,8 @@ import java.util.List;
  * @param held the refs and actor handles in it, which the pickle names by their positions
  * @param bytes in the layout of {@code mobula._worker.pickles}. Read-only, or each reader would get a copy
  */
-record Pickled(List<Object> held, MemorySegment bytes) {}
+record Pickled(List<Object> held, MemorySegment bytes) {
+    static Pickled withoutRefs(MemorySegment bytes) {
+        return new Pickled(List.of(), bytes.asReadOnly());
+    }
+}

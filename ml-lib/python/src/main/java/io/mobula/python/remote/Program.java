@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the workers of a Python program need. It travels with each task, and the factories of detached actors store it.
+ * The settings of a Python program's workers. They travel with each task, and the factories of detached actors store them.
  *
  * @param id keeps the workers of two programs apart
  * @param python the program's minor version, such as 3.12. Pickled code runs in no other

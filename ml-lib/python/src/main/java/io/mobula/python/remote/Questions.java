@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.GroupBuilder;
@@ -31,6 +32,7 @@ record Questions(Peer peer) {
 
     private static final Duration FAILURE_CHECK_PAUSE = Duration.ofMillis(200);
     private static final int REFS_PER_PAUSE = 10_000;
+    private static final int REFS_PER_WAKE_UP = 64;
 
     Peer.Answer read(Message question) {
         HeldObjects held = peer.held;
@@ -38,6 +40,8 @@ record Questions(Peer peer) {
         return switch (question.kind) {
             case ROOM -> answer -> held.writeRoom(question.number(), answer);
             case PUT -> put(held.readValue(question), scope.session());
+            case BEGIN_PUT -> answer -> held.writeOpenObject(question.number(), scope.session(), answer);
+            case END_PUT -> seal(held.read(question));
             case GET -> get(limit(question), question.list(() -> held.read(question)));
             case WAIT ->
                 await(
@@ -72,6 +76,11 @@ record Questions(Peer peer) {
         return answer -> answer.add(peer.held.add(session.put(value)));
     }
 
+    private Peer.Answer seal(SharedMemory.OpenObject object) {
+        ObjectRef<?> ref = object.seal(Pickled.withoutRefs(object.place()));
+        return answer -> answer.add(peer.held.add(ref));
+    }
+
     private Peer.Answer get(Duration limit, List<ObjectRef<Pickled>> refs) {
         long endNanos = System.nanoTime() + limit.toNanos();
         return answer -> {
@@ -85,12 +94,13 @@ record Questions(Peer peer) {
         };
     }
 
-    /** Throws if a later ref fails meanwhile, because the first task may wait for that one for ever. */
+    /** Waits for the first ref, and in a long list for more. Throws if any ref fails meanwhile, because the first task may wait for that one for ever. */
     private void awaitFirst(List<ObjectRef<Pickled>> refs, long endNanos) {
         Mobula session = peer.scope.session();
         Duration pause = FAILURE_CHECK_PAUSE.multipliedBy(1 + refs.size() / REFS_PER_PAUSE);
+        List<ObjectRef<Pickled>> first = refs.subList(0, refs.size() > REFS_PER_WAKE_UP ? REFS_PER_WAKE_UP : 1);
         while (endNanos - System.nanoTime() > pause.toNanos()
-                && session.await(refs.subList(0, 1), 1, pause).ready().isEmpty()) {
+                && session.await(first, first.size(), pause).ready().size() < first.size()) {
             session.getAll(session.await(refs, refs.size(), Duration.ZERO).ready().stream()
                     .filter(ref -> ref.state() != Future.State.SUCCESS)
                     .toList());

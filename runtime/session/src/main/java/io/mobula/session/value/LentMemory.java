@@ -1,5 +1,11 @@
 package io.mobula.session.value;
 
+import java.util.List;
+import io.mobula.session.MobulaSession;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.Mobula;
+import io.mobula.session.CellRef;
+import io.mobula.core.message.Outcome;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.host.HostedTask;
@@ -50,6 +56,34 @@ final class LentMemory implements SharedMemory {
     }
 
     @Override
+    public Optional<OpenObject> reserveObject(Mobula session, Object emptyValue, long sizeBytes) {
+        if (!store.isShareable()) return Optional.empty();
+        CellRef<?> ref = ((MobulaSession) session).beginPut("put");
+        var key = new CopyKey(ref.cell.key(), 0);
+        long headBytes = payloads.layOut(emptyValue).sizeBytes();
+        Reservation room = store.reserve(new NewObject(key, CopyKind.PRIMARY, headBytes + sizeBytes, "put"));
+        return Optional.of(new OpenObject() {
+            @Override
+            public MemorySegment place() {
+                return room.memory().asSlice(headBytes);
+            }
+
+            @Override
+            public ObjectRef<?> seal(Object value) {
+                sealAroundPlace(room, payloads.layOut(value));
+                var stored = new Outcome.Stored(key, payloads.runtime().self(), headBytes + sizeBytes, List.of());
+                payloads.runtime().process().complete(ref.cell, stored);
+                return ref;
+            }
+
+            @Override
+            public void close() {
+                room.close();
+            }
+        });
+    }
+
+    @Override
     public Optional<MemorySegment> reserveResult(Class<?> body, Object emptyResult, long sizeBytes) {
         RunningTask running = RunningTask.current();
         HostedTask task = running == null || running.actor() != null ? null : running.task();
@@ -67,13 +101,18 @@ final class LentMemory implements SharedMemory {
     boolean sealResult(HostedTask task, Layout result) {
         try (Reservation room = results.isEmpty() ? null : results.remove(task)) {
             if (room == null) return false;
-            result.writeTo(room.memory(), (written, place) -> {
-                if (written.address() != place.address() || written.byteSize() != place.byteSize())
-                    throw new IllegalStateException("The result differs from the one that was announced");
-            });
-            room.seal().close();
+            sealAroundPlace(room, result);
             return true;
         }
+    }
+
+    /** Writes all of the value but its segment, which is in the room already. */
+    private static void sealAroundPlace(Reservation room, Layout value) {
+        value.writeTo(room.memory(), (written, place) -> {
+            if (written.address() != place.address() || written.byteSize() != place.byteSize())
+                throw new IllegalStateException("The value differs from the one that was announced");
+        });
+        room.seal().close();
     }
 
     /** Frees the place of a task that has failed. */

@@ -1,0 +1,1 @@
+"""Tools that Ray keeps in a package of this name."""
