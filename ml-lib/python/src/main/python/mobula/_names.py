@@ -1,64 +1,69 @@
-"""Functions and classes travel by name, so that a worker can import them."""
+"""The names under which workers find functions and classes. Code without such a name travels by value (ADR 125)."""
 
 import inspect
 import sys
-from contextlib import suppress
 from pathlib import Path
 from types import ModuleType
+from typing import Any
+
+MAIN = "__main__"
+"""The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the upload."""
 
 
-def target_of(code: object) -> str:
-    """Returns `module:name`. Raises TypeError with the remedy if no worker could import the code by its name."""
-    name = getattr(code, "__qualname__", None)
-    if name is None or (inspect.ismethod(code) and not inspect.isclass(code.__self__)):
-        raise TypeError(
-            f"{code!r:.100} is not a function with a name. Give the function itself, and its arguments after it"
-        )
-    if "<" in name:
-        kind = "A lambda" if name.endswith("<lambda>") else f"{name.rpartition('.')[2]} is defined in a function, so it"
-        raise TypeError(
-            f"{kind} cannot be imported by a worker. Define it with `def` at the top level of a module,"
-            " and pass the values that it needs as arguments"
-        )
-    module = _module_of(code)
-    found: object = module
+def has_name(code: object) -> bool:
+    """Whether its module has the code under the code's own name. That is never so for a lambda or a closure."""
+    module, name = getattr(code, "__module__", None), getattr(code, "__qualname__", None)
+    if not (isinstance(module, str) and isinstance(name, str)):
+        return False
+    found: object = sys.modules.get(module)
     for part in name.split("."):
         found = getattr(found, part, None)
-    if found != code:
-        raise TypeError(f"The name {name} in {module.__name__} stands for something else. Give the code its own name")
-    return f"{_import_name(module)}:{name}"
+    return found is code or (inspect.isroutine(found) and found == code)  # each lookup binds a class method anew
+
+
+def target_of(code: Any) -> str:
+    """Returns `module:name` for code that `has_name`."""
+    if not has_name(code):
+        raise TypeError(f"A worker cannot find {code!r:.100} by its name. Define it at the top level of a module")
+    return f"{import_name(sys.modules[code.__module__])}:{code.__qualname__}"
+
+
+def label_of(code: object) -> str:
+    """An identifier for any code, such as `lambda`. It need not be unique."""
+    name = str(getattr(code, "__name__", "")).strip("<>")
+    return name if name.isidentifier() else type(code).__name__
 
 
 def folder_of(code: object) -> Path:
-    """The folder from which a worker imports the code's module; the one around it in a project with `src`."""
-    module = _module_of(code)
-    name = _import_name(module)  # refuses a module without a file
+    """The folder from which a worker imports the code's module; the one around it in a project with `src`.
+
+    Code without a name belongs to the main program. A notebook has the working folder.
+    """
+    module = sys.modules[code.__module__ if has_name(code) else MAIN]
+    if is_interactive(module):
+        return Path.cwd()
     file = Path(inspect.getfile(module)).absolute()
-    folder = file.parents[name.count(".") + (file.name == "__init__.py")]
+    folder = file.parents[import_name(module).count(".") + (file.name == "__init__.py")]
     return folder.parent if folder.name == "src" and (folder.parent / "pyproject.toml").exists() else folder
 
 
 def register_main() -> None:
     """Lets a pickle from a worker find the classes of the main script, which a second import would define anew."""
-    with suppress(TypeError, KeyError):  # a notebook has no name
-        sys.modules.setdefault(_import_name(sys.modules["__main__"]), sys.modules["__main__"])
+    sys.modules.setdefault(import_name(sys.modules[MAIN]), sys.modules[MAIN])
 
 
-def _module_of(code: object) -> ModuleType:
-    module = sys.modules.get(getattr(code, "__module__", None) or "")
-    if module is None:
-        raise TypeError(f"{code!r:.100} belongs to no module. Call it from a function of your own")
-    return module
-
-
-def _import_name(module: ModuleType) -> str:
-    if module.__name__ != "__main__":
+def import_name(module: ModuleType) -> str:
+    """`MAIN` for a main program that no worker can import."""
+    if module.__name__ != MAIN or is_interactive(module):
         return module.__name__
-    if module.__spec__ is not None and module.__spec__.name != "__main__":
+    if module.__spec__ is not None and module.__spec__.name != MAIN:
         return module.__spec__.name
-    file = Path(getattr(module, "__file__", ""))
-    if file.suffix != ".py":
-        raise TypeError("Code from a notebook or a prompt cannot be imported by a worker. Move it into a .py file")
-    if not file.stem.isidentifier() or file.stem == "__main__" or file.stem in {*sys.stdlib_module_names, "mobula"}:
-        raise TypeError(f"A worker cannot import {file.name} as a module. Give the file a name such as my_flows.py")
-    return file.stem
+    stem = Path(inspect.getfile(module)).stem
+    return stem if stem.isidentifier() and stem not in {*sys.stdlib_module_names, "mobula"} else MAIN
+
+
+def is_interactive(module: ModuleType) -> bool:
+    """Whether no file has the module's code. Editors with cells, and the prompt of Python 3.13, still name a file."""
+    file = Path(vars(module).get("__file__") or "")
+    is_script = file.suffix == ".py" and file.parent.name != "_pyrepl" and "_ih" not in vars(module)  # IPython's inputs
+    return module.__name__ == MAIN and not is_script

@@ -43,7 +43,7 @@ class Program(NamedTuple):
         named = {*self.env, *self.secrets}
         if target is None and named:
             raise ValueError("A file names its own variables and secrets. Use a client without env and secrets for it")
-        reads = Reads(set(), [], [], []) if target is None else reads_of(target, folder)
+        reads = Reads(set(), [], [], []) if target is None else reads_of(target, folder, {})
         self._check_reads(reads, named)
         settings: dict[str, object] = {"env": dict(self.env), "secrets": dict(self.secrets)}
         if self.starter is not None:

@@ -10,6 +10,7 @@ from types import ModuleType
 from typing import NamedTuple
 
 from mobula._globals import Expected, checksum, name_of, part_of
+from mobula._snapshot import Version, reader
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
@@ -32,11 +33,11 @@ class Reads(NamedTuple):
     """The other globals that it may have changed: the module, the path and the checksum that a worker must find."""
 
 
-def reads_of(target: str, folder: Path) -> Reads:
+def reads_of(target: str, folder: Path, snapshot: dict[str, Version]) -> Reads:
     """Follows the names in the function `module:name` through the modules in the folder. Runs none of their code."""
     project = _Project(folder)
     module = target.partition(":")[0]
-    (code, imports), program = _walks(project, target), _Walk(project)
+    (code, imports), program = _walks(project, target, snapshot), _Walk(project)
     if project.main is not None and (main := project.read(project.main)):
         is_imported = project.main in project.imported_by(module)
         statements = main.guarded + ([] if is_imported else main.body)
@@ -67,16 +68,25 @@ class WorkflowGlobals:
     def __init__(self, target: str, folder: Path) -> None:
         """Call it before the function runs."""
         self._project, self._folder = _Project(folder), folder
-        code, self._imports = _walks(self._project, target)
-        self._at_start = {(one, path): self._checksum(one, path) for one in code.written for path in code.read[one]}
+        self._snapshot = reader.versions_in(folder)
+        self._digests_at_start = self._digests(target)
+        code, self._imports = _walks(self._project, target, self._snapshot)
+        written = list(code.read) if reader.global_of(target) else code.written  # a snapshot has no source to search
+        self._at_start = {(one, path): self._checksum(one, path) for one in written for path in code.read[one]}
         self._suspects: dict[str, list[tuple[_Global, tuple[str, ...], bool]]] = {}
 
     def expected_by(self, task: str) -> list[Expected]:
-        """The values that the task's worker must have."""
+        """The values that the task's worker must have. Raises ValueError if its snapshot has other values."""
+        for name, now in self._digests(task).items():
+            if self._digests_at_start.setdefault(name, now) != now:
+                raise ValueError(
+                    f"The task reads {name}, which the workflow has changed. A task runs in another process, with the"
+                    " globals of the upload. Pass the value as an argument"
+                )
         if not self._at_start and not self._imports.written:
             return []  # reading the source of the task is slow
         if task not in self._suspects:
-            code, imports = _walks(self._project, task)
+            code, imports = _walks(self._project, task, self._snapshot)
             by_import = self._imports.written - imports.written
             self._suspects[task] = [
                 (one, path, one in by_import)
@@ -90,17 +100,27 @@ class WorkflowGlobals:
             if (now := self._checksum(one, path)) and (is_by_import or now != self._at_start[one, path])
         ]
 
+    def _digests(self, target: str) -> dict[str, str]:
+        """Describes the present values of the snapshot's globals that the target reads."""
+        if reader.global_of(target) not in self._snapshot:
+            return {}
+        from mobula._snapshot.versions import Describer  # needs cloudpickle
+
+        names = filter(None, map(reader.global_of, reader.reached_by(target, self._snapshot)))
+        return {name: Describer(()).of_global(name, reader.main_globals().get(name)).digest for name in names}
+
     def _checksum(self, one: _Global, path: tuple[str, ...]) -> str | None:
         module = self._project.loaded(one)
         return None if module is None else checksum(module, path, self._folder)
 
 
-def _walks(project: "_Project", target: str) -> tuple["_Walk", "_Walk"]:
-    """The code of `module:name`, and the code that the import of the module runs."""
-    module, _, name = target.partition(":")
+def _walks(project: "_Project", target: str, snapshot: dict[str, Version]) -> tuple["_Walk", "_Walk"]:
+    """The code of `module:name` in the project's files, and the code that the imports of their modules run."""
     code, imports = _Walk(project), _Walk(project)
-    code.follow([*module.split("."), *name.split(".")])
-    for loaded in project.imported_by(module):
+    used = [one.partition(":") for one in reader.reached_by(target, snapshot) if not reader.global_of(one)]
+    for module, _, name in used:
+        code.follow([*module.split("."), *name.split(".")])
+    for loaded in project.imported_by(*(module for module, _, _ in used)):
         for statement in project.modules[loaded].body:
             for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
                 imports.scan(loaded, part)
@@ -156,10 +176,10 @@ class _Project:
                     break
         return self.modules.get(name)
 
-    def imported_by(self, first: str) -> list[str]:
-        """The modules of the project that a worker may import with the first one."""
+    def imported_by(self, *first: str) -> list[str]:
+        """The modules of the project that a worker may import with the first ones."""
         found: list[str] = []
-        due = [first]
+        due = list(first)
         for path in due:
             for name in (".".join(path.split(".")[: end + 1]) for end in range(path.count(".") + 1)):
                 if name not in found and (module := self.read(name)):

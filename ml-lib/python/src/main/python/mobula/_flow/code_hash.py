@@ -8,6 +8,10 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 from types import FunctionType
+from typing import Any
+
+from mobula._names import MAIN, has_name
+from mobula._snapshot import Version, reader
 
 _DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
 _ALL = "*"
@@ -17,6 +21,8 @@ _ALL = "*"
 def code_hash(target: str, roots: tuple[Path, ...]) -> str:
     """Comments, docstrings and layout do not count. Code outside the roots counts only by its name."""
     module, _, name = target.partition(":")
+    if module == MAIN:
+        return _snapshot_hash(target, roots)
     texts, due = {target}, [(module, name.partition(".")[0])]
     seen = set(due)
     while due:
@@ -28,14 +34,41 @@ def code_hash(target: str, roots: tuple[Path, ...]) -> str:
             new = set(source.used_by(node, name)) - seen
             seen |= new
             due += new
-    return hashlib.sha256("\0".join(sorted(texts)).encode()).hexdigest()[:32]
+    return _hash(texts)
 
 
-def own_code_hash(value: object, roots: tuple[Path, ...]) -> str | None:
-    """The hash of a function or a class of the project. None for any other value."""
-    if isinstance(value, type | FunctionType) and _read(str(value.__module__), roots):
+def hash_of(version: Version, roots: tuple[Path, ...]) -> str:
+    """The hash of code that travels by value, with all that it uses."""
+    return _hash({version.digest, *(code_hash(target, roots) for target in version.uses)})
+
+
+def own_code_hash(value: Any, roots: tuple[Path, ...]) -> str | None:
+    """The hash of a function or a class of the project, or of a function without a name. None for any other value."""
+    if isinstance(value, FunctionType) and not has_name(value):
+        reader.require_cloudpickle()
+        from mobula._snapshot.versions import Describer
+
+        return hash_of(Describer(roots).of(value), roots)
+    is_of_file = isinstance(value, type | FunctionType) and _read(str(value.__module__), roots)
+    if is_of_file or (has_name(value) and value.__module__ == MAIN):
         return code_hash(f"{value.__module__}:{value.__qualname__}", roots)
     return None
+
+
+def _snapshot_hash(target: str, roots: tuple[Path, ...]) -> str:
+    """The program has computed the versions, so each code replay gets the same hash."""
+    versions = reader.versions_in(roots[0]) if roots else {}
+    texts = {target}
+    for used in reader.reached_by(target, versions):
+        if (name := reader.global_of(used)) is None:
+            texts.add(code_hash(used, roots))
+        elif name in versions:
+            texts.add(f"{name} {versions[name].digest}")
+    return _hash(texts)
+
+
+def _hash(texts: set[str]) -> str:
+    return hashlib.sha256("\0".join(sorted(texts)).encode()).hexdigest()[:32]
 
 
 @cache

@@ -3,6 +3,7 @@
 import hashlib
 import pickle
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +16,15 @@ def digest(value: object, roots: tuple[Path, ...] = ()) -> str:
 
     A pickle only names functions and classes, so the code of those within the roots is added.
     """
+    return digest_with(value, lambda part: own_code_hash(part, roots) if callable(part) else None)
+
+
+def digest_with(value: object, identify: Callable[[Any], str | None]) -> str:
+    """`identify` gives the text that stands for a part with code, and None for any other part."""
     try:
-        return _Digester(roots, follows_cycles=False).of(value)
+        return _Digester(identify, follows_cycles=False).of(value)
     except (RecursionError, ValueError):
-        return _Digester(roots, follows_cycles=True).of(value)
+        return _Digester(identify, follows_cycles=True).of(value)
 
 
 class _Hash:
@@ -30,8 +36,8 @@ class _Hash:
 
 
 class _Digester(pickle.Pickler):
-    def __init__(self, roots: tuple[Path, ...], follows_cycles: bool) -> None:
-        self._roots = roots
+    def __init__(self, identify: Callable[[Any], str | None], follows_cycles: bool) -> None:
+        self._identify = identify
         self._hash = _Hash()
         super().__init__(self._hash, 5)
         self.fast = not follows_cycles
@@ -43,10 +49,10 @@ class _Digester(pickle.Pickler):
     def persistent_id(self, value: Any) -> str | None:
         kind = type(value)
         if kind in (set, frozenset) and self.fast:
-            return "set " + " ".join(sorted(_Digester(self._roots, follows_cycles=False).of(item) for item in value))
+            return "set " + " ".join(sorted(_Digester(self._identify, follows_cycles=False).of(one) for one in value))
         if kind is pickle.PickleBuffer:
             return "buffer " + hashlib.sha256(value.raw()).hexdigest()
-        if callable(value) and (code := own_code_hash(value, self._roots)):
+        if code := self._identify(value):
             return "code " + code
         torch = sys.modules.get("torch")
         if torch is not None and isinstance(value, torch.Tensor) and value.layout == torch.strided:

@@ -8,13 +8,15 @@ import contextlib
 import contextvars
 import copyreg
 import ctypes
+import importlib.util
 import io
 import pickle
 import struct
 import sys
-import types
 from collections.abc import Callable, Iterator
 from typing import Any
+
+from mobula._names import MAIN, has_name
 
 _ALIGNMENT = 64
 _HAS_TENSORS = 1
@@ -36,14 +38,14 @@ class Pickle:
     ) -> None:
         """`external` gives the persistent id of an object that is stored elsewhere, and None for any other."""
         self.value = value
-        self.arrays: list[pickle.PickleBuffer] = []
-        self._flags = 0
-        stream = io.BytesIO()
-        pickler = (pickler_class or _pickler_class(external))(stream, 5, buffer_callback=self.arrays.append)
-        if pickler_class is None and "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
-            pickler.dispatch_table = {**copyreg.dispatch_table, sys.modules["torch"].Tensor: self._reduce_tensor}
-        pickler.dump(value)
-        self.stream = stream.getvalue()
+        try:
+            pickler = self._dump(pickler_class or _with_hooks(pickle.Pickler, external), pickler_class is None)
+        except (pickle.PicklingError, AttributeError):  # the value may have a lambda or a closure
+            if pickler_class or importlib.util.find_spec("cloudpickle") is None:
+                raise
+            from mobula._snapshot.pickler import FunctionPickler
+
+            pickler = self._dump(_with_hooks(FunctionPickler, external), False)
         self.objects: dict[int, tuple[int, Any]] = pickler.memo.copy() if lists_objects else {}
         """The objects within the value by their ids, each with its number."""
 
@@ -53,6 +55,17 @@ class Pickle:
         sizes = (part.nbytes for part in parts)
         head = memoryview(struct.pack(f"<{len(parts) + 2}q", self._flags, len(parts), *sizes))
         return [piece for part in (head, *parts) for piece in (part, memoryview(bytes(-part.nbytes % _ALIGNMENT)))]
+
+    def _dump(self, pickler_class: Callable[..., pickle.Pickler], is_standard: bool) -> pickle.Pickler:
+        self.arrays: list[pickle.PickleBuffer] = []
+        self._flags = 0
+        stream = io.BytesIO()
+        pickler = pickler_class(stream, 5, buffer_callback=self.arrays.append)
+        if is_standard and "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
+            pickler.dispatch_table = {**copyreg.dispatch_table, sys.modules["torch"].Tensor: self._reduce_tensor}
+        pickler.dump(self.value)
+        self.stream = stream.getvalue()
+        return pickler
 
     def _reduce_tensor(self, tensor: Any) -> Any:
         if not _is_plain(tensor):
@@ -66,7 +79,7 @@ class Pickle:
 
 @contextlib.contextmanager
 def naming_main(target_of: Callable[[Any], str]) -> Iterator[None]:
-    """Pickles the classes and functions of the main script under the names by which a worker imports them."""
+    """Pickles the classes and functions of the main program under the names by which a worker finds them."""
     token = _name_in_workers.set(target_of)
     try:
         yield
@@ -74,20 +87,21 @@ def naming_main(target_of: Callable[[Any], str]) -> Iterator[None]:
         _name_in_workers.reset(token)
 
 
-def _pickler_class(external: Callable[[Any], Any] | None) -> type[pickle.Pickler]:
+def _with_hooks(base: type[pickle.Pickler], external: Callable[[Any], Any] | None) -> type[pickle.Pickler]:
     """Each hook costs a call for each object, so a class has only those that are needed."""
     hooks: dict[str, Any] = {"persistent_id": staticmethod(external)} if external else {}
     if _name_in_workers.get(None):
-        hooks["reducer_override"] = staticmethod(_reduce_main)
-    return type("Pickler", (pickle.Pickler,), hooks) if hooks else pickle.Pickler
+        hooks["reducer_override"] = _reduce_main
+    return type("Pickler", (base,), hooks) if hooks else base
 
 
-def _reduce_main(value: Any) -> Any:
-    if isinstance(value, type | types.FunctionType) and value.__module__ == "__main__":
+def _reduce_main(pickler: Any, value: Any) -> Any:
+    if callable(value) and getattr(value, "__module__", None) == MAIN and has_name(value):
         import pkgutil  # slow to import, and workers rarely need it
 
         return pkgutil.resolve_name, (_name_in_workers.get()(value),)
-    return NotImplemented
+    inherited = getattr(super(type(pickler), pickler), "reducer_override", None)
+    return inherited(value) if inherited else NotImplemented
 
 
 def load(view: memoryview) -> Any:
@@ -99,7 +113,13 @@ def load(view: memoryview) -> Any:
         at += -at % _ALIGNMENT
         parts.append(view[at : at + size])
         at += size
-    return pickle.loads(parts[0], buffers=parts[1:])
+    try:
+        return pickle.loads(parts[0], buffers=parts[1:])
+    except AttributeError as missing:
+        if MAIN not in str(missing):  # pickle names the module in no field
+            raise
+        remedy = "A value needs this code. Run the cell that defines it, and name it in the code that you upload"
+        raise AttributeError(f"{missing}. {remedy}") from None
 
 
 def load_tensor(memory: memoryview, dtype: Any, shape: tuple[int, ...], requires_grad: bool) -> Any:

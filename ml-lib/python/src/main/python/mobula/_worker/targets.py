@@ -3,15 +3,19 @@
 import contextlib
 import importlib
 import os
+from pathlib import Path
 from typing import Any
 
 from mobula import _globals
+from mobula._names import MAIN
+from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
 from mobula._worker.errors import TargetError
 
 _MAX_LISTED = 30
 
 _folder_after_imports: str | None = None
+_project = Path()
 
 
 def restore_folder() -> None:
@@ -21,17 +25,18 @@ def restore_folder() -> None:
 
 
 def set_folder(folder: str) -> None:
-    """Makes the folder the working folder of all later calls."""
-    global _folder_after_imports
+    """Makes the folder the working folder of all later calls, and its snapshot their `__main__`."""
+    global _folder_after_imports, _project
     os.chdir(folder)
-    _folder_after_imports = folder
+    _folder_after_imports, _project = folder, Path(folder)
+    reader.offer(_project)
 
 
 def resolve(target: str) -> Any:
     """Imports the module and returns its function or class. Errors of the import itself pass unchanged."""
     global _folder_after_imports
     module_name, _, path = target.partition(":")
-    if "<" in path or module_name == "__main__":
+    if "<" in path or (module_name == MAIN and not reader.versions_in(_project)):
         raise TargetError(
             f"Workers cannot import {target}: it is a lambda, is nested in a function, or lies in the main script."
             " Move it to the top level of a module"
@@ -41,19 +46,22 @@ def resolve(target: str) -> Any:
     try:
         with libraries.watching():
             found = importlib.import_module(module_name)
+            if name := reader.global_of(target):
+                getattr(found, name)  # loads the snapshot
     except ModuleNotFoundError as error:
         if not f"{module_name}.".startswith(f"{error.name}."):
             raise
         raise TargetError(
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
-    if names := _globals.differing(target, getattr(found, "__file__", None)):
+    file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
+    if names := _globals.differing(target, file):
         raise ValueError(
             f"The code reads {', '.join(names)}, which has another value in the program. {_globals.REMEDY}"
         )
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()
-    return member(found, path, f"The module {module_name} ({getattr(found, '__file__', None) or 'no file'})")
+    return member(found, path, f"The module {module_name} ({file or 'no file'})")
 
 
 def member(owner: Any, path: str, owner_text: str) -> Any:

@@ -1,0 +1,20 @@
+"""Code that travels by value, because no worker can import it (ADR 125).
+
+The snapshot of an upload has those globals of the program's `__main__` that the code needs. A worker loads them into
+its own `__main__`, so a pickle names a class of a notebook in the same way in all processes.
+"""
+
+from typing import NamedTuple
+
+VALUES_FILE = ".mobula-snapshot.pickle"
+"""Its bytes differ between processes, so `PackedProject` in Java leaves it out of comparisons."""
+
+VERSIONS_FILE = ".mobula-snapshot.json"
+"""The `Version` of each global."""
+
+
+class Version(NamedTuple):
+    digest: str
+    """Covers a value with its code, but only the names of the code that it uses."""
+    uses: list[str]
+    """Those names as `module:name`, if they belong to the project or the snapshot. `module:*` is a whole module."""

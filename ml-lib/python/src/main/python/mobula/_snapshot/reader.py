@@ -1,0 +1,100 @@
+"""The snapshot in a worker."""
+
+import functools
+import importlib.util
+import json
+import linecache
+import marshal
+import pickle
+import sys
+from pathlib import Path
+from types import CodeType, ModuleType
+from typing import Any
+
+from mobula._names import MAIN
+from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, Version
+
+PYTHON = "{}.{}".format(*sys.version_info)
+
+
+def offer(folder: Path) -> None:
+    """Makes the folder's snapshot the module `__main__`, if there is one. It is loaded at its first use."""
+    if not versions_in(folder):
+        return
+    main = sys.modules[MAIN] = ModuleType(MAIN)
+
+    def load_for(name: str) -> Any:
+        if name not in versions_in(folder):
+            raise AttributeError(f"module {MAIN!r} has no attribute {name!r}")
+        del vars(main)["__getattr__"]
+        try:
+            vars(main).update(_load(folder))
+        except BaseException:
+            offer(folder)  # the next call must not find half of the globals
+            raise
+        return vars(main)[name]
+
+    vars(main)["__getattr__"] = load_for
+
+
+def _load(folder: Path) -> Any:
+    require_cloudpickle()
+    with open(folder / VALUES_FILE, "rb") as file:
+        check_python(pickle.load(file))
+        linecache.cache.update({name: (0, None, lines, name) for name, lines in pickle.load(file).items()})
+        return pickle.load(file)
+
+
+@functools.cache
+def versions_in(folder: Path) -> dict[str, Version]:
+    """By the names of the globals. Empty without a snapshot."""
+    file = folder / VERSIONS_FILE
+    return {name: Version(*fields) for name, fields in json.loads(file.read_bytes()).items()} if file.exists() else {}
+
+
+def global_of(target: str) -> str | None:
+    """The global of `__main__` in which `module:name` lies; None for another module."""
+    module, _, name = target.partition(":")
+    return name.partition(".")[0] if module == MAIN else None
+
+
+def reached_by(target: str, versions: dict[str, Version]) -> list[str]:
+    """The target, and all that it uses through the globals of a snapshot."""
+    found = [target]
+    for one in found:
+        if (name := global_of(one)) in versions:
+            found += [used for used in versions[name].uses if used not in found]
+    return found
+
+
+def require_cloudpickle() -> None:
+    if importlib.util.find_spec("cloudpickle") is None:
+        raise RuntimeError(
+            f"{sys.executable} lacks cloudpickle, which lambdas, closures and the code of notebooks need."
+            " Install it, or add it to the requirements"
+        )
+
+
+def check_python(wanted: str) -> None:
+    if wanted != PYTHON:
+        raise RuntimeError(
+            f"The code was pickled in Python {wanted}, and {sys.executable} is {PYTHON}. Use one version for the"
+            " program and the nodes, or name it in the project's .python-version"
+        )
+
+
+def load_code(python: str, content: bytes) -> CodeType:
+    """Stored pickles name this function. The bytecode of another version would crash the process."""
+    check_python(python)
+    code: CodeType = marshal.loads(content)
+    return code
+
+
+def main_globals() -> dict[str, Any]:
+    """Stored snapshots name this function."""
+    return vars(sys.modules[MAIN])
+
+
+def cached(function: Any, parameters: dict[str, Any]) -> object:
+    """Stored snapshots name this function."""
+    return functools.lru_cache(**parameters)(function)

@@ -1,0 +1,158 @@
+"""Takes the snapshot of this program."""
+
+import functools
+import io
+import json
+import linecache
+import pickle
+import sys
+from contextlib import suppress
+from pathlib import Path
+from types import CodeType, FunctionType
+from typing import Any
+
+import cloudpickle
+
+from mobula._client.api import Api
+from mobula._names import MAIN, has_name, label_of
+from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, Version, reader
+from mobula._snapshot.pickler import FunctionPickler
+from mobula._snapshot.versions import CACHED_FUNCTION, Describer
+from mobula._worker.errors import summary
+
+_MAX_BYTES = 32 << 20
+"""Half of the limit of a project."""
+
+
+class Snapshot:
+    """Collects the globals of `__main__` that some code needs."""
+
+    def __init__(self, folder: Path) -> None:
+        self._roots = (folder, folder / "src")
+        self._known = dict(vars(sys.modules[MAIN]))
+        self.versions: dict[str, Version] = {}
+        self.variables: set[str] = set()
+        """The environment variables that the code may read."""
+
+    def add(self, code: Any) -> str:
+        """Returns the `module:name` under which a worker finds the code. Raises TypeError if it cannot travel."""
+        if has_name(code):
+            name = code.__qualname__
+        else:
+            name = label_of(code)
+            while self._known.setdefault(name, code) is not code:
+                name += "_"
+        self.versions |= self._with_uses(name.partition(".")[0])
+        return f"{MAIN}:{name}"
+
+    def add_classes(self) -> None:
+        """Adds all classes that can travel. A stored value may have one that the code never names."""
+        for name, value in self._known.items():
+            if isinstance(value, type) and value.__module__ == MAIN and value.__qualname__ == name:
+                with suppress(TypeError):  # a worker that misses the class says so
+                    more = self._with_uses(name)
+                    if more:
+                        self._pickle(self.versions | more)
+                    self.versions |= more
+
+    def files(self) -> dict[str, bytes]:
+        if not self.versions:
+            return {}
+        return {
+            VALUES_FILE: self._pickle(self.versions),
+            VERSIONS_FILE: json.dumps(self.versions, sort_keys=True).encode(),
+        }
+
+    def _with_uses(self, first: str) -> dict[str, Version]:
+        """The new versions, each before those that it uses."""
+        found: dict[str, Version] = {}
+        due = [first]
+        for name in due:
+            if name in self._known and name not in found and name not in self.versions:
+                describer = Describer(self._roots)
+                try:
+                    found[name] = describer.of_global(name, self._known[name])
+                except Exception as error:
+                    raise _refusal(name, error) from None
+                self.variables |= describer.variables
+                due += filter(None, map(reader.global_of, found[name].uses))
+        return found
+
+    def _pickle(self, versions: dict[str, Version]) -> bytes:
+        try:
+            return _dumps({name: self._known[name] for name in versions})
+        except Exception as of_all:
+            for name in reversed(versions):
+                try:
+                    _dumps(self._known[name])
+                except Exception as error:
+                    raise _refusal(name, error) from None
+            raise _refusal(", ".join(versions), of_all) from None
+
+
+def _refusal(name: str, error: Exception) -> TypeError:
+    return TypeError(
+        f"The code needs '{name}', which cannot travel with it ({summary(error)})."
+        " Create such a value inside the function, and pass large data as an input"
+    )
+
+
+def _dumps(value: object) -> bytes:
+    stream = _LimitedStream()
+    pickler = _Pickler(stream)
+    pickler.dump(value)
+    return pickle.dumps(reader.PYTHON, 5) + pickle.dumps(pickler.sources, 5) + stream.getvalue()
+
+
+class _LimitedStream(io.BytesIO):
+    def write(self, data: Any) -> int:
+        view = pickle.PickleBuffer(data).raw()
+        if self.tell() + view.nbytes > _MAX_BYTES:
+            raise ValueError(f"at most {_MAX_BYTES >> 20} MiB travel with code")
+        return super().write(view)
+
+
+class _MainGlobals:
+    """Arrives as the globals of the worker's `__main__`."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return reader.main_globals, ()
+
+
+class _Pickler(FunctionPickler):
+    """Also pickles by value all that `__main__` defines, and classes without a name."""
+
+    def __init__(self, stream: io.BytesIO) -> None:
+        super().__init__(stream, 5)
+        self.globals_ref[id(reader.main_globals())] = _MainGlobals()
+        self.sources: dict[str, list[str]] = {}
+        """For tracebacks. The other lines of a cell stay behind, because they may have passwords."""
+
+    def reducer_override(self, part: Any) -> Any:
+        if isinstance(part, Api):
+            raise ValueError("it holds the token of this program")
+        if isinstance(part, CodeType):
+            self._add_source(part)
+        if isinstance(part, functools.cached_property):  # has a lock until Python 3.11
+            return type(part), (part.func,), {"attrname": part.attrname}
+        if not callable(part) or (has_name(part) and part.__module__ != MAIN):
+            return super().reducer_override(part)
+        if isinstance(part, CACHED_FUNCTION):
+            return reader.cached, (part.__wrapped__, part.cache_parameters())
+        if not isinstance(part, type | FunctionType):
+            return NotImplemented
+        reduced = cloudpickle.Pickler.reducer_override(self, part)
+        match reduced:
+            case (_, (type(), _, _, dict(namespace), *_), *_):
+                # Without these two, the objects of the copy would not fit the program's own class.
+                namespace["__qualname__"] = part.__qualname__
+                if "__slots__" in vars(part):
+                    namespace["__slots__"] = vars(part)["__slots__"]
+        return reduced
+
+    def _add_source(self, code: CodeType) -> None:
+        last = max((line or 0 for _, _, line in code.co_lines()), default=0)
+        lines = self.sources.setdefault(code.co_filename, [])
+        lines += ["\n"] * (last - len(lines))
+        for number in range(max(1, code.co_firstlineno), last + 1):
+            lines[number - 1] = linecache.getline(code.co_filename, number)
