@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from mobula import util as util
     from mobula._client.client import Client, Deployment, connect
     from mobula._client.run import LogEntry, Run
+    from mobula._flow.steps import StartedStep as StartedStep
     from mobula._flow.steps import Steps
     from mobula._flow.workflow import Workflow, workflow
     from mobula._remote.actors import get_actor as get_actor
@@ -37,7 +38,7 @@ else:
     _MODULES = {
         "_client.client": ("Client", "Deployment", "connect"),
         "_client.run": ("LogEntry", "Run"),
-        "_flow.steps": ("Steps",),
+        "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),
         "_remote.actors": ("get_actor", "kill", "method"),
         "_remote.context": ("cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),

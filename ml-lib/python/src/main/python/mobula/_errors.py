@@ -46,7 +46,12 @@ class StepFailed(MobulaError):
 
     `types` has the names of the class that the step raised and of its bases, such as `KeyError` and `LookupError`.
     It is empty after a timeout or a crash.
+
+    If a task has raised an exception that can be pickled, that is the `cause`. The failure is then also of its class,
+    and has its other attributes.
     """
+
+    cause: BaseException | None = None
 
     def __init__(self, code: str, message: str, step: str, types: Sequence[str]) -> None:
         super().__init__(code, message)

@@ -1,41 +1,38 @@
 """The first argument of a workflow."""
 
+import itertools
 import threading
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta, timezone
-from typing import Any, Concatenate, NoReturn, ParamSpec, TypeVar
+from os import PathLike
+from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, TypeVar
 
 from mobula._client.reads import WorkflowGlobals
-from mobula._errors import StepFailed
-from mobula._flow.code_hash import code_hash, project_roots
-from mobula._flow.digest import digest
-from mobula._flow.workflow import Workflow
-from mobula._names import target_of
-from mobula._worker import ask, data, pickled
+from mobula._flow import failures, options
+from mobula._flow.options import Options, Seconds
+from mobula._flow.requests import Code, Request, Requests
+from mobula._worker import ask, data
 
 P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
 
-Seconds = float | timedelta
-
-_OPTIONS = "retries retryDelayMillis timeoutMillis cpus gpus memoryBytes resources where concurrency".split()  # noqa: SIM905
-
 
 class Steps:
-    """The steps of a workflow. Each method returns when its step has ended.
+    """The steps of a workflow. Each method returns when its step has ended, and those of `w.start` at once.
 
     After a crash or a long wait the workflow's function runs again from its beginning, and each finished step returns
     its recorded result. So the code between steps must do the same each time.
     """
 
     def __init__(
-        self, run_id: str, options: Mapping[str, object] | None = None, changed: WorkflowGlobals | None = None
+        self, run_id: str, options: Options | None = None, changed: WorkflowGlobals | None = None
     ) -> None:
         self.run_id = run_id
         self._options = dict(options or {})
         self._changed = changed
         self._thread = threading.get_ident()
+        self._handles = itertools.count()
 
     def options(
         self,
@@ -49,34 +46,44 @@ class Steps:
         resources: Mapping[str, float] | None = None,
         where: str | None = None,
         concurrency: int | None = None,
+        return_exceptions: bool | None = None,
+        cache: Seconds | None = None,
+        cache_keys: Sequence[str] | None = None,
+        cache_files: Sequence[str | PathLike[str]] | None = None,
+        env: Mapping[str, str] | None = None,
+        secrets: Mapping[str, str] | None = None,
         retries: int | None = None,  # an earlier spelling of retry
     ) -> "Steps":
         """Returns steps with these options for each task: `w.options(gpus=1).task("fit", fit)`.
 
         By default a task has 3 retries, 1 CPU and no timeout, and a map runs up to 1,024 items at once.
+
+        Args:
+            return_exceptions: a map runs all items, and has the exception in the place of each one that fails.
+            cache: for how long any run reuses the result, if the project, the arguments and the variables are equal.
+            cache_keys: further texts that must be equal, such as the version of a table.
+            cache_files: the absolute paths of files or folders whose contents must be equal.
+            env: environment variables. They are stored with the run, so they must hold no password.
+            secrets: for each further variable, the name of a secret from `mobula secret set`.
         """
+        given = options.checked({name: value for name, value in locals().items() if name != "self"})
         self._check_thread()
-        if retry is not None and retries is not None:
-            raise ValueError("The option retries is an earlier spelling of retry. Give only retry")
-        given = (
-            retries if retry is None else retry,
-            _millis(retry_delay),
-            _millis(timeout),
-            cpus,
-            gpus,
-            memory_bytes,
-            resources,
-            where,
-            concurrency,
-        )
-        changes = {name: value for name, value in zip(_OPTIONS, given, strict=True) if value is not None}
-        return Steps(self.run_id, self._options | changes, self._changed)
+        if retries is not None:
+            if retry is not None:
+                raise ValueError("The option retries is an earlier spelling of retry. Give only retry")
+            given["retry"] = given.pop("retries")
+        changed = Steps(self.run_id, options.merged(self._options, given), self._changed)
+        changed._handles = self._handles
+        return changed
+
+    @property
+    def start(self) -> "StepStarter":
+        """Starts a step without waiting for it: `fit = w.start.task("fit", train)`, and later `fit.result()`."""
+        return StepStarter(self)
 
     def task(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Calls the function on a node, at least once. Raises StepFailed if no attempt succeeds."""
-        if "concurrency" in self._options:
-            raise ValueError(f"The task {name} has the option concurrency, which only a map can use")
-        result: R = self._run("task", name, function, (args, kwargs), [])
+        """Calls the function on a node, at least once. If no attempt succeeds, raises its exception as a StepFailed."""
+        result: R = self._run(self._requests().task(name, function, (args, kwargs)))
         return result
 
     def map(
@@ -89,10 +96,20 @@ class Steps:
         **kwargs: P.kwargs,
     ) -> list[R]:
         """Runs `function(item, *args, **kwargs)` as a task for all items at once. The results have their order."""
-        if isinstance(items, set | frozenset):
-            raise TypeError(f"The items of the map {name} are a set, whose order differs between processes. Sort them")
-        results: list[R] = self._run("map", name, function, (args, kwargs), list(items))
+        results: list[R] = self._run(self._requests().map(name, items, function, (args, kwargs)))
         return results
+
+    def sweep(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
+        """Runs a sweep with the keywords of `Client.sweep`. Returns the best `config`, `metrics` and `checkpoint`."""
+        return dict(self._run(self._requests().sweep(name, function, keywords)))
+
+    def train(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
+        """Trains with the keywords of `Client.train`. Returns the last `metrics` and `checkpoint`."""
+        return dict(self._run(self._requests().train(name, function, keywords)))
+
+    def deploy(self, name: str, cls: Code, /, **keywords: object) -> dict[str, Any]:
+        """Deploys a class with the keywords of `Client.deploy`. Returns its `version` and `url` when it serves."""
+        return dict(self._run(self._requests().deploy(name, cls, keywords)))
 
     def sleep(self, name: str, time: Seconds) -> None:
         """Waits without a process. A restart does not make the wait longer."""
@@ -120,40 +137,72 @@ class Steps:
     def _wait(self, kind: str, name: str, time: Seconds | None) -> Any:
         if self._options:
             raise ValueError(f"The {kind} {name} has options, which only tasks and maps can use")
-        return self._step(kind, name, {"millis": _millis(time)})
+        return self._step(kind, name, {"millis": options.millis(time)})
 
-    def _run(self, kind: str, name: str, function: object, arguments: tuple[object, object], items: list[Any]) -> Any:
-        if isinstance(function, Workflow):
-            raise TypeError(f"The step {name} gets a workflow. Call it with `w` as its first argument instead")
-        target, roots = target_of(function), project_roots()
-        call = {
-            "target": target,
-            "codeHash": code_hash(target, roots),
-            "digest": digest(arguments, roots),
-            "itemDigests": [digest(item, roots) for item in items],
-        }
-        may_share = bool(items) and arguments != ((), {})
-        expected = self._changed.expected_by(target) if self._changed else []
-        sent = (*arguments, expected) if expected else arguments
-        return self._step(kind, name, {"call": call}, *(pickled(value, may_share) for value in (sent, *items)))
+    def _requests(self) -> Requests:
+        return Requests(self._options, self._changed)
+
+    def _run(self, request: Request) -> Any:
+        return request.restore(self._step(request.kind, request.name, request.facts, *request.values))
+
+    def _start(self, request: Request) -> "StartedStep[Any]":
+        name, restore, handle = request.name, request.restore, {"handle": next(self._handles)}
+        self._step(request.kind, name, request.facts | handle, *request.values)
+        return StartedStep(name, lambda: restore(self._step("result", name, handle)))
 
     def _step(self, kind: str, name: str, facts: Mapping[str, object], *values: object) -> Any:
         self._check_thread()
-        options = dict.fromkeys(_OPTIONS) | self._options
-        request = {"kind": kind, "name": name, "options": options, "millis": None, "call": None, **facts}
-        answer = ask("step", data(request), *values)
+        absent = {"options": options.for_java({}, name), "millis": None, "call": None, "handle": None}
+        answer = ask("step", data({"kind": kind, "name": name, **absent, **facts}), *values)
+        if "items" in answer:
+            return [item["value"] if "value" in item else failures.read(item) for item in answer["items"]]
         if "value" in answer:
             return answer["value"]
-        failure = StepFailed(answer["code"], answer["message"], answer["step"], answer["types"])
-        failure.__dict__["_number"] = answer["number"]
-        raise failure
+        raise failures.read(answer)
 
     def _check_thread(self) -> None:
         if threading.get_ident() != self._thread:
-            raise RuntimeError("Only the workflow's own thread can start steps. Use w.map to run steps at once")
+            raise RuntimeError("Only the workflow's own thread can start steps. Use w.map or w.start to run several")
 
 
-def _millis(time: Seconds | None) -> int | None:
-    if time is None:
-        return None
-    return -(-(time if isinstance(time, timedelta) else timedelta(seconds=time)) // timedelta(milliseconds=1))
+class StartedStep(Generic[R]):
+    """A step that runs beside its workflow. If the workflow never asks for its result, its failure fails the run."""
+
+    def __init__(self, name: str, wait: Callable[[], R]) -> None:
+        self.name = name
+        self._wait = wait
+
+    def result(self) -> R:
+        """Waits for the step, and returns its result or raises its exception."""
+        return self._wait()
+
+    def __reduce__(self) -> NoReturn:
+        raise TypeError(f"The started step {self.name} cannot leave its workflow. Pass its result()")
+
+
+class StepStarter:
+    """Has the methods of `Steps` that do long work. They take the same arguments, and return at once."""
+
+    def __init__(self, w: Steps) -> None:
+        self._start = w._start
+        self._requests = w._requests()
+
+    def task(self, name: str, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> StartedStep[R]:
+        return self._start(self._requests.task(name, function, (args, kwargs)))
+
+    def map(
+        self,
+        name: str,
+        items: Iterable[T],
+        function: Callable[Concatenate[T, P], R],
+        /,
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> StartedStep[list[R]]:
+        return self._start(self._requests.map(name, items, function, (args, kwargs)))
+
+    def sweep(self, name: str, function: Code, /, **keywords: object) -> StartedStep[dict[str, Any]]:
+        return self._start(self._requests.sweep(name, function, keywords))
+
+    def train(self, name: str, function: Code, /, **keywords: object) -> StartedStep[dict[str, Any]]:
+        return self._start(self._requests.train(name, function, keywords))

@@ -1,14 +1,11 @@
 """Carries exceptions from a worker to the caller, and turns Java's failures into Python's."""
 
-import contextlib
 import os
 import pickle
 import traceback
-import types
 from collections.abc import Callable
-from typing import Any
 
-from mobula import exceptions
+from mobula import _raised, exceptions
 from mobula._errors import MobulaError
 from mobula._remote import pickler
 from mobula._remote.messages import Incoming
@@ -44,41 +41,7 @@ def pack(error: BaseException) -> tuple[str, bytes]:
     report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDER)]
     text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
     cause = error.cause if isinstance(error, RayTaskError) else error
-    return summary(cause), pickle.dumps((summary(cause), text, _pickled(cause)))
-
-
-def _pickled(error: BaseException) -> bytes:
-    """Pickle calls the constructor with `args`, which fails or changes the text for many classes."""
-    with contextlib.suppress(Exception):
-        plain = pickler.dumps(error)
-        if str(pickle.loads(plain)) == str(error):
-            return plain
-    with contextlib.suppress(Exception):
-        return pickler.dumps(_WithoutConstructor(error))
-    return b""
-
-
-class _WithoutConstructor:
-    def __init__(self, error: BaseException) -> None:
-        self._error = error
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        return _make, (type(self._error), self._error.args, _attributes(self._error))
-
-
-def _attributes(error: BaseException) -> dict[str, Any]:
-    """Also those that are not in its `__dict__`, such as `errno`."""
-    members = (item for kind in type(error).__mro__ for item in vars(kind).items())
-    names = [name for name, member in members if isinstance(member, types.MemberDescriptorType)]
-    return {name: value for name in names if (value := getattr(error, name, None)) is not None} | vars(error)
-
-
-def _make(kind: type[BaseException], args: tuple[Any, ...], attributes: dict[str, Any]) -> BaseException:
-    error = kind.__new__(kind, *args)
-    for name, value in {"args": args, **attributes}.items():
-        with contextlib.suppress(AttributeError):  # `__new__` has set those that are read-only
-            BaseException.__setattr__(error, name, value)  # also for a frozen dataclass
-    return error
+    return summary(cause), pickle.dumps((summary(cause), text, _raised.pickled(cause, pickler.dumps)))
 
 
 def read(message: Incoming) -> Callable[[], BaseException]:
@@ -108,20 +71,12 @@ def _task_error(line: str, text: str, pickled: bytes) -> BaseException:
 
 def _of_both_classes(cause: BaseException, text: str) -> BaseException:
     own = {"cause": cause, "traceback_str": text}
-    kind = type(cause)
-    members = {
-        "__module__": kind.__module__,
-        "__qualname__": kind.__qualname__,
-        "__str__": RayTaskError.__str__,
-        "__reduce__": lambda _: (_of_both_classes, (cause, text)),
-    }
-    plain = _make(RayTaskError, (), {"code": "TASK_FAILED", **own})
-    # A StopIteration would silently end the loop in which the caller gets its results.
-    if isinstance(cause, Exception) and not isinstance(cause, StopIteration | StopAsyncIteration):
-        with contextlib.suppress(TypeError):  # some classes allow no subclass
-            bases = (RayTaskError,) if issubclass(RayTaskError, kind) else (kind, RayTaskError)
-            code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
-            return _make(type(kind.__name__, bases, members), cause.args, code | _attributes(cause) | own)
-        cause.__cause__ = plain
-        return cause
-    return plain
+    plain = _raised.make(RayTaskError, (), {"code": "TASK_FAILED", **own})
+    if not _raised.keeps_its_class(cause):
+        return plain
+    code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
+    methods = {"__str__": RayTaskError.__str__, "__reduce__": lambda _: (_of_both_classes, (cause, text))}
+    if (both := _raised.of_both_classes(cause, RayTaskError, code | own, methods)) is not None:
+        return both
+    cause.__cause__ = plain
+    return cause

@@ -17,9 +17,11 @@ from typing import Any
 
 from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
+from mobula._flow import attempt
 from mobula._launcher import launcher
 from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
+from mobula._remote.in_step import StepConnection
 from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._worker import folders
 
@@ -148,9 +150,9 @@ def init(
         del given["include_dashboard"]
     given = options.checked(given, ("namespace", "runtime_env", *_OF_EMBEDDED), "init()", ("env_vars", "working_dir"))
     with _lock:
-        if connection.active is None:
-            if folders.current is not None:
-                raise RuntimeError("A step, a trial or a replica cannot use remote functions. Call a plain function")
+        if connection.active is None and folders.current is not None:
+            connection.active = _in_worker(address, given)
+        elif connection.active is None:
             refuse_misspelt(os.environ)
             opened = _ProgramConnection(given.get("namespace"), log_to_driver)
             try:
@@ -163,6 +165,17 @@ def init(
         elif not ignore_reinit_error:
             raise RuntimeError("Mobula is running already. Call shutdown() first, or pass ignore_reinit_error=True")
     return _Session(connection.current().namespace)
+
+
+def _in_worker(address: str | None, given: options.Given) -> Connection:
+    if attempt.current is None:
+        raise RuntimeError(
+            "Only the tasks of a Python workflow can use remote functions, not its own function, a step of a file,"
+            " a trial or a replica. In a workflow, call w.task(name, function)"
+        )
+    if address not in (None, "auto") or given.keys() - {"namespace"}:
+        raise ValueError("A step uses the cluster and the files of its run, so its init() takes only a namespace")
+    return attempt.current.enter_context(contextlib.closing(StepConnection(given.get("namespace"))))
 
 
 @dataclasses.dataclass(frozen=True)

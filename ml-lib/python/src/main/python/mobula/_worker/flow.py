@@ -11,6 +11,7 @@ from typing import Any
 from mobula import _globals
 from mobula._client.reads import WorkflowGlobals
 from mobula._errors import StepFailed
+from mobula._flow import attempt, failures
 from mobula._flow.code_hash import project_roots
 from mobula._flow.plain import for_any_language, for_python, is_json
 from mobula._flow.steps import Steps
@@ -39,8 +40,8 @@ def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object
     try:
         return for_any_language(workflow(Steps(run_id, None, _changed_by(target)), **(inputs or {})))
     except StepFailed as failure:
-        if "_number" in failure.__dict__:
-            ask("rethrow", failure.__dict__["_number"])  # Java's own exception tells a retry which steps to repeat
+        if failures.NUMBER in vars(failure):
+            ask("rethrow", vars(failure)[failures.NUMBER])  # Java's own exception tells a retry which steps to repeat
         raise
 
 
@@ -52,6 +53,11 @@ def _changed_by(workflow: str) -> WorkflowGlobals:
 
 def _project_folder() -> Path:
     return Path(folders.current or ".").resolve()
+
+
+def attempt_task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
+    with attempt.running():
+        return task(target, arguments, *item)
 
 
 def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:

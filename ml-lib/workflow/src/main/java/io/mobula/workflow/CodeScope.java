@@ -1,5 +1,7 @@
 package io.mobula.workflow;
 
+import io.mobula.run.exec.StartedSteps;
+import io.mobula.run.exec.StepStarter;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.run.exec.FailureGuard;
@@ -26,7 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The border between a durable function and the engine: names its steps, and translates failures in both directions. */
-final class CodeScope implements CurrentRun {
+final class CodeScope implements CurrentRun, StepStarter {
     private static final ScopedValue<CodeScope> CURRENT = ScopedValue.newInstance();
     /** Ends the search through the causes of an exception, which may form a circle. */
     private static final int MOST_WRAPPERS = 100;
@@ -49,6 +51,10 @@ final class CodeScope implements CurrentRun {
     }
 
     private final Scope scope;
+    /** On the thread of a started step, the path that the step has got. */
+    private final Optional<String> startedPath;
+
+    private final StartedSteps started = new StartedSteps();
     /** Null until the first step, because most functions between the steps of a graph have none. */
     private @Nullable StepSequence sequence;
 
@@ -58,16 +64,17 @@ final class CodeScope implements CurrentRun {
     /** The number of steps that have ended with a cancel. All but the first come from a {@code finally} or a catch. */
     private long cancels;
 
-    private CodeScope(Scope scope) {
+    private CodeScope(Scope scope, Optional<String> startedPath) {
+        this.startedPath = startedPath;
         this.scope = FailureGuard.unwatched(scope);
     }
 
     /** Calls user code whose steps belong to this scope. */
     @CanIgnoreReturnValue
     static <T extends @Nullable Object> T call(Scope scope, Callable<? extends T> code) {
-        var current = new CodeScope(scope);
+        var current = new CodeScope(scope, Optional.empty());
         try {
-            T result = current.call(code);
+            T result = current.started.<T>around(scope.path(), () -> current.call(code));
             if (current.sequence != null) current.sequence.end(Optional.empty());
             return result;
         } catch (StepFailure failure) {
@@ -109,11 +116,17 @@ final class CodeScope implements CurrentRun {
     static <T extends @Nullable Object> T step(
             String name, Optional<TaskStep.Call> task, BiFunction<Scope, String, T> step) {
         CodeScope current = current();
-        return current.sequence()
-                .next(
-                        StepPaths.checkName(name),
-                        task,
-                        (scope, path) -> current.translate(path, () -> step.apply(scope, path)));
+        BiFunction<Scope, String, T> translated = (scope, path) -> current.translate(path, () -> step.apply(scope, path));
+        return current.startedPath.isPresent()
+                ? translated.apply(current.scope, current.startedPath.get())
+                : current.sequence().next(StepPaths.checkName(name), task, translated);
+    }
+
+    @Override
+    public <T extends @Nullable Object> Supplier<T> start(String name, Supplier<T> step) {
+        StartedSteps.Started<T> one = started.<T>start(
+                sequence(), StepPaths.checkName(name), (own, path) -> new CodeScope(own, Optional.of(path)).<T>call(step::get));
+        return () -> translate(one.path(), one::await);
     }
 
     static boolean isPatched(String change) {

@@ -1,8 +1,11 @@
 package io.mobula.python.flow;
 
+import io.mobula.run.exec.StepStarter;
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.function.Supplier;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.PythonException;
-import io.mobula.python.PythonValue;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.Received;
 import io.mobula.python.worker.WorkerLostException;
@@ -41,6 +44,8 @@ final class FlowRun {
     private final FlowOutput output = new FlowOutput();
     private final List<Answered> history = new ArrayList<>();
     private final List<WorkflowException> failures = new ArrayList<>();
+    /** The wait for each started step, by its handle. */
+    private final Map<Integer, Supplier<@Nullable Object>> started = new HashMap<>();
     /** The number of steps for which the present worker has asked. */
     private int position;
 
@@ -102,7 +107,7 @@ final class FlowRun {
                 output.discard(); // the engine's own lines
             }
             Answered step = history.get(position);
-            if (!isSame(step.request, request))
+            if (!step.request.isSameAs(request))
                 throw differs("asks for " + request
                         + (step.request.toString().equals(request.toString()) ? " with other arguments" : ""));
             position++;
@@ -114,24 +119,17 @@ final class FlowRun {
         }
     }
 
-    /** Like the engine, it does not compare options and the lengths of waits. */
-    private static boolean isSame(StepRequest one, StepRequest other) {
-        return one.kind().equals(other.kind())
-                && one.name().equals(other.name())
-                && one.call().equals(other.call());
-    }
-
     private Map<String, ?> whileIdle(PythonWorker worker, StepRequest request, List<Received> values) {
+        boolean isWait = request.kind().equals("sleep") || request.kind().equals("signal");
         var isLong = new CompletableFuture<Boolean>()
                 .completeOnTimeout(
-                        true, (request.hasBody() ? IDLE_IN_TASK : IDLE_IN_WAIT).toMillis(), TimeUnit.MILLISECONDS);
+                        true, (isWait ? IDLE_IN_WAIT : IDLE_IN_TASK).toMillis(), TimeUnit.MILLISECONDS);
         var _ = isLong.thenAccept(ends -> {
             if (ends) Thread.startVirtualThread(worker::kill);
         });
         try {
-            return Collections.singletonMap("value", perform(request, values));
+            return answer(perform(request, values));
         } catch (WorkflowException failure) {
-            failures.add(failure);
             return describe(failure);
         } finally {
             if (!isLong.complete(false)) worker.kill(); // so that the code after the step runs only once
@@ -153,23 +151,37 @@ final class FlowRun {
             case "now" -> w.now().toEpochMilli();
             case "random" -> w.random();
             case "patched" -> w.patched(name);
-            default ->
-                request.runBodies(
-                        w,
-                        flow.source(),
-                        values.stream()
-                                .map(value -> value.as(PythonValue.class))
-                                .toList());
+            case "result" -> Objects.requireNonNull(started.get(request.handle().orElseThrow())).get();
+            default -> {
+                Supplier<@Nullable Object> step = request.prepare(w, flow.source(), values);
+                if (request.handle().isEmpty()) yield step.get();
+                started.put(request.handle().get(), StepStarter.current().<@Nullable Object>start(name, step));
+                yield null;
+            }
+        };
+    }
+
+    private Map<String, ?> answer(@Nullable Object outcome) {
+        return switch (outcome) {
+            case WorkflowException failure -> describe(failure);
+            case StepRequest.Outcomes map -> Map.of("items", map.items().stream().map(this::answer).toList());
+            case null, default -> Collections.singletonMap("value", outcome);
         };
     }
 
     private Map<String, ?> describe(WorkflowException failure) {
-        return Map.of(
+        failures.add(failure);
+        var facts = new HashMap<String, Object>(Map.of(
                 "number", failures.size() - 1,
                 "code", failure.codeName(),
                 "message", String.valueOf(failure.getMessage()),
                 "step", failure.step().orElse(""),
-                "types", failure.getCause() instanceof PythonException raised ? raised.pythonTypes() : List.of());
+                "types", List.of()));
+        if (failure.getCause() instanceof PythonException raised) {
+            facts.put("types", raised.pythonTypes());
+            PickledException.in(raised).ifPresent(bytes -> facts.put("raised", bytes));
+        }
+        return facts;
     }
 
     private PythonException differs(String now) {

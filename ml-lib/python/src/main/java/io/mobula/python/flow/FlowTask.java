@@ -1,5 +1,14 @@
 package io.mobula.python.flow;
 
+import java.util.ArrayList;
+import io.mobula.python.worker.Asks;
+import io.mobula.api.spi.AddedField;
+import io.mobula.python.PythonException;
+import io.mobula.python.remote.StepPeer;
+import io.mobula.workflow.io.StepVariables;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.Optional;
 import io.mobula.api.Task;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
@@ -20,15 +29,40 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
      * @param version the hash of the function's source, and of the project's code that it uses
      * @param values the pair of positional and named arguments, and then the item if the task belongs to a map
      */
-    record Call(ProjectSource source, String target, String version, List<PythonValue> values)
+    record Call(ProjectSource source, String target, String version, List<PythonValue> values, @AddedField Optional<Variables> variables)
             implements ForeignCode, Serializable {}
 
+    /** @param secrets the name of the secret for each variable */
+    record Variables(Map<String, String> env, Map<String, String> secrets) implements Serializable {
+        Map<String, String> values() {
+            var all = new HashMap<>(env);
+            StepVariables.setSecrets(all, secrets);
+            return all;
+        }
+    }
+
     @Override
-    public @Nullable Object call() throws InterruptedException {
+    public @Nullable Object call() throws Exception {
         Object[] all = Stream.concat(Stream.of(function.target), function.values.stream())
                 .toArray();
-        try (var worker = PythonWorker.shared(function.source)) {
-            return worker.call(Object.class, "mobula._worker.flow:task", all);
+        Map<String, String> env = function.variables.map(Variables::env).orElse(Map.of());
+        var raised = new ArrayList<PickledException>(1);
+        try (var worker = worker();
+                var remote = new StepPeer(worker.socketPath(), function.source, env)) {
+            Asks asks = (kind, values) -> kind.equals("raised")
+                    ? raised.add(new PickledException(values.getFirst().as(byte[].class)))
+                    : remote.answer(kind, values);
+            return worker.call(asks, Object.class, "mobula._worker.flow:attempt_task", all);
+        } catch (PythonException failure) {
+            raised.forEach(failure::addSuppressed);
+            throw failure;
         }
+    }
+
+    /** A module may read variables at its import, so a task with its own gets a new process. */
+    private PythonWorker worker() throws InterruptedException {
+        return function.variables.isPresent()
+                ? PythonWorker.start(function.source, function.variables.get().values())
+                : PythonWorker.shared(function.source);
     }
 }

@@ -106,6 +106,12 @@ public final class StepSequence {
         }
     }
 
+    /** Notes that all further steps come after the step that has run in this other scope. */
+    void follow(Scope beside) {
+        firstOfGeneration.put(beside.generation(), -1);
+        scope.follow(beside);
+    }
+
     /** Ends the run if only the order tells this turn of a loop from an earlier one, whose result may belong to another item. */
     private void checkTurn(String name, Optional<TaskStep.Call> task) {
         replay.order.noteProcess(scope);

@@ -50,6 +50,11 @@ public final class FileProject implements FileExtension.Section {
         return step.file().section(FileProject.class);
     }
 
+    /** Takes a project that is packed already, in place of the file's own. */
+    public void use(PythonProject packed) {
+        project = packed;
+    }
+
     /** Throws the same {@link Mistake} for each step, so that it is shown once. */
     public PythonProject get(YamlNode step) {
         if (failure != null) throw failure;

@@ -1,0 +1,65 @@
+package io.mobula.python.flow;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.Retry;
+import io.mobula.python.project.ProjectSource;
+import io.mobula.run.exec.ForeignCode;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlNode;
+import io.mobula.yaml.YamlParser;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sweep, a training run or a deployment of a Python workflow, as a YAML file would have it. Runs store this record, so
+ * its name and components stay.
+ *
+ * @param kind {@code sweep}, {@code train} or {@code deploy}
+ * @param text JSON with a line for each value
+ * @param version the hash of the text and of the Python code that it names
+ * @param inputs the values that the text only names
+ */
+public record FlowEntry(
+        ProjectSource source, String kind, String name, String text, String version, Map<?, ?> inputs)
+        implements ForeignCode, Serializable {
+
+    /** Reads the kinds that are steps of workflow files. The library for those steps provides it. */
+    public interface Reader {
+        /** Throws the entry's {@link #refusal} if it has mistakes. */
+        Plan read(FlowEntry entry);
+    }
+
+    /** @param retry the default of the step */
+    public record Plan(Callable<@Nullable Object> work, Retry retry) {}
+
+    boolean isDeployment() {
+        return kind.equals("deploy");
+    }
+
+    Plan read() {
+        if (isDeployment()) return new Plan(new DeployStep(this), Retry.none());
+        return ServiceLoader.load(Reader.class, FlowEntry.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "w." + kind + " needs the artifact mobula-workflow-ml. Add it to the program"))
+                .read(this);
+    }
+
+    public YamlNode parse() {
+        return YamlParser.parse(name, text.getBytes(UTF_8));
+    }
+
+    /** The user never sees the text, so the message quotes its lines. */
+    public IllegalArgumentException refusal(List<Mistake> mistakes) {
+        List<String> lines = text.lines().map(line -> line.strip().replaceFirst("[ ,:{\\[]+$", "")).toList();
+        return new IllegalArgumentException(mistakes.stream()
+                .map(one -> "At " + lines.get(one.place().line() - 1) + ": " + one.problem())
+                .collect(Collectors.joining("\n", "The step " + name + " has wrong keywords. ", "")));
+    }
+}

@@ -1,0 +1,115 @@
+"""Checks the options of steps, and gives them the names that `StepOptions` reads in Java."""
+
+import os
+from collections.abc import Callable, Collection, Mapping
+from datetime import timedelta
+from typing import Any
+
+from mobula._client.program import Program
+
+Seconds = float | timedelta
+Options = Mapping[str, Any]
+
+_IN_JAVA = {
+    "retry": "retries",
+    "retry_delay": "retryDelayMillis",
+    "timeout": "timeoutMillis",
+    "at_most_once": "atMostOnce",
+    "memory_bytes": "memoryBytes",
+    "cache": "cacheMillis",
+    "cache_keys": "cacheKeys",
+    "cache_files": "cacheFiles",
+    "return_exceptions": "returnExceptions",
+} | {name: name for name in ("cpus", "gpus", "resources", "where", "env", "secrets", "concurrency")}
+
+OF_MAP_ONLY = ("concurrency", "return_exceptions")
+OF_ENTRY = ("retry", "retry_delay", "timeout", "cache", "cache_keys", "cache_files")
+"""The options of a sweep, a training run or a deployment as a whole."""
+
+
+def millis(time: Seconds | None) -> int | None:
+    if time is None:
+        return None
+    return -(-(time if isinstance(time, timedelta) else timedelta(seconds=time)) // timedelta(milliseconds=1))
+
+
+def checked(given: Options) -> dict[str, Any]:
+    """The options that are not None, in the types that Java takes."""
+    return {name: _CONVERTERS.get(name, lambda same: same)(value) for name, value in given.items() if value is not None}
+
+
+def _cache_age(age: Seconds) -> int | None:
+    if isinstance(age, bool):
+        raise TypeError(f"cache is {age}, but must be the time for which a result is reused, as in timedelta(days=7)")
+    return millis(age)
+
+
+def _cache_keys(keys: object) -> list[str]:
+    if not isinstance(keys, list | tuple) or not all(isinstance(key, str) for key in keys):
+        raise TypeError(f"cache_keys is {keys!r:.100}, but must be a list of texts")
+    return list(keys)
+
+
+def _cache_files(paths: object) -> list[str]:
+    if not isinstance(paths, list | tuple) or not all(map(os.path.isabs, paths)):
+        raise ValueError(
+            f"cache_files is {paths!r:.100}, but must be a list of absolute paths. The project's own files always count"
+        )
+    return list(map(os.fspath, paths))
+
+
+_CONVERTERS: dict[str, Callable[[Any], object]] = {
+    "retry_delay": millis,
+    "timeout": millis,
+    "cache": _cache_age,
+    "cache_keys": _cache_keys,
+    "cache_files": _cache_files,
+}
+
+
+def merged(earlier: Options, later: Options) -> dict[str, Any]:
+    """Variables and secrets add up. Any other option replaces the earlier one."""
+    env, secrets = ({**earlier.get(name, {}), **later.get(name, {})} for name in ("env", "secrets"))
+    Program(env, secrets, None).check()
+    return {**earlier, **later} | ({"env": env} if env else {}) | ({"secrets": secrets} if secrets else {})
+
+
+def variables(options: Options) -> list[object]:
+    """Empty without variables and secrets."""
+    return [(name, sorted(options[name].items())) for name in ("env", "secrets") if options.get(name)]
+
+
+def refuse(options: Options, names: Collection[str], step: str, why: str) -> None:
+    for name in options:
+        if name in names:
+            raise ValueError(f"The {step} has the option {name}, {why}")
+
+
+def for_java(options: Options, step: str) -> dict[str, Any]:
+    if "cache" not in options:
+        refuse(options, ("cache_keys", "cache_files"), step, "which needs the option cache")
+    return {in_java: options.get(name) for name, in_java in _IN_JAVA.items()}
+
+
+def of_remote(given: Options, function: str) -> dict[str, Any]:
+    """The options of a step for those of `mobula.remote`."""
+    from mobula._remote import options as remote  # needs cloudpickle, unlike plain steps
+
+    own: dict[str, Any] = {"retry": 0} if given.get("retry_exceptions") is False else {}
+    for name, value in given.items():
+        match name, value:
+            case "num_cpus" | "num_gpus" | "resources", _:
+                own[name.removeprefix("num_")] = value
+            case "memory", _:
+                own["memory_bytes"] = int(value)
+            case "runtime_env", _:
+                own["env"] = remote.variables(given)
+            case "max_retries", _:
+                own = {"retry": remote.retries(value), "at_most_once": value == 0} | own
+            case ("retry_exceptions", bool()) | ("num_returns", 1) | ("scheduling_strategy", "DEFAULT"):
+                pass
+            case _:
+                raise ValueError(
+                    f"{function} has {name}={value!r}, which a step cannot have. Pass {function}.options({name}=None)"
+                )
+    return own

@@ -1,0 +1,58 @@
+"""The connection of a workflow's task that uses remote functions. `StepPeer` is its other end."""
+
+import contextlib
+import os
+import socket
+import sys
+import threading
+from collections.abc import Iterator
+
+from mobula._remote import connection
+from mobula._remote.messages import Outgoing
+from mobula._worker import ask
+
+
+class StepConnection(connection.Connection):
+    """Lasts for one attempt of the task."""
+
+    def __init__(self, namespace: str | None) -> None:
+        program = os.urandom(8).hex()
+        settings = {"id": program, "namespace": namespace or program, "interpreter": sys.executable}
+        with socket.socket(socket.AF_UNIX) as listener:
+            listener.bind(ask("socket"))
+            listener.listen()
+            ask("connect", settings | {"python": "{}.{}".format(*sys.version_info)})
+            os.unlink(listener.getsockname())
+            super().__init__(listener.accept()[0], program, settings["namespace"])
+        self._waits = 0
+        self._counting = threading.Lock()
+        self._writing = threading.RLock()
+        self._reader = self._start_reader()
+
+    def _post(self, message: Outgoing) -> None:
+        self._outbox.append(message.encode())
+        with self._writing:
+            self._write()
+
+    @contextlib.contextmanager
+    def waiting(self) -> Iterator[None]:
+        """Lends the step's CPUs while any of its threads waits."""
+        self._count_waits(1)
+        try:
+            yield
+        finally:
+            self._count_waits(-1)
+
+    def _count_waits(self, change: int) -> None:
+        with self._counting:
+            was_waiting = self._waits > 0
+            self._waits += change
+            if self.end is None and was_waiting != (self._waits > 0):
+                ask("resumed" if was_waiting else "blocked")
+
+    def close(self) -> None:
+        connection.active = None
+        self.end = "The step that has made this ref or actor has ended"
+        with self._socket, contextlib.suppress(OSError):
+            self._socket.shutdown(socket.SHUT_WR)
+            self._reader.join()
