@@ -49,20 +49,27 @@ def python_input(
 
 def step_options(options: Mapping[str, object]) -> tuple[dict[str, Any], dict[str, Any], dict[str, bytes]]:
     """The keys of a step `sweep` or `train`, the inputs of its workflow, and their files."""
+    keys, arguments, names = step_keys(options)
+    files = python_input(arguments, "with_", names) if isinstance(keys.get("with"), dict) else {}
+    return keys, {input: {"type": "any", "default": None} for input in names.values()}, files
+
+
+def step_keys(options: Mapping[str, object]) -> tuple[dict[str, Any], Mapping[str, object], dict[str, str]]:
+    """The keys of a step `sweep` or `train`, the arguments in `with_`, and the input from which it reads each."""
     keys: dict[str, Any] = {}
     names: dict[str, str] = {}
-    files: dict[str, bytes] = {}
+    arguments: Mapping[str, object] = {}
     for option, value in options.items():
         key = key_of(option)
         if key == "with" and isinstance(value, Mapping):
             names = {name: _input_name(name, index) for index, name in enumerate(value)}
-            files = python_input(value, option, names)
+            arguments = value
             keys[key] = {name: f"${{{{ input.{input} }}}}" for name, input in names.items()}
         elif key == "space" and isinstance(value, Mapping):
             keys[key] = _as_text({name: _domain(domain, f"space[{name!r}]") for name, domain in value.items()})
         else:
             keys[key] = to_json(value, option, converts=True)
-    return keys, {input: {"type": "any", "default": None} for input in names.values()}, files
+    return keys, arguments, names
 
 
 def key_of(option: str) -> str:

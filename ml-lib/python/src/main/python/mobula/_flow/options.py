@@ -89,27 +89,3 @@ def for_java(options: Options, step: str) -> dict[str, Any]:
     if "cache" not in options:
         refuse(options, ("cache_keys", "cache_files"), step, "which needs the option cache")
     return {in_java: options.get(name) for name, in_java in _IN_JAVA.items()}
-
-
-def of_remote(given: Options, function: str) -> dict[str, Any]:
-    """The options of a step for those of `mobula.remote`."""
-    from mobula._remote import options as remote  # needs cloudpickle, unlike plain steps
-
-    own: dict[str, Any] = {"retry": 0} if given.get("retry_exceptions") is False else {}
-    for name, value in given.items():
-        match name, value:
-            case "num_cpus" | "num_gpus" | "resources", _:
-                own[name.removeprefix("num_")] = value
-            case "memory", _:
-                own["memory_bytes"] = int(value)
-            case "runtime_env", _:
-                own["env"] = remote.variables(given)
-            case "max_retries", _:
-                own = {"retry": remote.retries(value), "at_most_once": value == 0} | own
-            case ("retry_exceptions", bool()) | ("num_returns", 1) | ("scheduling_strategy", "DEFAULT"):
-                pass
-            case _:
-                raise ValueError(
-                    f"{function} has {name}={value!r}, which a step cannot have. Pass {function}.options({name}=None)"
-                )
-    return own

@@ -3,14 +3,17 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from mobula._client import inputs
 from mobula._client.reads import WorkflowGlobals
-from mobula._flow import options
+from mobula._flow import choices, options, remote_functions
 from mobula._flow.code_hash import code_hash, project_roots
 from mobula._flow.digest import digest
 from mobula._flow.options import Options
+from mobula._flow.plain import to_json
 from mobula._flow.workflow import Workflow
-from mobula._names import target_of
-from mobula._worker import pickled
+from mobula._names import has_name, label_of, target_of
+from mobula._worker import models
+from mobula._worker.values import mixed, pickled
 
 Code = Callable[..., object] | str
 Arguments = tuple[tuple[object, ...], Mapping[str, object]]
@@ -43,16 +46,66 @@ class Requests(NamedTuple):
     def _call(self, kind: str, name: str, function: object, arguments: Arguments, items: list[object]) -> Request:
         if isinstance(function, Workflow):
             raise TypeError(f"The step {name} gets a workflow. Call it with `w` as its first argument instead")
-        chosen = self.given
-        target, roots = target_of(function), project_roots()
+        plain, of_remote = remote_functions.unwrapped(function)
+        chosen = options.merged(remote_functions.step_options(of_remote, label_of(plain)), self.given)
+        roots = project_roots()
+        code = remote_functions.code_of(plain, roots)
         call = {
-            "target": target,
-            "codeHash": code_hash(target, roots),
-            "digest": digest((*arguments, *options.variables(chosen)), roots),
+            "target": code.target,
+            "codeHash": code.hash,
+            "digest": digest((*arguments, *options.variables(chosen)), roots) + code.captured,
             "itemDigests": [digest(item, roots) for item in items],
         }
-        may_share = bool(items) and arguments != ((), {})
-        expected = self.changed.expected_by(target) if self.changed else []
-        sent = (*arguments, expected) if expected else arguments
+        expected = [one for used in code.uses for one in self.changed.expected_by(used)] if self.changed else []
+        sent = (*arguments, expected, code.by_value) if expected or code.by_value is not None else arguments
+        may_share = bool(items) and sent != ((), {})
         values = [pickled(value, may_share) for value in (sent, *items)]
         return Request(kind, name, {"call": call, "options": options.for_java(chosen, f"{kind} {name}")}, values)
+
+    def sweep(self, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
+        request = self._step_of_file("sweep", name, function, keywords)
+        return request._replace(restore=lambda best: best | {"config": choices.restored(best["config"])})
+
+    def train(self, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
+        return self._step_of_file("train", name, function, keywords)
+
+    def deploy(self, name: str, cls: Code, keywords: Mapping[str, Any]) -> Request:
+        target, given, held = _target(cls), dict(keywords), {}
+        if not isinstance(given.get("model", ""), str):
+            if given["model"] is None:
+                raise ValueError(f"The model of {name} is None. Let the trials or the ranks report a checkpoint")
+            held["model"], given["model"] = given["model"], f"./{models.FILE}"
+        keys = {inputs.key_of(option): to_json(value, option) for option, value in given.items()}
+        listen = keys.pop("listen", None)
+        file = {"deployments": {name: {"python": target, **keys}}} | ({"listen": listen} if listen else {})
+        return self._entry("deploy", name, target, file, held)
+
+    def _step_of_file(self, kind: str, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
+        target = _target(function)
+        keys, arguments, names = inputs.step_keys(keywords)
+        held = {f"input.{input}": arguments[argument] for argument, input in names.items()}
+        return self._entry(kind, name, target, {kind: {"python": target, **keys}}, held)
+
+    def _entry(self, kind: str, name: str, target: str, file: object, held: Mapping[str, object]) -> Request:
+        """The file counts as the code of the step, and the values that it only names as its arguments."""
+        step, roots = f"{kind} {name}", project_roots()
+        of_workers = self.given.keys() - set(options.OF_ENTRY)
+        options.refuse(self.given, of_workers, step, f"which is for tasks. Give w.{kind} its own keywords")
+        if self.changed and (expected := self.changed.expected_by(target)):
+            raise ValueError(f"The {step} reads a global of {expected[0][0]} that the workflow changes. Use with_")
+        text = inputs.json_file(file).decode()
+        version = digest((code_hash(target, roots), text))
+        call = {"target": target, "codeHash": version, "digest": digest(held, roots), "itemDigests": []}
+        facts: dict[str, object] = {"call": call, "options": options.for_java(self.given, step)}
+        return Request(kind, name, facts, [text, mixed(dict(held), held.keys())])
+
+
+def _target(code: Code) -> str:
+    if isinstance(code, str):
+        return code
+    if not has_name(code):
+        raise TypeError(
+            f"{label_of(code)} must be a plain function or class at the top level of a module or a notebook."
+            " Pass the values that it needs in with_"
+        )
+    return target_of(code)

@@ -11,7 +11,7 @@ from typing import Any
 from mobula import _globals
 from mobula._client.reads import WorkflowGlobals
 from mobula._errors import StepFailed
-from mobula._flow import attempt, failures
+from mobula._flow import attempt, failures, remote_functions
 from mobula._flow.code_hash import project_roots
 from mobula._flow.plain import for_any_language, for_python, is_json
 from mobula._flow.steps import Steps
@@ -61,8 +61,12 @@ def attempt_task(target: str, arguments: tuple[Any, ...], *item: object) -> obje
 
 
 def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
-    """The arguments are those by position, those by name, and perhaps the globals that the workflow has changed."""
-    function = resolve(target)
+    """The arguments are those by position, and those by name.
+
+    Two more may follow: the globals that the workflow has changed, and the function if it travels by value.
+    """
+    is_by_value = arguments[3:] and arguments[3] is not None
+    function = arguments[3] if is_by_value else remote_functions.unwrapped(resolve(target))[0]
     if arguments[2:] and (names := _globals.unlike(arguments[2], _project_folder())):
         raise ValueError(
             f"The task reads {', '.join(names)}, which has another value in the workflow. A task runs in another"

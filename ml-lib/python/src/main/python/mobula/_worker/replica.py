@@ -22,7 +22,7 @@ from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mappin
 from typing import Any
 
 from mobula import serving
-from mobula._worker import resolve
+from mobula._worker import models, resolve
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.errors import describe
 from mobula._worker.routes import (
@@ -103,7 +103,8 @@ class Replica:
     def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
         serving._files.update(settings["files"])
         self._routes = settings["routes"]
-        self._create = functools.partial(resolve(target), *settings["folders"], **json.loads(settings["arguments"]))
+        model = map(models.load, settings["folders"])
+        self._create = functools.partial(resolve(target), *model, **json.loads(settings["arguments"]))
         self._of_keys: dict[bytes, Replica] = {}
         self._users = 0
         self._unused = threading.Condition()

@@ -43,7 +43,7 @@ public record FlowEntry(
     }
 
     Plan read() {
-        if (isDeployment()) return new Plan(new DeployStep(this), Retry.none());
+        if (isDeployment()) return new Plan(new DeployStep(this)::run, Retry.none());
         return ServiceLoader.load(Reader.class, FlowEntry.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(

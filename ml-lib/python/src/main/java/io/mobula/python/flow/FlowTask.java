@@ -1,5 +1,6 @@
 package io.mobula.python.flow;
 
+import io.mobula.run.cache.CacheIdentity;
 import java.util.ArrayList;
 import io.mobula.python.worker.Asks;
 import io.mobula.api.spi.AddedField;
@@ -30,7 +31,13 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
      * @param values the pair of positional and named arguments, and then the item if the task belongs to a map
      */
     record Call(ProjectSource source, String target, String version, List<PythonValue> values, @AddedField Optional<Variables> variables)
-            implements ForeignCode, Serializable {}
+            implements ForeignCode, CacheIdentity, Serializable {
+        /** The pickle of a function without a module names the folder of its run. Its hash and digest stand for it. */
+        @Override
+        public Object inCacheKey() {
+            return target.startsWith(":") ? List.of(source, version) : this;
+        }
+    }
 
     /** @param secrets the name of the secret for each variable */
     record Variables(Map<String, String> env, Map<String, String> secrets) implements Serializable {

@@ -1,5 +1,6 @@
 package io.mobula.python.flow;
 
+import java.util.Map;
 import io.mobula.api.Retry;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
@@ -103,9 +104,10 @@ record StepRequest(
     /** The step only waits for its workers, so it must not hold a CPU that they need. */
     private Supplier<@Nullable Object> entry(Steps w, ProjectSource source, List<Received> values) {
         Call function = call.orElseThrow();
-        var body = new EntryTask(FlowEntry.of(this, source, values), function.digest);
-        CodeTask task = options.applyTo(w.task(name).cpus(0), body.entry().read().retry());
-        return () -> task.run(body);
+        String text = values.getFirst().as(String.class);
+        var entry = new FlowEntry(source, kind, name, text, function.codeHash, values.getLast().as(Map.class));
+        CodeTask task = options.applyTo(w.task(name).cpus(0), entry.read().retry());
+        return () -> task.run(new EntryTask(entry, function.digest));
     }
 
     @Override

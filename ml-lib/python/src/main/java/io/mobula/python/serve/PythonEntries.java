@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the entries of a file of deployments that have the key {@code python}. */
 public final class PythonEntries implements EntryReader<PythonModel> {
+    /** While it is bound, a file has this project in place of its folder. */
+    public static final ScopedValue<ProjectSource> PROJECT = ScopedValue.newInstance();
+
     private record RouteKind(String key, String httpMethod, Style style) {}
 
     private static final List<RouteKind> ROUTES = List.of(
@@ -116,6 +119,7 @@ public final class PythonEntries implements EntryReader<PythonModel> {
     }
 
     private ProjectSource source(YamlNode place, YamlNode file, Path folder) {
+        if (PROJECT.isBound()) return PROJECT.get();
         if (source != null) return source;
         YamlNode key = file.find("python").orElse(place);
         try {

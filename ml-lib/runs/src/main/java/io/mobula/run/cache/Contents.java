@@ -82,6 +82,9 @@ final class Contents {
                         .saved()
                         .bytes();
             }
+            case CacheIdentity replaced -> {
+                return replaced.inCacheKey();
+            }
             case Class<?> type when !type.isArray() && !type.isPrimitive() -> types.add(type.getName());
             case CapturedCode project -> projects.add(project.codeVersion());
             case Path path -> paths.add(path);
