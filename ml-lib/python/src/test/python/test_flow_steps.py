@@ -1,11 +1,14 @@
 """The function of a workflow, and the steps for which it asks Java."""
 
+import pickle
 import random
 import sys
 
 import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
+from mobula._flow import failures
+from mobula._flow.digest import digest
 from mobula._worker.flow import _changed_by
 
 HEAD = """\
@@ -122,6 +125,36 @@ def test_a_failed_step_can_be_caught_with_its_facts(run):
     assert run(body, answer=FAILED) == ["STEP_FAILED", "fit", ["KeyError", "LookupError"], "No age [STEP_FAILED]"]
 
 
+@pytest.mark.parametrize(
+    ("raised", "expected"),
+    [
+        (pickle.dumps(FileNotFoundError(2, "gone")), ["FileNotFoundError", 2]),
+        (pickle.dumps(StopIteration()), ["StepFailed", None]),
+        (b"", ["StepFailed", None]),
+    ],
+)
+def test_a_failure_has_the_class_of_its_cause_and_keeps_its_own_text(raised, expected):
+    failure = pickle.loads(pickle.dumps(failures.read(FAILED | {"raised": raised})))
+    assert [type(failure).__name__, getattr(failure, "errno", None)] == expected
+    assert (failure.step, str(failure)) == ("fit", "No age [STEP_FAILED]")
+
+
+def test_a_failure_of_an_earlier_release_keeps_its_digest_as_an_argument():
+    assert digest(failures.read(FAILED)) == "DIGEST"
+
+
+def test_the_options_of_a_remote_function_are_the_defaults_of_its_step(java, run):
+    remote = "mobula.remote(add, num_cpus=2, num_gpus=1, max_retries=0, runtime_env={'env_vars': {'A': 'a'}})"
+    run(f"w.options(cpus=3, env={{'B': 'b'}}).task('a', {remote})")
+    expected = {"cpus": 3, "gpus": 1, "retries": 0, "atMostOnce": True, "env": {"A": "a", "B": "b"}}
+    assert given_options(java.asks[0]) == expected
+
+
+def test_a_started_step_is_no_argument(run):
+    with pytest.raises(Failure, match=r"Pass its result\(\)"):
+        run("w.task('b', add, w.start.task('a', add))")
+
+
 def test_a_failed_step_that_is_not_caught_ends_the_run_with_the_exception_of_java(run):
     with pytest.raises(JavaException) as caught:
         run("w.task('fit', add)", answer=FAILED)
@@ -137,7 +170,19 @@ def test_a_failed_step_that_is_not_caught_ends_the_run_with_the_exception_of_jav
         ("w.map('a', {1, 2}, add)", "are a set, whose order differs"),
         ("w.task('a', inner, 1)", "Call it with `w` as its first argument"),
         ("w.task('a', add, w)", "A task cannot start steps"),
-        ("w.task('a', lambda: 1)", "A lambda cannot be imported"),
+        ("w.task('a', 1)", "1 cannot be called"),
+        ("w.options(return_exceptions=True).start.task('a', add)", "return_exceptions, which only a map"),
+        ("w.options(cache=True)", "must be the time"),
+        ("w.options(cache=1, cache_keys='v1')", "must be a list of texts"),
+        ("w.options(cache=1, cache_files=['a.csv'])", "list of absolute paths"),
+        ("w.options(cache_keys=['v1']).task('a', add)", "needs the option cache"),
+        ("w.options(env={'A': 1})", "must be texts"),
+        ("w.options(env={'A': 'a'}).options(secrets={'A': 'a'})", "Both env and secrets have A"),
+        ("w.task('a', mobula.remote(add, num_returns=2))", r"Pass add.options\(num_returns=None\)"),
+        ("w.task('a', mobula.remote(add, retry_exceptions=[KeyError]))", "which a step cannot have"),
+        ("w.options(gpus=1).sweep('a', add)", "gpus, which is for tasks"),
+        ("w.train('a', lambda: 1)", "Pass the values that it needs in with_"),
+        ("w.deploy('a', add, model=None)", "report a checkpoint"),
         ("with concurrent.futures.ThreadPoolExecutor() as pool: pool.submit(w.now).result()", "own thread"),
         ("raise mobula.StepFailed('OWN', 'Of the user', 'a', [])", r"StepFailed: Of the user \[OWN]"),
     ],

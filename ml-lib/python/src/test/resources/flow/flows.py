@@ -105,8 +105,3 @@ def times_out(w):
 @mobula.workflow
 def uncaught(w, folder):
     w.options(retries=0).task("fail", fail, folder)
-
-
-@mobula.workflow
-def anonymous(w):
-    w.task("add", lambda: 1)

@@ -1,5 +1,6 @@
 package io.mobula.python.flow;
 
+import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.python.PythonValue;
@@ -11,7 +12,6 @@ import io.mobula.workflow.spi.DeploymentFiles;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ record DeployStep(FlowEntry entry) {
         }
         return new TreeMap<>(Map.<String, Object>of(
                 "version", Objects.requireNonNull(files.versions(mobula).get(entry.name())),
-                "url", listeners(mobula).getLast().toString().replaceFirst("/$", "")));
+                "url", listeners(mobula).getLast().uri().replaceFirst("/$", "")));
     }
 
     private Path write(Path folder, Mobula mobula) throws IOException, InterruptedException {
@@ -50,8 +50,8 @@ record DeployStep(FlowEntry entry) {
         return Files.writeString(folder.resolve(".mobula-deployment.yaml"), text);
     }
 
-    private static List<URI> listeners(Mobula mobula) {
-        return Serve.status(mobula).stream().flatMap(status -> status.listeners().stream()).toList();
+    private static List<ServeMonitor.Address> listeners(Mobula mobula) {
+        return new ServeMonitor(mobula.withNamespace(Serve.NAMESPACE)).listeners();
     }
 
     /** Prints into the log of the step. */

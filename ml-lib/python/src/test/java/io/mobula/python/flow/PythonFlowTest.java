@@ -152,10 +152,7 @@ class PythonFlowTest {
     }
 
     @Test
-    void refusesALambdaAndAPlainFunctionWithTheRemedy() throws IOException {
-        assertContains(
-                "Define it with `def` at the top level",
-                failure("anonymous", Map.of()).getMessage());
+    void refusesAPlainFunctionWithTheRemedy() throws IOException {
         assertContains("Put @mobula.workflow", failure("scale", Map.of()).getMessage());
     }
 
