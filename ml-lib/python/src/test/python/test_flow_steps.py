@@ -140,7 +140,7 @@ def test_a_failure_has_the_class_of_its_cause_and_keeps_its_own_text(raised, exp
 
 
 def test_a_failure_of_an_earlier_release_keeps_its_digest_as_an_argument():
-    assert digest(failures.read(FAILED)) == "DIGEST"
+    assert digest(failures.read(FAILED)) == "4094a8f940e7f0b671c7f391e68d17a0"
 
 
 def test_the_options_of_a_remote_function_are_the_defaults_of_its_step(java, run):

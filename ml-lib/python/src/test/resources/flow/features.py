@@ -43,7 +43,7 @@ def leak():
 
 @mobula.remote(num_cpus=0.5, runtime_env={"env_vars": {"STAGE": "remote"}})
 def square(number):
-    return f"{STAGE} {number * number}"
+    return f"{os.environ['STAGE']} {number * number}"
 
 
 def squares():

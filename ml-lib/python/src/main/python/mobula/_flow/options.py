@@ -35,7 +35,8 @@ def millis(time: Seconds | None) -> int | None:
 
 def checked(given: Options) -> dict[str, Any]:
     """The options that are not None, in the types that Java takes."""
-    return {name: _CONVERTERS.get(name, lambda same: same)(value) for name, value in given.items() if value is not None}
+    present = {name: value for name, value in given.items() if value is not None}
+    return present | {name: convert(present[name]) for name, convert in _CONVERTERS.items() if name in present}
 
 
 def _cache_age(age: Seconds) -> int | None:

@@ -25,9 +25,7 @@ class Steps:
     its recorded result. So the code between steps must do the same each time.
     """
 
-    def __init__(
-        self, run_id: str, options: Options | None = None, changed: WorkflowGlobals | None = None
-    ) -> None:
+    def __init__(self, run_id: str, options: Options | None = None, changed: WorkflowGlobals | None = None) -> None:
         self.run_id = run_id
         self._options = dict(options or {})
         self._changed = changed
