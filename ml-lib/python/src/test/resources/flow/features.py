@@ -119,3 +119,14 @@ def leaks(w, folder):
 def remote(w, folder):
     whole = w.options(cpus=w.task("size", mobula.cluster_resources)["CPU"])  # it must lend them to its tasks
     return [w.task("step", square, 4), w.task("tasks", squares), whole.task("tasks", squares)]
+
+
+@mobula.remote
+def endless(folder):
+    note(folder, os.getpid())
+    meet("begun", "never", folder)
+
+
+@mobula.workflow
+def waits_for_task(w, folder):
+    w.task("wait", lambda: mobula.get(endless.remote(folder)))

@@ -129,6 +129,15 @@ class StepFeaturesTest {
         assertEquals(List.of("remote 16", tasks, tasks), start("remote").result());
     }
 
+    @Test
+    void aCancelEndsTheTasksOfAStep() throws Exception {
+        Run<Object> run = start("waits_for_task");
+        awaitFile("begun");
+        ProcessHandle task = ProcessHandle.of(Long.parseLong(takeNotes())).orElseThrow();
+        run.cancel();
+        assertFalse(task.onExit().get().isAlive());
+    }
+
     private String runCached(String data, String stage) throws IOException {
         Files.writeString(folder.resolve("data"), data);
         Files.writeString(folder.resolve("stage"), stage);
