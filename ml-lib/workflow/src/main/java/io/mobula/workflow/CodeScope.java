@@ -1,14 +1,14 @@
 package io.mobula.workflow;
 
-import io.mobula.run.exec.StartedSteps;
-import io.mobula.run.exec.StepStarter;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.run.exec.FailureGuard;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
+import io.mobula.run.exec.StartedSteps;
 import io.mobula.run.exec.StepFailure;
 import io.mobula.run.exec.StepSequence;
+import io.mobula.run.exec.StepStarter;
 import io.mobula.run.exec.TaskStep;
 import io.mobula.run.host.CurrentRun;
 import io.mobula.run.log.Ending;
@@ -116,7 +116,8 @@ final class CodeScope implements CurrentRun, StepStarter {
     static <T extends @Nullable Object> T step(
             String name, Optional<TaskStep.Call> task, BiFunction<Scope, String, T> step) {
         CodeScope current = current();
-        BiFunction<Scope, String, T> translated = (scope, path) -> current.translate(path, () -> step.apply(scope, path));
+        BiFunction<Scope, String, T> translated =
+                (scope, path) -> current.translate(path, () -> step.apply(scope, path));
         return current.startedPath.isPresent()
                 ? translated.apply(current.scope, current.startedPath.get())
                 : current.sequence().next(StepPaths.checkName(name), task, translated);
@@ -125,7 +126,9 @@ final class CodeScope implements CurrentRun, StepStarter {
     @Override
     public <T extends @Nullable Object> Supplier<T> start(String name, Supplier<T> step) {
         StartedSteps.Started<T> one = started.<T>start(
-                sequence(), StepPaths.checkName(name), (own, path) -> new CodeScope(own, Optional.of(path)).<T>call(step::get));
+                sequence(),
+                StepPaths.checkName(name),
+                (own, path) -> new CodeScope(own, Optional.of(path)).<T>call(step::get));
         return () -> translate(one.path(), one::await);
     }
 

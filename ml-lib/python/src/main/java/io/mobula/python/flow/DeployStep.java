@@ -1,6 +1,5 @@
 package io.mobula.python.flow;
 
-import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.python.PythonValue;
@@ -8,6 +7,7 @@ import io.mobula.python.serve.ModelValue;
 import io.mobula.python.serve.PythonEntries;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.serve.Serve;
+import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.workflow.spi.DeploymentFiles;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
@@ -31,7 +31,8 @@ record DeployStep(FlowEntry entry) {
                 .orElseThrow();
         try (var scratch = ProcessGroup.open()) { // its folder is deleted even if this JVM is killed
             Path file = write(scratch.folder().resolve("work"), mobula);
-            try (var opened = ScopedValue.where(PythonEntries.PROJECT, entry.source()).call(() -> files.open(file))) {
+            try (var opened =
+                    ScopedValue.where(PythonEntries.PROJECT, entry.source()).call(() -> files.open(file))) {
                 opened.deploy(opened.names(), new StepTerminal(mobula));
             }
         } catch (Mistake mistake) {
@@ -46,7 +47,8 @@ record DeployStep(FlowEntry entry) {
         entry.source().copyTo(folder);
         if (entry.inputs().get("model") instanceof PythonValue model) ModelValue.write(model, folder);
         boolean hasListener = entry.parse().has("listen") || !listeners(mobula).isEmpty();
-        String text = hasListener ? entry.text() : "{" + USUAL_LISTENER + entry.text().substring(1);
+        String text =
+                hasListener ? entry.text() : "{" + USUAL_LISTENER + entry.text().substring(1);
         return Files.writeString(folder.resolve(".mobula-deployment.yaml"), text);
     }
 

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the hash of the text and of the Python code that it names
  * @param inputs the values that the text only names
  */
-public record FlowEntry(
-        ProjectSource source, String kind, String name, String text, String version, Map<?, ?> inputs)
+public record FlowEntry(ProjectSource source, String kind, String name, String text, String version, Map<?, ?> inputs)
         implements ForeignCode, Serializable {
 
     /** Reads the kinds that are steps of workflow files. The library for those steps provides it. */
@@ -57,7 +56,9 @@ public record FlowEntry(
 
     /** The user never sees the text, so the message quotes its lines. */
     public IllegalArgumentException refusal(List<Mistake> mistakes) {
-        List<String> lines = text.lines().map(line -> line.strip().replaceFirst("[ ,:{\\[]+$", "")).toList();
+        List<String> lines = text.lines()
+                .map(line -> line.strip().replaceFirst("[ ,:{\\[]+$", ""))
+                .toList();
         return new IllegalArgumentException(mistakes.stream()
                 .map(one -> "At " + lines.get(one.place().line() - 1) + ": " + one.problem())
                 .collect(Collectors.joining("\n", "The step " + name + " has wrong keywords. ", "")));

@@ -1,25 +1,25 @@
 package io.mobula.python.flow;
 
-import io.mobula.run.exec.StepStarter;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.function.Supplier;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.PythonException;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.Received;
 import io.mobula.python.worker.WorkerLostException;
+import io.mobula.run.exec.StepStarter;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.WorkflowException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +122,7 @@ final class FlowRun {
     private Map<String, ?> whileIdle(PythonWorker worker, StepRequest request, List<Received> values) {
         boolean isWait = request.kind().equals("sleep") || request.kind().equals("signal");
         var isLong = new CompletableFuture<Boolean>()
-                .completeOnTimeout(
-                        true, (isWait ? IDLE_IN_WAIT : IDLE_IN_TASK).toMillis(), TimeUnit.MILLISECONDS);
+                .completeOnTimeout(true, (isWait ? IDLE_IN_WAIT : IDLE_IN_TASK).toMillis(), TimeUnit.MILLISECONDS);
         var _ = isLong.thenAccept(ends -> {
             if (ends) Thread.startVirtualThread(worker::kill);
         });
@@ -151,7 +150,9 @@ final class FlowRun {
             case "now" -> w.now().toEpochMilli();
             case "random" -> w.random();
             case "patched" -> w.patched(name);
-            case "result" -> Objects.requireNonNull(started.get(request.handle().orElseThrow())).get();
+            case "result" ->
+                Objects.requireNonNull(started.get(request.handle().orElseThrow()))
+                        .get();
             default -> {
                 Supplier<@Nullable Object> step = request.prepare(w, flow.source(), values);
                 if (request.handle().isEmpty()) yield step.get();
@@ -164,7 +165,8 @@ final class FlowRun {
     private Map<String, ?> answer(@Nullable Object outcome) {
         return switch (outcome) {
             case WorkflowException failure -> describe(failure);
-            case StepRequest.Outcomes map -> Map.of("items", map.items().stream().map(this::answer).toList());
+            case StepRequest.Outcomes map ->
+                Map.of("items", map.items().stream().map(this::answer).toList());
             case null, default -> Collections.singletonMap("value", outcome);
         };
     }

@@ -1,22 +1,22 @@
 package io.mobula.python.flow;
 
-import io.mobula.run.cache.CacheIdentity;
-import java.util.ArrayList;
-import io.mobula.python.worker.Asks;
+import io.mobula.api.Task;
 import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
-import io.mobula.python.remote.StepPeer;
-import io.mobula.workflow.io.StepVariables;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Optional;
-import io.mobula.api.Task;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.python.remote.StepPeer;
+import io.mobula.python.worker.Asks;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.exec.ForeignCode;
+import io.mobula.workflow.io.StepVariables;
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,12 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
      * @param version the hash of the function's source, and of the project's code that it uses
      * @param values the pair of positional and named arguments, and then the item if the task belongs to a map
      */
-    record Call(ProjectSource source, String target, String version, List<PythonValue> values, @AddedField Optional<Variables> variables)
+    record Call(
+            ProjectSource source,
+            String target,
+            String version,
+            List<PythonValue> values,
+            @AddedField Optional<Variables> variables)
             implements ForeignCode, CacheIdentity, Serializable {
         /** The pickle of a function without a module names the folder of its run. Its hash and digest stand for it. */
         @Override

@@ -1,6 +1,5 @@
 package io.mobula.python.flow;
 
-import java.util.Map;
 import io.mobula.api.Retry;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
@@ -11,6 +10,7 @@ import io.mobula.workflow.Steps;
 import io.mobula.workflow.WorkflowException;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,7 +40,10 @@ record StepRequest(
 
     /** Like the engine, it does not compare options and the lengths of waits. */
     boolean isSameAs(StepRequest other) {
-        return kind.equals(other.kind) && name.equals(other.name) && call.equals(other.call) && handle.equals(other.handle);
+        return kind.equals(other.kind)
+                && name.equals(other.name)
+                && call.equals(other.call)
+                && handle.equals(other.handle);
     }
 
     /** Checks a step with a body. The result runs it. */
@@ -105,7 +108,8 @@ record StepRequest(
     private Supplier<@Nullable Object> entry(Steps w, ProjectSource source, List<Received> values) {
         Call function = call.orElseThrow();
         String text = values.getFirst().as(String.class);
-        var entry = new FlowEntry(source, kind, name, text, function.codeHash, values.getLast().as(Map.class));
+        var entry = new FlowEntry(
+                source, kind, name, text, function.codeHash, values.getLast().as(Map.class));
         CodeTask task = options.applyTo(w.task(name).cpus(0), entry.read().retry());
         return () -> task.run(new EntryTask(entry, function.digest));
     }

@@ -47,7 +47,13 @@ public final class StepPeer implements Asks, AutoCloseable {
 
     private void connect(Settings given) throws IOException {
         var program = new Program(
-                given.id, given.namespace, given.interpreter, given.python, ".", Optional.of((PackedProject) source), variables);
+                given.id,
+                given.namespace,
+                given.interpreter,
+                given.python,
+                ".",
+                Optional.of((PackedProject) source),
+                variables);
         var opened = new Peer(
                 new MessageSocket(SocketChannel.open(UnixDomainSocketAddress.of(socket))),
                 Peer.Scope.ofThisThread(program, Optional.empty()));

@@ -4,8 +4,8 @@ import io.mobula.python.PythonValue;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** A model that is a Python object. It travels as a file of its deployment, and each replica loads it for the constructor. */
 public final class ModelValue {
@@ -20,7 +20,8 @@ public final class ModelValue {
         MemorySegment bytes = model.bytes();
         try (var out = Files.newOutputStream(folder.resolve(FILE))) {
             for (long at = 0; at < bytes.byteSize(); at += MAX_WRITE_BYTES)
-                out.write(bytes.asSlice(at, Math.min(bytes.byteSize() - at, MAX_WRITE_BYTES)).toArray(ValueLayout.JAVA_BYTE));
+                out.write(bytes.asSlice(at, Math.min(bytes.byteSize() - at, MAX_WRITE_BYTES))
+                        .toArray(ValueLayout.JAVA_BYTE));
         }
     }
 }

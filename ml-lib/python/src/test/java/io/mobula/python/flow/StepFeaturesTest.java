@@ -99,7 +99,8 @@ class StepFeaturesTest {
 
     @Test
     void aWorkflowCatchesTheOwnExceptionOfAStepAndCanPassItOn() {
-        assertEquals(List.of(true, "STEP_FAILED", 404L, "closed"), start("catches").result());
+        assertEquals(
+                List.of(true, "STEP_FAILED", 404L, "closed"), start("catches").result());
     }
 
     @Test
@@ -117,7 +118,9 @@ class StepFeaturesTest {
 
     @Test
     void onlyItsOwnStepGetsVariablesAndSecrets() {
-        assertEquals(List.of(List.of("prod", "emases-nepo"), Arrays.asList(null, "")), start("configured").result());
+        assertEquals(
+                List.of(List.of("prod", "emases-nepo"), Arrays.asList(null, "")),
+                start("configured").result());
         String message = failure(start("leaks")).getMessage();
         assertTrue(message.contains("KeyError: '***'"), message);
         assertFalse(message.contains("sesame"), message);

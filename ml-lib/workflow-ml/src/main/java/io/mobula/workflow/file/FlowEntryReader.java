@@ -33,7 +33,8 @@ abstract class FlowEntryReader implements FlowEntry.Reader {
         TaskPlan plan = problems.attemptAgain(0, () -> kind.plan(step)).orElse(TaskPlan.BROKEN);
         if (problems.count() > 0) throw entry.refusal(problems.shown());
         return new FlowEntry.Plan(
-                () -> plan.recipe().body(entry.inputs()::get).call(), plan.leaderRetry().orElseThrow());
+                () -> plan.recipe().body(entry.inputs()::get).call(),
+                plan.leaderRetry().orElseThrow());
     }
 
     private static StepSource source(FlowEntry entry) {
