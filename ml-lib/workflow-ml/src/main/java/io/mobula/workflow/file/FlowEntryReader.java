@@ -4,9 +4,6 @@ import io.mobula.python.PythonProject;
 import io.mobula.python.flow.FlowEntry;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
-import io.mobula.workflow.file.ml.FileProject;
-import io.mobula.workflow.file.ml.SweepStep;
-import io.mobula.workflow.file.ml.TrainStep;
 import io.mobula.workflow.file.reading.Problems;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.workflow.file.reading.VisibleNames;
@@ -26,7 +23,7 @@ abstract class FlowEntryReader implements FlowEntry.Reader {
 
     @Override
     public FlowEntry.Plan read(FlowEntry entry) {
-        RecipeKind kind = entry.kind().equals("sweep") ? new SweepStep() : new TrainStep();
+        RecipeKind kind = new MlExtension.Service().kind(entry.kind());
         StepSource step = source(entry);
         Problems problems = step.problems();
         new FormCheck(problems).check(kind.schema(), step.field());
@@ -41,7 +38,7 @@ abstract class FlowEntryReader implements FlowEntry.Reader {
         YamlNode node = entry.parse();
         var reader = new WorkflowReader(FileSet.stored(Map.of()), new ProgramLoader(Service.class.getClassLoader()));
         var file = new FileContext(reader, Path.of(entry.kind()), node, Map.of(), Map.of());
-        file.section(FileProject.class).use(new PythonProject(entry.source()));
+        MlExtension.useProject(file, new PythonProject(entry.source()));
         VisibleNames names = VisibleNames.root(FileZone.NONE, Set.of());
         entry.inputs().keySet().forEach(input -> names.declare(String.valueOf(input), Shape.ANY));
         var values = new ValueReader(reader.problems(), names, false);

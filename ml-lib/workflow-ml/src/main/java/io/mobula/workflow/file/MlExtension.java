@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.python.PythonProject;
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
@@ -36,6 +37,17 @@ abstract class MlExtension implements FileExtension {
     @Override
     public List<RecipeKind> kinds() {
         return List.of(new PythonStep(), new NotebookStep(), new SweepStep(), new TrainStep(), new TableKind());
+    }
+
+    RecipeKind kind(String key) {
+        return kinds().stream()
+                .filter(kind -> kind.schema().key.equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static void useProject(SourceFile file, PythonProject packed) {
+        file.section(FileProject.class).use(packed);
     }
 
     @Override
