@@ -38,12 +38,13 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     private static final String SHELL_LINE =
             "exec java $MOBULA_FLAGS -cp \"${CLASSPATH#.:}\" " + JobCommand.class.getName();
 
-    private static final String FLAGS = String.join(" ", JvmCommand.ALWAYS)
+    private static final String FLAGS = String.join(" ", JvmCommand.ALWAYS) + " " + String.join(" ", JvmCommand.LEAN)
             + " -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
     /** The node's variables that tell where packages, models, certificates and caches are. Other jobs do not get them. */
     private static final Pattern INHERITED = Pattern.compile("(UV|MLFLOW)_\\w+|SSL_CERT_(FILE|DIR)|XDG_\\w+_HOME");
 
+    private static final String LEAVE_HOST = "--leave-host";
     private static final List<String> TEXT_OPTIONS = List.of("key", "retry", "from", "source");
 
     static DefinitionCommand of(ApiRequest request) {
@@ -52,7 +53,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         if (file.startsWith("/") || List.of(file.split("/", -1)).contains(".."))
             throw ApiException.badRequest(
                     "The file %s is not inside the folder. Give its path in the zip file.".formatted(file));
-        allow(request, List.of("input", "key", "retry", "from", "ifChanged"), "start", "preview");
+        allow(request, List.of("input", "key", "retry", "from", "ifChanged", "quick"), "start", "preview");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
         allow(request, List.of("prune"), "plan", "apply");
         var options = new ArrayList<String>();
@@ -61,6 +62,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         request.query("takeOver").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--take-over"));
         request.query("dropWaiting").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--drop-waiting"));
         request.query("prune").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--prune"));
+        request.query("quick").filter(Boolean::parseBoolean).ifPresent(_ -> options.add(LEAVE_HOST));
         return new DefinitionCommand(action, file, options, request.query("input"));
     }
 
@@ -70,6 +72,11 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
             if (request.query(name).isPresent())
                 throw ApiException.badRequest("The parameter %s belongs to the action %s. Leave it out."
                         .formatted(name, String.join(" or ", actions)));
+    }
+
+    /** Whether the caller needs no job, and wants only a new run. */
+    boolean isQuickStart() {
+        return action.equals("start") && options.equals(List.of(LEAVE_HOST)) && input.isEmpty();
     }
 
     /** @param hasInputFile whether the zip file has the entry {@link #INPUT_FILE} */

@@ -1,5 +1,7 @@
 package io.mobula.controlapi.definitions;
 
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogLines;
@@ -12,6 +14,7 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.report.Job;
 import io.mobula.submit.WorkingDirectory;
+import io.mobula.workflow.file.cli.QuickStart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,9 @@ public final class DefinitionOperations implements Operations {
 
     /** The lines of the view, and those of the outcome. */
     private static final int MAX_LINES = 2_000;
+
+    /** The zip file of a quick start passes through the heap. */
+    private static final int MAX_QUICK_BYTES = 16 << 20;
 
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -54,6 +60,11 @@ public final class DefinitionOperations implements Operations {
             Path zip = folder.path().resolve("working-directory.zip");
             Files.copy(request.bytes(), zip);
             check(zip);
+            Optional<QuickStart> started = tryWithoutJob(command, zip);
+            if (started.isPresent()) {
+                request.setAuditSubject(started.get().run());
+                return new Reply.Json(202, DefinitionView.of(started.get()));
+            }
             job = reads.jobService().submit(reads.target(), command.toJob(zip, hasInput(zip)));
         } finally {
             UPLOADS.release();
@@ -61,6 +72,17 @@ public final class DefinitionOperations implements Operations {
         request.setAuditSubject(job.id());
         reads.forget();
         return new Reply.Json(202, view(job, request.millis("waitMillis")));
+    }
+
+    private Optional<QuickStart> tryWithoutJob(DefinitionCommand command, Path zip) throws IOException {
+        if (!command.isQuickStart() || Files.size(zip) > MAX_QUICK_BYTES) return Optional.empty();
+        try {
+            return QuickStart.tryStart(reads.backend().session(), Files.readAllBytes(zip), command.file());
+        } catch (TaskFailedException failed) {
+            throw failed.getCause() instanceof MobulaException refusal
+                    ? refusal
+                    : ApiException.conflict(failed.detail());
+        }
     }
 
     private static void check(Path zip) {

@@ -3,6 +3,7 @@ package io.mobula.controlapi.definitions;
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.cli.OutcomeJson;
 import io.mobula.report.Job;
+import io.mobula.workflow.file.cli.QuickStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,12 +11,12 @@ import java.util.stream.Stream;
 /**
  * The state of an uploaded definition, read from its job and the outcome that the job has reported.
  *
- * @param id the id of the job
+ * @param id the id of the job; empty after a quick start
  * @param code present after a failure
  * @param notes the output without the line that names the run
  */
 record DefinitionView(
-        String id,
+        Optional<String> id,
         String state,
         Optional<String> run,
         Optional<String> code,
@@ -36,12 +37,13 @@ record DefinitionView(
                 Stream.concat(read.before().stream(), read.after().stream()).toList());
         CommandOutcome.Fields outcome = read.outcome().orElse(CommandOutcome.Fields.NONE);
         Optional<String> none = Optional.empty();
-        if (!job.hasEnded()) return new DefinitionView(job.id(), "running", none, none, none, List.of(), notes, output);
+        Optional<String> id = Optional.of(job.id());
+        if (!job.hasEnded()) return new DefinitionView(id, "running", none, none, none, List.of(), notes, output);
         if (job.state() == Job.State.SUCCEEDED)
-            return new DefinitionView(job.id(), "succeeded", outcome.run(), none, none, List.of(), notes, output);
+            return new DefinitionView(id, "succeeded", outcome.run(), none, none, List.of(), notes, output);
         boolean isWrong = job.exitCode().equals(Optional.of(WRONG_FILE));
         return new DefinitionView(
-                job.id(),
+                id,
                 "failed",
                 none,
                 Optional.of(outcome.code().orElse(isWrong ? "DEFINITION_INVALID" : "DEFINITION_FAILED")),
@@ -49,6 +51,12 @@ record DefinitionView(
                 isWrong ? outcome.mistakes() : List.of(),
                 notes,
                 output.isEmpty() ? job.cause().stream().toList() : output);
+    }
+
+    static DefinitionView of(QuickStart started) {
+        Optional<String> none = Optional.empty();
+        List<String> output = last(started.output());
+        return new DefinitionView(none, "succeeded", Optional.of(started.run()), none, none, List.of(), output, output);
     }
 
     private static List<String> last(List<String> lines) {

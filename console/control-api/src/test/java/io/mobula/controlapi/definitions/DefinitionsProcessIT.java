@@ -2,6 +2,7 @@ package io.mobula.controlapi.definitions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.controlapi.ApiFixture;
@@ -34,6 +35,13 @@ class DefinitionsProcessIT {
             steps:
               same:
                 value: ${{ input.word }}
+            """;
+
+    private static final String QUICK = """
+            import mobula
+            print("imported")
+            @mobula.workflow
+            def quick(w, word): return "first " + word
             """;
 
     private static OneNode node;
@@ -141,6 +149,40 @@ class DefinitionsProcessIT {
     }
 
     @Test
+    void aSecondQuickStartNeedsNoJobUnlessItHasAMistake() throws IOException {
+        String start = "action=start&file=flows:quick&quick=true";
+        var files = new HashMap<>(Map.of("flows.py", QUICK, ".mobula-input.json", "{\"word\": \"a\"}"));
+        var _ = upload(start, files);
+
+        files.put("flows.py", QUICK.replace("first", "second"));
+        JsonNode second = upload(start, files);
+        // On a busy machine, a cold host may need so long that a job takes the upload.
+        for (int tries = 0; tries < 5 && second.has("id"); tries++) second = upload(start, files);
+        assertFalse(second.has("id"), second::toString);
+        assertEquals("[\"imported\"]", second.get("notes").toString());
+        String run = "/api/v1/runs/" + second.get("run").asString();
+        var _ = node.await(run, now -> !now.at("/run/state").asString().equals("running"));
+        assertEquals("second a", api.get(run + "/value/download").text());
+
+        files.put("flows.py", "x = 1\ny = 1 / 0\n");
+        assertEquals(2, upload(start, files).at("/mistakes/0/line").asInt());
+    }
+
+    @Test
+    void aFunctionIsRegisteredWithTheScheduleBesideIt() throws IOException {
+        String schedule = """
+                triggers: {schedule: {cron: "@yearly", start-paused: true}}
+                input: '{"word": "${{ 1 }}"}'
+                """;
+        var files = Map.of("flows.py", QUICK.replace("quick", "yearly"), ".mobula/schedule.yaml", schedule);
+        JsonNode outcome = upload("action=register&file=flows:yearly", files);
+
+        assertEquals("succeeded", outcome.get("state").asString(), outcome::toString);
+        String trigger = api.get("/api/v1/triggers/yearly.schedule").ok().toString();
+        assertTrue(trigger.contains("${{ 1 }}"), trigger);
+    }
+
+    @Test
     void refusesBadUploadsBeforeAJobStarts() throws IOException {
         byte[] good = zip(Map.of("echo.yaml", ECHO));
         String start = PATH + "?action=start&file=echo.yaml";
@@ -225,11 +267,10 @@ class DefinitionsProcessIT {
     }
 
     private static JsonNode upload(String query, Map<String, String> files) throws IOException {
-        String id = api.as(Role.RUNNER)
-                .post(PATH + "?" + query, zip(files))
-                .ok()
-                .get("id")
-                .asString();
+        JsonNode accepted =
+                api.as(Role.RUNNER).post(PATH + "?" + query, zip(files)).ok();
+        if (!accepted.has("id")) return accepted;
+        String id = accepted.get("id").asString();
         return node.await(
                 PATH + "/" + id + "?waitMillis=30000",
                 now -> !now.get("state").asString().equals("running"));

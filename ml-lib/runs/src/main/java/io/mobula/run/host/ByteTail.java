@@ -1,10 +1,11 @@
 package io.mobula.run.host;
 
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Keeps the last bytes of a stream of any length. Confined to one thread. */
-public final class ByteTail {
+public final class ByteTail extends OutputStream {
     private final int capacity;
     /** The ring buffer; empty until the first byte is written. */
     private byte[] ring = {};
@@ -15,6 +16,12 @@ public final class ByteTail {
         this.capacity = capacity;
     }
 
+    @Override
+    public void write(int one) {
+        write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
     public void write(byte[] bytes, int offset, int length) {
         if (length > 0 && ring.length == 0) ring = new byte[capacity];
         for (int done = 0; done < length; ) {

@@ -43,8 +43,8 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
             .flatMap(List::stream)
             .toList();
 
-    List<Attachment> read(YamlNode root) {
-        var all = new ArrayList<Attachment>();
+    List<AttachedTrigger> read(YamlNode root) {
+        var all = new ArrayList<AttachedTrigger>();
         values.problems().eachField(root, "triggers", field -> all.add(read(field, root.get("triggers"))));
         return all;
     }
@@ -88,7 +88,7 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
         return zone.isNamed() ? zone.id() : ZoneId.of("UTC");
     }
 
-    private Attachment read(YamlNode.Field field, YamlNode section) {
+    private AttachedTrigger read(YamlNode.Field field, YamlNode section) {
         YamlNode node = field.value();
         values.problems().allow(node, KEYS);
         String kind = field.onlyKeyOf(KINDS);

@@ -11,6 +11,7 @@ import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.reading.Problems;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.workflow.file.reading.VisibleNames;
@@ -188,7 +189,7 @@ final class WorkflowReader {
         variables(root, names);
         var values = new ValueReader(problems, names, false);
         var input = new InputCheck(List.copyOf(inputs.values()));
-        var attachments = new ArrayList<>(new TriggerReader(values, name, input).read(root));
+        var attachments = new ArrayList<Attachment>(new TriggerReader(values, name, input).read(root));
         attachments.addAll(new NotifyReader(values, name).read(root));
         var policies = new PolicyReader(values, classes);
         Map<String, PolicyReader.Change> defaults = problems.read(root, "defaults", node -> {

@@ -74,7 +74,7 @@ abstract class MlExtension implements FileExtension {
 
     @Override
     public @Nullable Object withUploadedObjects(@Nullable Object input) {
-        return UploadedPickles.addTo(input);
+        return UploadedPickles.addTo(input, Path.of(""));
     }
 
     /** The function checks its input when the step begins. */

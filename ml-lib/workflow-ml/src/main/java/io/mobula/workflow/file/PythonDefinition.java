@@ -56,7 +56,7 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                 new PythonDefinition(flow, input).workflow(),
                 input,
                 json -> {
-                    Object given = UploadedPickles.addTo(json);
+                    Object given = UploadedPickles.addTo(json, path.resolveSibling(""));
                     new PythonInputCheck(input).checkValue(given);
                     return given;
                 },

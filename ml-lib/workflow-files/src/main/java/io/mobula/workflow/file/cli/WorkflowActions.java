@@ -154,7 +154,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
                     boolean detach,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.") boolean showsSecrets,
-            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun,
+            @Option(names = "--leave-host", hidden = true) boolean leavesHost) {
         var request = new RunRequest(
                 input.map(WorkflowActions::inputText),
                 key,
@@ -168,7 +169,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         Console place = place(new Console(console.terminal(), local), detach);
         return withFiles(List.of(path), environment, files -> {
             var run = new FileRun(place, files.getFirst(), request, printer, detach);
-            return isDryRun ? place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute) : run.execute();
+            if (isDryRun) return place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
+            int exitCode = run.execute();
+            if (leavesHost) UploadHost.leaveBehind(place.terminal().mobula());
+            return exitCode;
         });
     }
 

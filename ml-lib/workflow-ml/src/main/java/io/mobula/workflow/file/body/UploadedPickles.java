@@ -24,7 +24,7 @@ public final class UploadedPickles {
     private UploadedPickles() {}
 
     /** Replaces the list by a {@link PythonValue} for each input. Throws {@link IllegalArgumentException}. */
-    public static @Nullable Object addTo(@Nullable Object input) {
+    public static @Nullable Object addTo(@Nullable Object input, Path upload) {
         if (!(input instanceof Map<?, ?> given) || !(given.get(KEY) instanceof List<?> listed)) return input;
         var all = new LinkedHashMap<Object, @Nullable Object>(given);
         all.remove(KEY);
@@ -32,7 +32,7 @@ public final class UploadedPickles {
             if (!(listed.get(i) instanceof Map<?, ?> entry
                     && entry.get("input") instanceof String name
                     && entry.get("type") instanceof String type)) return input; // the check then refuses the key
-            all.put(name, new PythonValue(type, read(FOLDER.resolve(String.valueOf(i)), name)));
+            all.put(name, new PythonValue(type, read(upload.resolve(FOLDER).resolve(String.valueOf(i)), name)));
         }
         return all;
     }
