@@ -19,6 +19,7 @@ from typing import Any
 from mobula._names import MAIN, has_name
 
 _ALIGNMENT = 64
+_MAX_HANDLE_BYTES = 16 << 20
 _HAS_TENSORS = 1
 """Tells a worker of release f9ca2fbd that the value needs writable memory."""
 
@@ -75,6 +76,16 @@ class Pickle:
         memory: Any = (ctypes.c_char * (dense.numel() * dense.element_size())).from_address(dense.data_ptr())
         memory.owner = dense
         return load_tensor, (pickle.PickleBuffer(memory), tensor.dtype, tuple(tensor.shape), tensor.requires_grad)
+
+
+def for_handle(value: Any, place: str) -> bytes:
+    """Pickles the arguments or the result of a call to a deployment. They pass through the heap of the control API."""
+    pieces = Pickle(value).pieces()
+    if (size := sum(piece.nbytes for piece in pieces)) > _MAX_HANDLE_BYTES:
+        raise ValueError(
+            f"{place} would take {size:,} bytes, and a handle carries {_MAX_HANDLE_BYTES >> 20} MiB. Split the call"
+        )
+    return b"".join(pieces)
 
 
 @contextlib.contextmanager

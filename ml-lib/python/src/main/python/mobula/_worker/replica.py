@@ -22,7 +22,7 @@ from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mappin
 from typing import Any
 
 from mobula import serving
-from mobula._worker import models, resolve
+from mobula._worker import models, pickles, resolve
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.errors import describe
 from mobula._worker.routes import (
@@ -248,6 +248,8 @@ class Replica:
         keywords: dict[str, Any] = {}
         if style == "CALL":
             arguments = heads
+        elif style == "PICKLED":
+            arguments, keywords = pickles.load(memoryview(bytearray(contents[0])))
         elif isinstance(heads, dict):
             arguments, keywords = [], self._queries[name].arguments(heads)
         elif isinstance(heads[0], str):
@@ -262,6 +264,8 @@ class Replica:
             if style == "BATCH" and inspect.isgenerator(result):
                 result = list(result)
         result = self._awaited(result, connection)
+        if style == "PICKLED":
+            result = pickles.for_handle(result, f"The result of {name}")
         if style not in ("BATCH", "STREAM"):
             return [b"DONE", *write_result(result)]
         if style == "STREAM" and isinstance(result, serving.WebResponse):

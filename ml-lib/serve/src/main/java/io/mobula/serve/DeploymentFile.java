@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** A YAML file that describes deployments, for {@code mobula serve deploy}. The whole file is checked before anything is deployed. */
@@ -61,7 +61,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
     private record Entry(
             String name,
             Deployment<?> deployment,
-            Function<Deployment<?>, Handle<?>> deploy,
+            BiFunction<Deployment<?>, Mobula, Handle<?>> deploy,
             Optional<YamlNode> tokenSecret,
             Optional<String> code) {}
 
@@ -104,7 +104,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         return new Entry(
                 field.key().text(),
                 field.key().checked(entry.deployment()::consistent),
-                deployment -> entry.deploy().apply((Deployment<A>) deployment),
+                (deployment, mobula) -> entry.deploy().apply((Deployment<A>) deployment, mobula),
                 field.value().find("token-secret"),
                 entry.code());
     }
@@ -123,7 +123,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
             return new Entry(
                     field.key().text(),
                     deployment,
-                    Deployment::deploy,
+                    (ready, _) -> ready.deploy(),
                     field.value().find("token-secret"),
                     Optional.empty());
         } catch (ClassNotFoundException missing) {
@@ -141,7 +141,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         return new Entry(
                 field.key().text(),
                 field.key().checked(() -> options.withServer(server).consistent()),
-                Deployment::deploy,
+                (ready, _) -> ready.deploy(),
                 field.value().find("token-secret"),
                 Optional.empty());
     }
@@ -220,7 +220,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
             listen.ifPresent(key -> key.open(serving));
             for (Entry entry : withTokens) {
                 long version = entry.deploy
-                        .apply(entry.deployment.on(serving))
+                        .apply(entry.deployment.on(serving), mobula)
                         .status()
                         .targetVersion();
                 // Not earlier, so that a first deploy that fails leaves no listener behind.

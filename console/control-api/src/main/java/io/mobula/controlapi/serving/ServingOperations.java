@@ -17,6 +17,7 @@ import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.ServeMonitor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,8 @@ public record ServingOperations(Backend backend) implements Operations {
                 unavailableIfSilent(this::promote),
                 "rollBackDeployment",
                 unavailableIfSilent(request -> change(request, Serve::rollback)),
+                "callDeployment",
+                unavailableIfSilent(this::call),
                 "tryRoute",
                 unavailableIfSilent(this::tryRoute));
     }
@@ -87,6 +90,11 @@ public record ServingOperations(Backend backend) implements Operations {
             throw ApiException.conflict(String.valueOf(refused.getMessage()));
         }
         return Reply.noContent();
+    }
+
+    private Reply call(ApiRequest request) throws IOException, InterruptedException {
+        return HandleCalls.answer(
+                backend.session(), status(request.path("name")).name(), request);
     }
 
     private Reply tryRoute(ApiRequest request) {

@@ -82,6 +82,26 @@ paths:
         "200":
           description: The listener's answer, whatever its status.
           content: { application/json: { schema: { $ref: "#/components/schemas/RouteAnswer" } } }
+  /api/v1/deployments/{name}/call:
+    post:
+      operationId: callDeployment
+      tags: [serving]
+      summary: Call a method of a Python deployment, as the handle of the Python client does
+      description: The method needs no route. If it raises an exception, the answer is 409 with the code `PYTHON_FAILED`.
+      x-role: runner
+      x-max-body-bytes: 16777216
+      parameters:
+        - $ref: "#/components/parameters/DeploymentName"
+        - { name: method, in: query, required: true, schema: { type: string, minLength: 1, maxLength: 200 } }
+        - { name: key, in: query, description: Chooses the replica or the object., schema: { type: string, maxLength: 1024 } }
+      requestBody:
+        required: true
+        description: The pickled arguments.
+        content: { application/octet-stream: { schema: { type: string, format: binary } } }
+      responses:
+        "200":
+          description: The pickled result.
+          content: { application/octet-stream: { schema: { type: string, format: binary } } }
 components:
   parameters:
     DeploymentName:

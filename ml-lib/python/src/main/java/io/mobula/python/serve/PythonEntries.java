@@ -85,7 +85,9 @@ public final class PythonEntries implements EntryReader<PythonModel> {
         }
         Optional<Path> model =
                 modelPath(entry).map(path -> folder.resolve(path.text()).normalize());
-        if (entry.has("model")) {
+        Optional<RunCheckpoint> checkpoint =
+                entry.find("model").filter(YamlNode::isMapping).map(RunCheckpoint::read);
+        if (entry.has("model") && checkpoint.isEmpty()) {
             YamlNode node = entry.get("model");
             Deployment<PythonModel> before = deployment;
             deployment = node.checked(() -> model.isPresent() ? before.file(model.get()) : before.model(node.text()));
@@ -98,14 +100,15 @@ public final class PythonEntries implements EntryReader<PythonModel> {
             }
             var interpreter =
                     ProjectKey.read(file.find("python")).interpreter().map(name -> ProjectKey.locate(name, folder));
-            return new Entry<>(
-                    deployment, new MlflowEntry(entry, model, interpreter, routes)::deploy, Optional.empty());
+            var mlflow = new MlflowEntry(entry, model, interpreter, routes);
+            return new Entry<>(deployment, (ready, _) -> mlflow.deploy(ready), Optional.empty());
         }
         ProjectSource code = source(target, file, folder);
         ReplicaPlan plan = ReplicaPlan.of(code, Targets.checked(target, code::files), arguments, model, routes);
         return new Entry<>(
                 deployment,
-                plan::deploy,
+                (ready, mobula) ->
+                        checkpoint.isPresent() ? checkpoint.get().deploy(plan, ready, mobula) : plan.deploy(ready),
                 code instanceof CapturedCode packed ? Optional.of(packed.codeVersion()) : Optional.empty());
     }
 
@@ -113,9 +116,10 @@ public final class PythonEntries implements EntryReader<PythonModel> {
         return entry.find(key).map(YamlNode::fields).orElse(List.of());
     }
 
-    /** Empty if the entry has no model, or names a registered one. */
+    /** Empty if the entry has no model, or names a registered one or a run. */
     private static Optional<YamlNode> modelPath(YamlNode entry) {
-        return entry.find("model").filter(model -> model.text().matches("\\.{0,2}/.*"));
+        return entry.find("model")
+                .filter(model -> !model.isMapping() && model.text().matches("\\.{0,2}/.*"));
     }
 
     private ProjectSource source(YamlNode place, YamlNode file, Path folder) {

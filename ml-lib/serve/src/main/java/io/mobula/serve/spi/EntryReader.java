@@ -1,12 +1,13 @@
 package io.mobula.serve.spi;
 
+import io.mobula.api.Mobula;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.Handle;
 import io.mobula.yaml.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Reads the entries of a file of deployments that name no Java class. Each file gets a new reader.
@@ -17,10 +18,11 @@ public interface EntryReader<A> {
     /**
      * An entry without mistakes.
      *
-     * @param deploy gets the deployment when it has a cluster and its token
+     * @param deploy gets the deployment when it has a cluster and its token, and the session of that cluster
      * @param code identifies the code that the entry brings beside the class path
      */
-    record Entry<A>(Deployment<A> deployment, Function<Deployment<A>, Handle<A>> deploy, Optional<String> code) {}
+    record Entry<A>(
+            Deployment<A> deployment, BiFunction<Deployment<A>, Mobula, Handle<A>> deploy, Optional<String> code) {}
 
     Class<A> type();
 

@@ -1,0 +1,18 @@
+package io.mobula.python.serve;
+
+import io.mobula.api.ActorCall;
+import io.mobula.python.PythonModel;
+import io.mobula.serve.Media;
+import java.util.List;
+
+/** The call of a Python handle. Only Python opens its arguments and its result. */
+public final class PickledCall {
+    private PickledCall() {}
+
+    public static ActorCall<PythonModel, byte[]> of(String method, byte[] arguments) {
+        return model -> {
+            List<byte[]> request = List.of(ReplicaProcess.head("PICKLED", method, List.of()), arguments);
+            return ((Media) ((PythonObject) model).results(request, _ -> {}).getFirst()).bytes();
+        };
+    }
+}
