@@ -58,7 +58,7 @@ class Document:
         assert {name for name in known if known[name].get("required")} <= request.query.keys()
         for name, text in request.query.items():
             schema = self._resolved(known[name]["schema"])
-            self._check(int(text) if schema["type"] == "integer" else text, schema)
+            self._check(json.loads(text) if schema["type"] in ("integer", "boolean") else text, schema)
         content = operation.get("requestBody", {}).get("content", {})
         assert bool(request.body) == bool(content)
         if "application/json" in content:

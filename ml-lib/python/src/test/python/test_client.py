@@ -9,8 +9,10 @@ import time
 
 import numpy as np
 import pytest
+from control_api import Raw
 
 import mobula
+from mobula._worker import pickles
 
 FLOWS = """
 import mobula
@@ -32,7 +34,7 @@ def flows(project, server):
 @pytest.mark.parametrize(
     ("call", "query", "input"),
     [
-        (lambda c, f: c.start(f, ["é"], scale=2), {"action": "start"}, {"words": ["é"], "scale": 2}),
+        (lambda c, f: c.start(f, ["é"], scale=2), {"action": "start", "quick": "true"}, {"words": ["é"], "scale": 2}),
         (lambda c, f: c.start_once("a&b", f, words=[]), {"action": "start", "key": "a&b"}, {"words": []}),
         (lambda c, f: c.retry("a-1", f), {"action": "start", "retry": "a-1"}, None),
         (lambda c, f: c.retry("a-1", f, from_step="b"), {"action": "start", "retry": "a-1", "from": "b"}, None),
@@ -163,6 +165,57 @@ def test_a_deploy_opens_a_listener_only_if_there_is_none_or_one_is_named(server,
     file = json.loads(server.to("/definitions")[0].files()["mobula-client.yaml"])
     assert file.pop("listen", None) == expected
     assert file == {"deployments": {"digits": {"python": "shop.flows:Model", "max-ongoing": 1}}}
+
+
+def test_the_model_of_a_run_stays_on_the_cluster_and_an_object_is_uploaded(server, flows):
+    server.answers |= {"/run-events": {"next": 0}, "/runs/a": {"run": {"state": "succeeded"}}}
+    client = mobula.connect()
+    for model in (client.run("a"), {"run": "b"}):
+        client.deploy("m", flows.Model, listen={"port": 0}, model=model)
+
+    of_run, of_object = (upload.files() for upload in server.to("/definitions"))
+    assert json.loads(of_run["mobula-client.yaml"])["deployments"]["m"]["model"] == {"run": "a"}
+    assert server.to("/runs/a/value/exact") == []
+    assert pickles.load(memoryview(of_object["model.mobula-value"])) == {"run": "b"}
+
+
+def test_a_schedule_registers_the_function_with_a_trigger(server, flows):
+    mobula.connect().schedule(flows.letters, {"words": ["${{ 1 }}"]}, cron="@daily", start_paused=True)
+
+    [upload] = server.to("/definitions")
+    assert upload.query == {"action": "register", "file": "shop.flows:letters"}
+    assert json.loads(upload.files()[".mobula/schedule.yaml"]) == {
+        "triggers": {"schedule": {"cron": "@daily", "start-paused": True}},
+        "input": '{"words": ["${{ 1 }}"]}',
+    }
+
+
+@pytest.mark.parametrize(
+    ("input", "options", "message"),
+    [
+        ({"words": []}, {}, "needs one of cron"),
+        ({}, {"every": "1h"}, "missing a required argument"),
+        ({"words": ("a",)}, {"every": "1h"}, "not JSON"),
+    ],
+)
+def test_a_wrong_schedule_is_refused(flows, input, options, message):
+    with pytest.raises(TypeError, match=message):
+        mobula.connect().schedule(flows.letters, input, **options)
+
+
+def test_a_handle_sends_and_gets_pickles_if_they_are_allowed(server):
+    server.answers["/deployments/a/call"] = Raw(200, pickles.for_handle({1}, "The result"))
+    handle = mobula.connect().deployment("a", allow_pickle=True).handle(key="north")
+    assert handle.predict(b"x", method=2) == {1}
+
+    [call] = server.to("/deployments/a/call")
+    assert call.query == {"method": "predict", "key": "north"}
+    assert pickles.load(memoryview(call.body)) == ((b"x",), {"method": 2})
+    assert not hasattr(handle, "_repr_html_")
+    with pytest.raises(ValueError, match="Split the call"):
+        handle.predict(np.zeros(3 << 20))
+    with pytest.raises(mobula.MobulaError, match="allow_pickle=True"):
+        mobula.connect().deployment("a").handle()
 
 
 def test_a_deployment_has_the_url_of_the_newest_listener(server):

@@ -232,13 +232,6 @@ def test_an_upload_describes_the_files_and_requirements_that_stay_behind(start, 
     assert "does not get data/, which .gitignore names" in note
 
 
-def test_a_workflow_from_a_notebook_is_refused_with_the_remedy(server, monkeypatch):
-    monkeypatch.setitem(sys.modules, "__main__", types.ModuleType("__main__"))
-    cell = "import mobula\n@mobula.workflow\ndef flow(w): pass\nmobula.connect().start(flow)"
-    with pytest.raises(TypeError, match="Code from a notebook or a prompt cannot be imported"):
-        exec(cell, vars(sys.modules["__main__"]))
-
-
 def test_a_missing_package_names_the_file_that_lists_the_packages(project, monkeypatch):
     folder = project({"needy.py": "import not_installed", "requirements.txt": "six"})
     monkeypatch.chdir(folder)

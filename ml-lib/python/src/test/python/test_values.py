@@ -161,7 +161,7 @@ def test_a_dropped_result_need_not_be_able_to_travel(returned):
     [
         (threading.Lock(), " is a _thread.lock"),
         ({"a": 1, "b": (2, types.SimpleNamespace(parts=threading.Lock()))}, "['b'][1].parts is a _thread.lock"),
-        ([1, lambda: 1], "[1] is a function"),
+        ([1, (n for n in ())], "[1] is a generator"),
         (type("Local", (), {"lock": threading.Lock()}), " is a type"),
     ],
 )

@@ -11,7 +11,7 @@ import pytest
 import mobula
 from mobula._flow.code_hash import code_hash
 from mobula._flow.digest import digest
-from mobula._names import folder_of, target_of
+from mobula._names import folder_of, has_name, target_of
 
 MAIN = '''
 import math
@@ -78,17 +78,12 @@ def test_a_digest_counts_values_and_not_identities():
     assert len({digest(value) for value in (1, 1.0, "1", [1], (1,), {1}, {2}, circle)}) == 8
 
 
-def test_code_without_an_importable_name_is_refused_with_the_remedy():
+def test_only_code_that_a_module_has_under_its_own_name_has_a_name():
     def nested(w):
         pass
 
-    for code in (lambda w: 1, nested):
-        for use in (target_of, mobula.workflow):
-            with pytest.raises(TypeError, match="at the top level of a module"):
-                use(code)
-    for code in (functools.partial(hash_in, 1), Path().exists):
-        with pytest.raises(TypeError, match="Give the function itself"):
-            target_of(code)
+    assert all(map(has_name, (hash_in, Path.cwd, sum)))
+    assert not any(map(has_name, (lambda: 1, nested, functools.partial(hash_in, 1), Path().exists, str.upper)))
 
 
 def test_hashes_and_digests_are_those_of_the_released_version(tmp_path):
@@ -155,16 +150,12 @@ def test_code_of_the_main_program_has_the_name_under_which_a_worker_imports_it(m
 
 
 @pytest.mark.parametrize("file", [None, "<stdin>", "my-flows.py", "random.py", "mobula.py", "app/__main__.py"])
-def test_a_main_program_that_no_worker_can_import_is_refused(monkeypatch, file):
-    remedy = "Give the file a name such as" if str(file).endswith(".py") else r"Move it into a \.py file"
-    with pytest.raises(TypeError, match=remedy):
-        target_of(defined_in_main(monkeypatch, file).fit)
+def test_a_main_program_that_no_worker_can_import_keeps_its_name(monkeypatch, file):
+    assert target_of(defined_in_main(monkeypatch, file).fit) == "__main__:fit"
 
 
-def test_code_whose_name_leads_elsewhere_is_refused(monkeypatch):
+def test_code_whose_name_leads_elsewhere_has_no_target(monkeypatch):
     main = defined_in_main(monkeypatch, "flows.py")
     earlier, main.fit = main.fit, print
-    with pytest.raises(TypeError, match="stands for something else"):
+    with pytest.raises(TypeError, match="at the top level of a module"):
         target_of(earlier)
-    with pytest.raises(TypeError, match="belongs to no module"):
-        target_of(str.upper)

@@ -10,7 +10,9 @@ if TYPE_CHECKING:
     from mobula import actor as actor
     from mobula import exceptions as exceptions
     from mobula import util as util
-    from mobula._client.client import Client, Deployment, connect
+    from mobula._client.client import Client, connect
+    from mobula._client.deployment import Deployment
+    from mobula._client.deployment import DeploymentHandle as DeploymentHandle
     from mobula._client.run import LogEntry, Run
     from mobula._flow.steps import StartedStep as StartedStep
     from mobula._flow.steps import Steps
@@ -36,7 +38,8 @@ if TYPE_CHECKING:
 else:
     # Each worker imports this package, so the larger parts are imported at their first use.
     _MODULES = {
-        "_client.client": ("Client", "Deployment", "connect"),
+        "_client.client": ("Client", "connect"),
+        "_client.deployment": ("Deployment", "DeploymentHandle"),
         "_client.run": ("LogEntry", "Run"),
         "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),

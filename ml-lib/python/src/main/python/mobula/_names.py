@@ -37,10 +37,10 @@ def label_of(code: object) -> str:
 def folder_of(code: object) -> Path:
     """The folder from which a worker imports the code's module; the one around it in a project with `src`.
 
-    Code without a name belongs to the main program. A notebook has the working folder.
+    Code without a name belongs to the main program. A notebook has the working folder, and so has `python -m`.
     """
     module = sys.modules[code.__module__ if has_name(code) else MAIN]
-    if is_interactive(module):
+    if is_interactive(module) or (module.__spec__ is not None and not has_name(code)):
         return Path.cwd()
     file = Path(inspect.getfile(module)).absolute()
     folder = file.parents[import_name(module).count(".") + (file.name == "__init__.py")]

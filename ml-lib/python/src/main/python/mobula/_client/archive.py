@@ -52,11 +52,15 @@ class _Rule(NamedTuple):
 
 
 @contextmanager
-def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
-    """A temporary zip file with the folder's files and the extra ones. Names those that `.gitignore` leaves out."""
+def pack(folder: Path, extra: Mapping[str, bytes], left_out: Sequence[str] = ()) -> Iterator[IO[bytes]]:
+    """A temporary zip file with the folder's files and the extra ones. Names those that `.gitignore` leaves out.
+
+    Args:
+        left_out: patterns that count like the first lines of `.mobulaignore`.
+    """
     folder = folder.resolve(strict=True)
     ignored: list[Path] = []
-    files = set(islice(_walk(folder, _rules_above(folder), (), ignored), _MAX_FILES + 1))
+    files = set(islice(_walk(folder, _rules_above(folder, left_out), (), ignored), _MAX_FILES + 1))
     files |= {folder / name for name in _ALWAYS if (folder / name).is_file()}
     sizes = {file.relative_to(folder).as_posix(): file.stat().st_size for file in files}
     if len(sizes) > _MAX_FILES:
@@ -142,9 +146,9 @@ def _walk(folder: Path, outer: list[_Rule], open_folders: tuple[Path, ...], igno
             yield from _walk(entry, rules, (*open_folders, folder.resolve()), ignored)
 
 
-def _rules_above(project: Path) -> list[_Rule]:
+def _rules_above(project: Path, left_out: Sequence[str]) -> list[_Rule]:
     """The defaults, and the rules up to the top of the Git repository, unless they ignore the project."""
-    defaults = list(_parse(project / ".mobulaignore", _NEVER.split()))
+    defaults = list(_parse(project / ".mobulaignore", [*_NEVER.split(), *left_out]))
     chain = [project, *project.parents]
     top = next((index for index, folder in enumerate(chain) if (folder / ".git").exists()), 0)
     rules = defaults

@@ -3,29 +3,31 @@
 import re
 import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from os import PathLike
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
-from mobula._client import cluster, preview
-from mobula._client.api import Api, path_of
-from mobula._client.archive import pack
+from mobula._client import cluster, jupyter, preview
+from mobula._client.api import Api, json_bytes, path_of
+from mobula._client.deployment import Deployment
 from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, step_options
 from mobula._client.program import Program
 from mobula._client.run import Run
-from mobula._errors import DefinitionError, Mistake, MobulaError
+from mobula._client.upload import Code, Upload
+from mobula._errors import DefinitionError, Mistake
 from mobula._flow.plain import to_json
 from mobula._flow.workflow import Workflow
-from mobula._names import folder_of, target_of
+from mobula._worker import models, pickles
 
 P = ParamSpec("P")
 R = TypeVar("R")
 
 File = str | PathLike[str]
-Code = Callable[..., object] | str
 
 _OWN_FILE = "mobula-client.yaml"
+_SCHEDULE_FILE = ".mobula/schedule.yaml"
+"""`UploadedSchedule` reads it in Java."""
 _QUIET_SECONDS = 15
 
 
@@ -72,18 +74,23 @@ class Client:
         self.url = api.url
         """The address of the control API and the dashboard."""
 
+    def _repr_html_(self) -> str:
+        return jupyter.card(f"Mobula at {self.url}", self.url + "/")
+
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Uploads the code and starts a new run. Returns when the run is on disk."""
-        return self._start(workflow, python_input(workflow.input(*args, **kwargs), "The input"))
+        return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
 
     def start_once(self, key: str, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Like `start`, but returns the workflow's run with this key if there is one."""
-        return self._start(workflow, python_input(workflow.input(*args, **kwargs), "The input"), key=key)
+        return self._start_function(workflow, workflow.input(*args, **kwargs), key=key)
 
     def start_file(self, file: File, input: Mapping[str, object] | None = None, *, key: str | None = None) -> Run[Any]:
         """Uploads a workflow file with its folder, and starts it."""
-        files = {} if input is None else {INPUT_FILE: json_file(to_json(dict(input), "The input", converts=True))}
-        return self._start(file, files, key=key)
+        upload, name = self._locate(file)
+        if input is not None:
+            upload.files[INPUT_FILE] = json_file(to_json(dict(input), "The input", converts=True))
+        return self._start(upload, name, key=key)
 
     def retry(
         self,
@@ -95,11 +102,30 @@ class Client:
     ) -> Run[Any]:
         """Continues an ended run with the code as it is now. Finished steps keep their results, except `from_step`
         and those after it. `if_changed` chooses for the saved work of a sweep or training run that has changed."""
-        return self._start(workflow, {}, **{"retry": id, "from": from_step, "ifChanged": if_changed})
+        upload, name = self._locate(workflow)
+        upload.add_classes()
+        return self._start(upload, name, **{"retry": id, "from": from_step, "ifChanged": if_changed})
 
     def register(self, workflow: Workflow[..., Any] | File) -> None:
         """Stores a workflow under its name, with the triggers of its file, so that anybody can start it."""
-        self._upload("register", _code(workflow), *self._locate(workflow), {})
+        self._upload("register", *self._locate(workflow))
+
+    def schedule(
+        self, workflow: Workflow[..., Any], /, input: Mapping[str, object] | None = None, **options: object
+    ) -> None:
+        """Registers a workflow, and starts it at the times of `cron`, `every` or `once`. The input is JSON.
+
+        The options are the keys of a trigger, with `_` for `-`. A further call replaces the code and the schedule.
+        """
+        if not isinstance(workflow, Workflow):
+            raise TypeError("schedule() takes a function with @mobula.workflow. A file names its own triggers")
+        if len(options.keys() & {"cron", "every", "once"}) != 1:
+            raise TypeError('schedule() needs one of cron="30 2 * * *", every="15m" and once="2027-01-04T06:00"')
+        trigger = {key_of(option): to_json(value, option, converts=True) for option, value in options.items()}
+        text = json_bytes(to_json(workflow.input(**(input or {})), "The input")).decode()
+        upload, name = self._locate(workflow)
+        upload.files[_SCHEDULE_FILE] = json_file({"triggers": {"schedule": trigger}, "input": text})
+        self._upload("register", upload, name)
 
     def start_registered(self, name: str, input: object = None, *, key: str | None = None) -> Run[Any]:
         """Starts a registered workflow, whatever its language. Uploads nothing."""
@@ -125,78 +151,76 @@ class Client:
         return self._start_step("train", name, function, options, None)
 
     def deploy(
-        self, name: str, model: Code, /, *, listen: Mapping[str, object] | None = None, **options: object
-    ) -> "Deployment":
+        self, name: str, cls: Code, /, *, listen: Mapping[str, object] | None = None, **options: object
+    ) -> Deployment:
         """Deploys a class, and returns when it serves. The options are the keys of a deployment, with `_` for `-`.
 
         Without `listen`, the cluster's listeners serve it, or else a new one on port 8000 of the loopback address.
+        The constructor gets a `model` that is no text as its first argument. For a run, it gets the run's checkpoint.
         """
+        upload = Upload(cls, self._upload_folder)
+        if "model" in options:
+            options["model"] = _model_key(options["model"], upload)
         keys = {key_of(option): to_json(value, option) for option, value in options.items()}
-        file: dict[str, object] = {"deployments": {name: {"python": _target(model), **keys}}}
+        file: dict[str, object] = {"deployments": {name: {"python": upload.target, **keys}}}
         if listen is not None or not self._api.get("/serving")["listeners"]:
             file["listen"] = to_json(listen or {"port": 8000}, "listen")
-        self._upload("deploy", model, self._folder(model), _OWN_FILE, {_OWN_FILE: json_file(file)})
-        return self.deployment(name)
+        upload.files[_OWN_FILE] = json_file(file)
+        self._upload("deploy", upload, _OWN_FILE)
+        return Deployment(self._api, name, allow_pickle=True, is_by_value=upload.is_by_value)
 
     def deploy_file(self, file: File) -> None:
         """Uploads a file of deployments with its folder, and returns when they serve."""
-        self._upload("deploy", None, *self._locate(file), {})
+        self._upload("deploy", *self._locate(file))
 
-    def deployment(self, name: str) -> "Deployment":
+    def deployment(self, name: str, *, allow_pickle: bool = False) -> Deployment:
+        """Finds a deployment. Its handle works only with `allow_pickle`, because loading an answer can run code."""
         self._api.get(path_of("deployments", name))
-        return Deployment(self._api, name)
+        return Deployment(self._api, name, allow_pickle=allow_pickle)
 
-    def _start(self, workflow: Workflow[..., Any] | File, extra: Mapping[str, bytes], **query: str | None) -> Run[Any]:
-        folder, file = self._locate(workflow)
-        return Run(
-            self._api, self._upload("start", _code(workflow), folder, file, extra, **query)["run"], allow_pickle=True
-        )
+    def _start(self, upload: Upload, file: str, **query: str | None) -> Run[Any]:
+        return Run(self._api, self._upload("start", upload, file, **query)["run"], allow_pickle=True)
+
+    def _start_function(self, workflow: Workflow[..., Any], input: Mapping[str, object], **query: str) -> Run[Any]:
+        upload, name = self._locate(workflow)
+        with upload.adding_code():
+            upload.files |= python_input(input, "The input")
+        return self._start(upload, name, **query)
 
     def _start_step(
         self, verb: str, name: str, function: Code, options: Mapping[str, object], retried: str | None
     ) -> Run[Any]:
         step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
-        keys, inputs, files = step_options(options)
+        upload = Upload(function, self._upload_folder)
+        with upload.adding_code():
+            keys, inputs, files = step_options(options)
         file = {
             "name": name,
-            "steps": {step: {verb: {"python": _target(function), **keys}}},
+            "steps": {step: {verb: {"python": upload.target, **keys}}},
             "result": f"${{{{ steps.{step} }}}}",
         } | ({"inputs": inputs} if inputs else {})
-        uploaded = files | {_OWN_FILE: json_file(file)}
+        upload.files |= files | {_OWN_FILE: json_file(file)}
         query = {}
         if retried is not None:
             query = {"retry": retried, "from": step, "ifChanged": keys.get("if-changed")}
-            uploaded.setdefault(INPUT_FILE, json_file(None))  # the cluster compares it with the run's input
-        outcome = self._upload("start", function, self._folder(function), _OWN_FILE, uploaded, **query)
-        return Run(self._api, outcome["run"], allow_pickle=True)
+            upload.files.setdefault(INPUT_FILE, json_file(None))  # the cluster compares it with the run's input
+        return self._start(upload, _OWN_FILE, **query)
 
-    def _folder(self, code: Code) -> Path:
-        return self._upload_folder or (Path.cwd() if isinstance(code, str) else folder_of(code))
-
-    def _locate(self, workflow: Workflow[..., Any] | File) -> tuple[Path, str]:
-        """The folder to upload, and the name of the definition in it."""
+    def _locate(self, workflow: Workflow[..., Any] | File) -> tuple[Upload, str]:
+        """The upload, and the name of the definition in it."""
         if isinstance(workflow, Workflow):
-            return self._folder(workflow), target_of(workflow)
+            upload = Upload(workflow, self._upload_folder)
+            return upload, str(upload.target)
         file = Path(workflow).resolve(strict=True)
         folder = (self._upload_folder or file.parent).resolve()
         if not file.is_relative_to(folder):
             raise ValueError(f"{file} is not in the uploaded folder {folder}. Move it, or change connect(folder=…)")
-        return folder, file.relative_to(folder).as_posix()
+        return Upload(None, folder), file.relative_to(folder).as_posix()
 
-    def _upload(
-        self,
-        action: str,
-        code: Code | None,
-        folder: Path,
-        file: str,
-        extra: Mapping[str, bytes],
-        /,
-        **query: str | None,
-    ) -> Any:
+    def _upload(self, action: str, upload: Upload, file: str, /, **query: str | None) -> Any:
         if action == "start" and preview.is_on():
             action = "preview"
-        target = None if code is None else _target(code)
-        with pack(folder, {**extra, **self._program.files_for(target, folder)}) as archive:
+        with upload.packed(self._program) as archive:
             outcome = self._api.change("POST", "/definitions", archive, action=action, file=file, **query)
         told_at = time.monotonic()
         while outcome["state"] == "running":
@@ -210,7 +234,7 @@ class Client:
             outcome |= {key: list(map(_in_python, outcome[key])) for key in ("notes", "output") if key in outcome}
             outcome |= {"message": _in_python(outcome["message"])} if "message" in outcome else {}
         if outcome["state"] == "failed":
-            raise _refusal(outcome, extra.get(_OWN_FILE, b""))
+            raise _refusal(outcome, upload.files)
         if action == "preview":
             preview.end(outcome["notes"])
         for line in outcome.get("notes", outcome["output"]):
@@ -218,39 +242,17 @@ class Client:
         return outcome
 
 
-class Deployment:
-    """A model that the cluster serves."""
-
-    def __init__(self, api: Api, name: str) -> None:
-        self.name = name
-        self._api = api
-        self._path = path_of("deployments", name)
-
-    def url(self) -> str:
-        """The address of the newest listener. Add the path of a route."""
-        for listener in reversed(self.status()["listeners"]):
-            return str(listener).rstrip("/")
-        raise MobulaError("NOT_FOUND", f"No listener serves {self.name}. Deploy it with `listen`")
-
-    def status(self) -> dict[str, Any]:
-        """Its state, replicas, versions and traffic."""
-        return dict(self._api.get(self._path))
-
-    def rollback(self) -> None:
-        """Returns to the previous version. Needs the role admin."""
-        self._api.change("POST", f"{self._path}/rollback")
-
-    def remove(self) -> None:
-        """Removes it after its open requests. Needs the role admin."""
-        self._api.change("DELETE", self._path)
-
-
-def _code(workflow: Workflow[..., Any] | File) -> Code | None:
-    return workflow if isinstance(workflow, Workflow) else None
-
-
-def _target(code: Code) -> str:
-    return code if isinstance(code, str) else target_of(code)
+def _model_key(model: object, upload: Upload) -> object:
+    """The value of the key `model`. An object becomes a file of the upload, and a checkpoint stays on the cluster."""
+    if model is None or isinstance(model, str | PathLike):
+        return model
+    if isinstance(model, Run):
+        model._await_success(None)
+        upload.add_classes()
+        return {"run": model.id}
+    with upload.adding_code():
+        upload.files[models.FILE] = b"".join(pickles.Pickle(model).pieces())
+    return f"./{models.FILE}"
 
 
 def _in_python(text: str) -> str:
@@ -259,14 +261,16 @@ def _in_python(text: str) -> str:
     return text.replace("--if-changed", "if_changed")
 
 
-def _refusal(outcome: Mapping[str, Any], own_file: bytes) -> DefinitionError:
-    """Begins with the mistakes. The user never sees the client's own file, so its lines are quoted."""
+def _refusal(outcome: Mapping[str, Any], own_files: Mapping[str, bytes]) -> DefinitionError:
+    """Begins with the mistakes. The user never sees the client's own files, so their lines are quoted."""
     mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
-    quotes = [line.decode().strip(" ,:{[") or "the top" for line in own_file.splitlines()]
-    lines = [
-        f"At {quotes[line - 1]}: {text}" if own_file and file == _OWN_FILE else f"{file}:{line}:{column}: {text}"
-        for file, line, column, text in mistakes
-    ]
+    lines = []
+    for file, line, column, text in mistakes:
+        if file in own_files:
+            quote = own_files[file].splitlines()[line - 1].decode().strip(" ,:{[")
+            lines.append(f"At {quote or 'the top'}: {text}")
+        else:
+            lines.append(f"{file}:{line}:{column}: {text}")
     if "message" in outcome:
         lines.append(outcome["message"])
     return DefinitionError(outcome["code"], "\n".join(lines or outcome["output"]), mistakes)

@@ -7,8 +7,7 @@ from typing import Any
 from mobula._client.api import json_bytes
 from mobula._flow import choices
 from mobula._flow.plain import for_python, to_json
-from mobula._names import target_of
-from mobula._worker import pickles, values
+from mobula._worker import values
 from mobula._worker.errors import UnfitValue
 
 INPUT_FILE = ".mobula-input.json"
@@ -32,8 +31,7 @@ def python_input(
     """
     encoder = values.Encoder()
     try:
-        with pickles.naming_main(target_of):
-            encoded = encoder.encode(for_python(dict(arguments)), place)
+        encoded = encoder.encode(for_python(dict(arguments)), place)
     except UnfitValue as unfit:
         raise TypeError(str(unfit)) from None
     plain, files, listed = {}, {}, list[dict[str, str]]()

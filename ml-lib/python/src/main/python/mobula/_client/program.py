@@ -6,12 +6,15 @@ import os
 import sys
 from collections.abc import Collection, Mapping
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from mobula import _globals
 from mobula._client.archive import listed
 from mobula._client.reads import Reads, reads_of
 from mobula._client.starter import Starter, is_setting
+
+if TYPE_CHECKING:
+    from mobula._snapshot.writer import Snapshot
 
 _FILE = ".mobula-program.json"
 """`ProgramSettings` reads it in Java."""
@@ -38,12 +41,14 @@ class Program(NamedTuple):
         if both := self.env.keys() & self.secrets.keys():
             raise ValueError(f"Both env and secrets have {listed(sorted(both))}. Leave out one of them")
 
-    def files_for(self, target: str | None, folder: Path) -> dict[str, bytes]:
+    def files_for(self, target: str | None, folder: Path, snapshot: "Snapshot | None") -> dict[str, bytes]:
         """The files with the settings, if there are any. The target is `module:name`, or None for a YAML file."""
         named = {*self.env, *self.secrets}
         if target is None and named:
             raise ValueError("A file names its own variables and secrets. Use a client without env and secrets for it")
-        reads = Reads(set(), [], [], []) if target is None else reads_of(target, folder, {})
+        versions = snapshot.versions if snapshot else {}
+        reads = Reads(set(), [], [], []) if target is None else reads_of(target, folder, versions)
+        reads.variables.update(snapshot.variables if snapshot else ())
         self._check_reads(reads, named)
         settings: dict[str, object] = {"env": dict(self.env), "secrets": dict(self.secrets)}
         if self.starter is not None:

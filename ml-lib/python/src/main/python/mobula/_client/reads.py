@@ -77,8 +77,8 @@ class WorkflowGlobals:
 
     def expected_by(self, task: str) -> list[Expected]:
         """The values that the task's worker must have. Raises ValueError if its snapshot has other values."""
-        for name, now in self._digests(task).items():
-            if self._digests_at_start.setdefault(name, now) != now:
+        for name, digest in self._digests(task).items():
+            if self._digests_at_start.setdefault(name, digest) != digest:
                 raise ValueError(
                     f"The task reads {name}, which the workflow has changed. A task runs in another process, with the"
                     " globals of the upload. Pass the value as an argument"
@@ -106,8 +106,8 @@ class WorkflowGlobals:
             return {}
         from mobula._snapshot.versions import Describer  # needs cloudpickle
 
-        names = filter(None, map(reader.global_of, reader.reached_by(target, self._snapshot)))
-        return {name: Describer(()).of_global(name, reader.main_globals().get(name)).digest for name in names}
+        names = [name for used in reader.reached_by(target, self._snapshot) if (name := reader.global_of(used))]
+        return {one: Describer(()).of_global(one, reader.main_globals().get(one)).digest for one in names}
 
     def _checksum(self, one: _Global, path: tuple[str, ...]) -> str | None:
         module = self._project.loaded(one)

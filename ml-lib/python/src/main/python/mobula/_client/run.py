@@ -3,9 +3,10 @@
 import json
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
+from mobula._client import jupyter
 from mobula._client.api import WAIT_MILLIS, Api, path_of
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
@@ -16,6 +17,7 @@ R = TypeVar("R")
 State = Literal["running", "paused", "cancelling", "succeeded", "failed", "cancelled"]
 
 _ENDED = ("succeeded", "failed", "cancelled")
+_DONE = ("succeeded", "cached", "skipped")
 _WATCH_MILLIS = 1_000
 _CODES = {
     "timedOut": "STEP_TIMED_OUT",
@@ -45,6 +47,9 @@ class Run(Generic[R]):
     def __repr__(self) -> str:
         return f"Run({self.id!r})"
 
+    def _repr_html_(self) -> str:
+        return self._html(self._progress())
+
     def state(self) -> State:
         state: State = self._api.get(self._path)["run"]["state"]
         return state
@@ -55,6 +60,11 @@ class Run(Generic[R]):
 
     def result(self, timeout: float | None = None) -> R:
         """Waits for the end. Raises RunFailed, or TimeoutError after this many seconds; the run then continues."""
+        self._await_success(timeout)
+        result: R = read_result(self._api, self.id, None, self._allow_pickle)
+        return result
+
+    def _await_success(self, timeout: float | None) -> None:
         began = time.monotonic()
         after = self._api.get("/run-events")["next"]
         while (details := self._api.get(self._path))["run"]["state"] not in _ENDED:
@@ -69,8 +79,6 @@ class Run(Generic[R]):
             ]
         if details["run"]["state"] != "succeeded":
             raise self._failure(details)
-        result: R = read_result(self._api, self.id, None, self._allow_pickle)
-        return result
 
     def step_result(self, path: str) -> Any:
         """The result of a step that has succeeded, such as `score[2]/score`."""
@@ -82,7 +90,8 @@ class Run(Generic[R]):
             yield from entries
 
     def watch(self) -> R:
-        """Like `result`, and meanwhile prints the progress and the output of the steps to standard error."""
+        """Like `result`, and meanwhile shows the progress and the output of the steps. A notebook gets bars."""
+        output = jupyter.new_output()
         shown: set[str] = set()
         shown_at = 0.0
         for entries in self._log_parts(None, _WATCH_MILLIS):
@@ -91,8 +100,8 @@ class Run(Generic[R]):
                     if entry.kind != "failure" or not line.startswith(("\tat ", "\t... ")):  # frames of Java
                         print(f"({entry.step or self.id}) {line}", file=sys.stderr)
             if time.monotonic() - shown_at >= _WATCH_MILLIS / 1000:
-                shown, shown_at = self._show_progress(shown), time.monotonic()
-        self._show_progress(shown)
+                shown, shown_at = self._show_progress(shown, output), time.monotonic()
+        self._show_progress(shown, output)
         return self.result()
 
     def signal(self, name: str, payload: object = True, *, id: str | None = None) -> None:
@@ -112,7 +121,8 @@ class Run(Generic[R]):
 
     def trials(self) -> list[dict[str, Any]]:
         """The trials of the run's newest sweep, the best first, each with `config`, `metrics` and `status`."""
-        return list(map(read_trial, self._api.pages(self._newest("sweeps") + "/trials", limit=1000)))
+        sweep = self._newest("sweeps")
+        return jupyter.Trials(map(read_trial, self._api.pages(f"{sweep}/trials", limit=1000)), self._api.url + sweep)
 
     def curves(self) -> dict[str, dict[int, float]]:
         """For each metric of the newest training run, its mean over the ranks by step; at most 2,000 points."""
@@ -135,24 +145,33 @@ class Run(Generic[R]):
                 return
             offset = part["nextOffset"]
 
-    def _show_progress(self, shown: set[str]) -> set[str]:
-        """Prints the lines that have changed, and returns all."""
-        lines = [
-            f"{self.id} {step['name']}: " + ", ".join(f"{count} {state}" for state, count in step["states"].items())
-            for step in self._api.get(f"{self._path}/progress")["names"]
-        ]
+    def _show_progress(self, shown: set[str], output: Callable[[str, str], None] | None) -> set[str]:
+        """Replaces the output in a notebook, or else prints the lines that have changed. Returns all lines."""
+        parts = self._progress()
+        lines = [f"{part.name}: {part.text}" for part in parts]
+        if output:
+            output(self._html(parts), "\n".join(lines))
+        elif changed := [line for line in lines if line not in shown]:
+            print(*changed, sep="\n", file=sys.stderr, flush=True)
+        return set(lines)
+
+    def _progress(self) -> list[jupyter.Progress]:
+        parts = []
+        for step in self._api.get(f"{self._path}/progress")["names"]:
+            counts = step["states"]
+            text = ", ".join(f"{count} {state}" for state, count in counts.items())
+            done = sum(counts.get(state, 0) for state in _DONE)
+            parts.append(jupyter.Progress(f"{self.id} {step['name']}", text, done, sum(counts.values())))
         for kind in ("sweeps", "training"):
             for child in self._api.get(path_of(kind), parent=self.id)["items"]:
-                done = (
-                    f"{child.get('done', 0)} of {child.get('size', '?')} trials"
-                    if kind == "sweeps"
-                    else f"step {child.get('done', 0)}"
-                )
-                lines.append(f"{child['run']['id']}: {done}, {json.dumps(child['metrics'])}")
-        for line in lines:
-            if line not in shown:
-                print(line, file=sys.stderr, flush=True)
-        return set(lines)
+                done, total = child.get("done", 0), child.get("size") if kind == "sweeps" else None
+                text = f"{done} of {total or '?'} trials" if kind == "sweeps" else f"step {done}"
+                text += f", {json.dumps(child['metrics'])}"
+                parts.append(jupyter.Progress(child["run"]["id"], text, done, total))
+        return parts
+
+    def _html(self, parts: list[jupyter.Progress]) -> str:
+        return jupyter.card(f"Run {self.id}: {self.state()}", self._api.url + self._path, jupyter.progress_table(parts))
 
     def _failure(self, details: dict[str, Any]) -> RunFailed:
         failure = details.get("failure", {})

@@ -18,11 +18,8 @@ class Workflow(Generic[P, R]):
     """A function whose progress is on disk. `Client.start` starts it, and another workflow can call it with its `w`."""
 
     def __init__(self, function: Callable[Concatenate[Steps, P], R]) -> None:
-        if not inspect.isfunction(function) or "<" in function.__qualname__:
-            raise TypeError(
-                "A workflow cannot be a lambda or a nested function, because workers import it by its name."
-                " Define it with `def` at the top level of a module"
-            )
+        if not inspect.isfunction(function):
+            raise TypeError(f"A workflow must be a function, and {function!r:.100} is none. Define it with `def`")
         name = function.__name__
         if inspect.iscoroutinefunction(function) or inspect.isgeneratorfunction(function):
             raise TypeError(

@@ -6,8 +6,11 @@ its own `__main__`, so a pickle names a class of a notebook in the same way in a
 
 from typing import NamedTuple
 
+# `SnapshotFiles` in Java also names these files.
 VALUES_FILE = ".mobula-snapshot.pickle"
-"""Its bytes differ between processes, so `PackedProject` in Java leaves it out of comparisons."""
+
+SOURCES_FILE = ".mobula-snapshot.txt"
+"""For tracebacks: the name of each cell and the lines of its functions, all separated by NUL."""
 
 VERSIONS_FILE = ".mobula-snapshot.json"
 """The `Version` of each global."""

@@ -12,7 +12,7 @@ from types import CodeType, ModuleType
 from typing import Any
 
 from mobula._names import MAIN
-from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, Version
+from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version
 
 PYTHON = "{}.{}".format(*sys.version_info)
 
@@ -39,9 +39,11 @@ def offer(folder: Path) -> None:
 
 def _load(folder: Path) -> Any:
     require_cloudpickle()
+    parts = (folder / SOURCES_FILE).read_text("utf-8").split("\0")
+    for name, text in zip(parts[::2], parts[1::2], strict=False):
+        linecache.cache[name] = (0, None, [line + "\n" for line in text.split("\n")], name)
     with open(folder / VALUES_FILE, "rb") as file:
         check_python(pickle.load(file))
-        linecache.cache.update({name: (0, None, lines, name) for name, lines in pickle.load(file).items()})
         return pickle.load(file)
 
 

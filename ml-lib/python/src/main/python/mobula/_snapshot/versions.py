@@ -10,7 +10,7 @@ from contextlib import suppress
 from importlib.util import resolve_name
 from pathlib import Path
 from types import CodeType, FunctionType, ModuleType
-from typing import Any
+from typing import Any, TypeVar
 
 import cloudpickle
 
@@ -86,6 +86,8 @@ class Describer:
             return value.__wrapped__
         if isinstance(value, functools.cached_property):
             return value.func
+        if isinstance(value, TypeVar):  # cloudpickle gives it a random id
+            return value.__name__, value.__bound__, value.__constraints__
         return _REDUCERS[type(value)](value)[1] if type(value) in _REDUCERS else None
 
     def _body(self, function: FunctionType) -> object:

@@ -15,7 +15,7 @@ import cloudpickle
 
 from mobula._client.api import Api
 from mobula._names import MAIN, has_name, label_of
-from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, Version, reader
+from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, reader
 from mobula._snapshot.pickler import FunctionPickler
 from mobula._snapshot.versions import CACHED_FUNCTION, Describer
 from mobula._worker.errors import summary
@@ -58,10 +58,7 @@ class Snapshot:
     def files(self) -> dict[str, bytes]:
         if not self.versions:
             return {}
-        return {
-            VALUES_FILE: self._pickle(self.versions),
-            VERSIONS_FILE: json.dumps(self.versions, sort_keys=True).encode(),
-        }
+        return self._pickle(self.versions) | {VERSIONS_FILE: json.dumps(self.versions, sort_keys=True).encode()}
 
     def _with_uses(self, first: str) -> dict[str, Version]:
         """The new versions, each before those that it uses."""
@@ -78,7 +75,7 @@ class Snapshot:
                 due += filter(None, map(reader.global_of, found[name].uses))
         return found
 
-    def _pickle(self, versions: dict[str, Version]) -> bytes:
+    def _pickle(self, versions: dict[str, Version]) -> dict[str, bytes]:
         try:
             return _dumps({name: self._known[name] for name in versions})
         except Exception as of_all:
@@ -97,11 +94,13 @@ def _refusal(name: str, error: Exception) -> TypeError:
     )
 
 
-def _dumps(value: object) -> bytes:
+def _dumps(value: object) -> dict[str, bytes]:
     stream = _LimitedStream()
+    pickle.dump(reader.PYTHON, stream, 5)
     pickler = _Pickler(stream)
     pickler.dump(value)
-    return pickle.dumps(reader.PYTHON, 5) + pickle.dumps(pickler.sources, 5) + stream.getvalue()
+    sources = "\0".join(f"{name}\0{''.join(lines)}" for name, lines in pickler.sources.items())
+    return {VALUES_FILE: stream.getvalue(), SOURCES_FILE: sources.encode(errors="replace")}
 
 
 class _LimitedStream(io.BytesIO):
@@ -146,7 +145,7 @@ class _Pickler(FunctionPickler):
             case (_, (type(), _, _, dict(namespace), *_), *_):
                 # Without these two, the objects of the copy would not fit the program's own class.
                 namespace["__qualname__"] = part.__qualname__
-                if "__slots__" in vars(part):
+                if vars(part).get("__slots__"):
                     namespace["__slots__"] = vars(part)["__slots__"]
         return reduced
 

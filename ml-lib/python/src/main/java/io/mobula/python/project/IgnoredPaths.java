@@ -72,7 +72,8 @@ final class IgnoredPaths {
     private static Set<String> words(Map<String, Archive.File> files) {
         var words = new HashSet<String>();
         files.forEach((name, file) -> {
-            String source = name.endsWith(".py") ? new String(file.bytes(), UTF_8) : "";
+            String source =
+                    name.endsWith(".py") || name.equals(SnapshotFiles.SOURCES) ? new String(file.bytes(), UTF_8) : "";
             if (!SEARCH.matcher(source).find()) return;
             LITERAL.matcher(source).results().forEach(text -> {
                 for (String word : text.group(2).split("/", -1)) if (!word.matches("[*.]*")) words.add(word);

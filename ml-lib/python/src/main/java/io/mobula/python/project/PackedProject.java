@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonException;
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.log.Digests;
@@ -30,13 +31,14 @@ import org.jspecify.annotations.Nullable;
  * @param code the hash of the files and the lock
  */
 public record PackedProject(String code, Environment environment, List<String> preload, Archive archive)
-        implements ProjectSource, CapturedCode, CapturedFiles {
+        implements ProjectSource, CacheIdentity, CapturedCode, CapturedFiles {
     private static final String ARCHIVE = "archive";
 
     /** Leaves out the archive, so that its ref can be freed. */
     private record Key(String code, Environment environment, List<String> preload) {}
 
     private static final Map<Key, Launch> PREPARED = new ConcurrentHashMap<>();
+    private static final Map<String, Optional<String>> STABLE_HASHES = new ConcurrentHashMap<>();
 
     public PackedProject {
         preload = List.copyOf(preload);
@@ -96,13 +98,24 @@ public record PackedProject(String code, Environment environment, List<String> p
         return code + " " + environment.python();
     }
 
+    /** A notebook with equal code finds its cached results again after a restart of its kernel. */
+    @Override
+    public Object inCacheKey() {
+        Optional<String> stable = STABLE_HASHES.computeIfAbsent(code, _ -> SnapshotFiles.stableHash(files()));
+        return stable.isPresent() ? new Key(stable.get(), environment, preload) : this;
+    }
+
     /** Leaves out Java sources, because the program that sets the number of trials often lies in the folder. */
     @Override
     public Map<String, String> fileVersions(Mobula mobula) {
         var versions = new TreeMap<String, String>();
         files().forEach((name, bytes) -> {
-            String label = name.equals(Environment.LOCK) ? "the lock of the Python packages" : "the file " + name;
-            if (!name.endsWith(".java") && !name.equals(IgnoredPaths.FILE))
+            String label = switch (name) {
+                case Environment.LOCK -> "the lock of the Python packages";
+                case SnapshotFiles.VERSIONS -> "the code or a global of the notebook or program";
+                default -> "the file " + name;
+            };
+            if (!name.endsWith(".java") && !name.equals(IgnoredPaths.FILE) && !SnapshotFiles.isUnstable(name))
                 versions.put(label, Digests.hex(Digests.sha256(bytes)));
         });
         return versions;

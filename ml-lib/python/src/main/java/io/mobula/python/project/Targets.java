@@ -26,6 +26,7 @@ public final class Targets {
         String module = target.substring(0, target.indexOf(':')).replace('.', '/');
         String name = target.substring(target.indexOf(':') + 1).replaceFirst("\\..*", "");
         Map<String, byte[]> all = files.get();
+        if (module.equals(SnapshotFiles.MODULE) && all.containsKey(SnapshotFiles.VERSIONS)) return target;
         Optional<String> file = Stream.of(module + "/__init__.py", module + ".py", "src/" + module + ".py")
                 .filter(all::containsKey)
                 .findFirst();

@@ -73,6 +73,7 @@ final class Contents {
     }
 
     private Object note(Object part, Values values) {
+        if (part instanceof CapturedCode project) projects.add(project.codeVersion());
         switch (part) {
             case ObjectRef<?> ref -> {
                 return new Object[] {"ref", ref.get()};
@@ -86,7 +87,6 @@ final class Contents {
                 return replaced.inCacheKey();
             }
             case Class<?> type when !type.isArray() && !type.isPrimitive() -> types.add(type.getName());
-            case CapturedCode project -> projects.add(project.codeVersion());
             case Path path -> paths.add(path);
             case File file -> paths.add(file.toPath());
             case String text when text.startsWith("/") && text.length() <= MAX_NAME_CHARS -> addIfFile(text);

@@ -1,0 +1,32 @@
+package io.mobula.python.project;
+
+import io.mobula.run.log.Digests;
+import io.mobula.run.log.HashInput;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The files in which the Python client sends code that no worker can import. {@code mobula._snapshot} describes them. */
+final class SnapshotFiles {
+    static final String MODULE = "__main__";
+    static final String SOURCES = ".mobula-snapshot.txt";
+    static final String VERSIONS = ".mobula-snapshot.json";
+    private static final String VALUES = ".mobula-snapshot.pickle";
+
+    private SnapshotFiles() {}
+
+    /** Whether the file differs between two processes with equal code. {@link #VERSIONS} covers its contents. */
+    static boolean isUnstable(String name) {
+        return name.equals(VALUES) || name.equals(SOURCES);
+    }
+
+    /** The hash of a project's files without the unstable ones. Empty if it has no snapshot. */
+    static Optional<String> stableHash(Map<String, byte[]> files) {
+        if (!files.containsKey(VERSIONS)) return Optional.empty();
+        var hash = new HashInput();
+        new TreeMap<>(files).forEach((name, bytes) -> {
+            if (!isUnstable(name)) hash.text(name).text(Digests.hex(Digests.sha256(bytes)));
+        });
+        return Optional.of(hash.sha256());
+    }
+}

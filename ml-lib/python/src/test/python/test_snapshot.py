@@ -1,0 +1,283 @@
+"""Code from a notebook, lambdas and closures: what travels, and when it counts as changed."""
+
+import functools
+import itertools
+import json
+import linecache
+import subprocess
+import sys
+import textwrap
+import types
+from pathlib import Path
+
+import pytest
+
+import mobula
+from mobula._flow.code_hash import code_hash
+from mobula._flow.digest import digest
+from mobula._flow.step_code import step_code
+from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, reader, writer
+from mobula._worker import pickles
+
+WORKER = """
+import os, pathlib, sys
+from mobula._client.reads import WorkflowGlobals
+from mobula._worker import pickles, resolve, targets
+targets.set_folder(os.getcwd())
+def load(file): return pickles.load(memoryview(pathlib.Path(file).read_bytes()))
+sys.stdout.buffer.writelines(pickles.Pickle(eval(sys.argv[1])).pieces())
+"""
+
+
+class Notebook:
+    """Runs cells in a `__main__` without a file."""
+
+    def __init__(self, server, folder, monkeypatch):
+        self._server, self._folder, self._monkeypatch = server, folder, monkeypatch
+        self._numbers = itertools.count()
+        self.restart()
+
+    def restart(self):
+        self.main = types.ModuleType("__main__")
+        self._monkeypatch.setitem(sys.modules, "__main__", self.main)
+        self.run("import mobula\nclient = mobula.connect()")
+
+    def run(self, cell):
+        name, text = f"<cell {next(self._numbers)}>", textwrap.dedent(cell)
+        self._monkeypatch.setitem(linecache.cache, name, (0, None, text.splitlines(keepends=True), name))
+        exec(compile(text, name, "exec"), vars(self.main))
+
+    def upload(self, cell="client.sweep('a', fit)"):
+        """Returns a new folder with the files that the cell uploads."""
+        self.run(cell)
+        folder = self._folder / f"upload-{next(self._numbers)}"
+        for name, content in self._server.to("/definitions")[-1].files().items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_bytes(content)
+        return folder
+
+
+@pytest.fixture
+def notebook(server, project, tmp_path, monkeypatch):
+    server.answers["/definitions"] = {"state": "succeeded", "run": "a-1", "output": []}
+    return Notebook(server, tmp_path, monkeypatch)
+
+
+def in_worker(folder, expression="resolve('__main__:fit')()"):
+    variables = {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
+    done = subprocess.run([sys.executable, "-Bc", WORKER, expression], cwd=folder, env=variables, capture_output=True)
+    if done.returncode:
+        raise ChildProcessError(done.stderr.decode())
+    return pickles.load(memoryview(done.stdout))
+
+
+CLASSES = """
+import abc, dataclasses, enum, functools, typing
+T = typing.TypeVar("T")
+class Colour(enum.Enum):
+    RED = 1
+class Pair(typing.NamedTuple):
+    left: int
+@dataclasses.dataclass(slots=True)
+class Point:
+    x: int
+    tags: list = dataclasses.field(default_factory=lambda: ["a"])
+class Base(abc.ABC, typing.Generic[T]):
+    @abc.abstractmethod
+    def size(self): return 1
+class Box(Base[int]):
+    @dataclasses.dataclass
+    class Lid: pass
+    def size(self): return super().size() + self.depth
+    @functools.cached_property
+    def depth(self): return fibonacci(6)
+@functools.cache
+def fibonacci(n): return n if n < 2 else fibonacci(n - 1) + fibonacci(n - 2)
+def fit(): return Colour.RED, Pair(1), Point(Box().size()), Box.Lid()
+"""
+
+
+def test_results_come_back_as_the_classes_of_the_notebook(notebook):
+    notebook.run(CLASSES)
+    assert in_worker(notebook.upload()) == notebook.main.fit()
+
+
+def test_using_the_code_and_restarting_the_kernel_change_no_version(notebook):
+    notebook.run(CLASSES)
+    first = notebook.upload()
+    notebook.restart()
+    notebook.run("\n\n" + CLASSES + "import pickle; pickle.dumps(fit())")
+    assert reader.versions_in(notebook.upload()) == reader.versions_in(first)
+
+
+CODE = '''
+import pack.inner
+from lib import helper
+RATE, TABLE, OTHER = 2, {"a": {"x", "y"}}, 7
+class Model:
+    LIMIT = 3
+    @property
+    def size(self): return RATE
+def adder(n): return lambda x: x + n
+add = adder(4)
+def fit(scale=5):
+    """Fits."""
+    from late import LATE
+    return dict(first=Model().size), [TABLE[key] for key in "a"], add(scale), helper(), pack.inner.N, LATE  # all
+'''
+FILES = {
+    "lib.py": "def helper(): return 10\ndef unused(): return 11",
+    "late.py": "LATE = 12",
+    "pack/inner.py": "N = 13",
+}
+
+
+def hash_after(notebook, project, old="", new=""):
+    project({name: text.replace(old, new) for name, text in FILES.items()} | {"pack/__init__.py": ""})
+    notebook.run(CODE.replace(old, new))
+    return code_hash("__main__:fit", (notebook.upload(),))
+
+
+@pytest.mark.parametrize("old", ["= 2", '"y', "= 3", "(4", "=5", "first", "10", "12", "13"])
+def test_the_hash_covers_the_globals_and_the_modules_that_a_function_uses(notebook, project, old):
+    assert hash_after(notebook, project) != hash_after(notebook, project, old, old + "0")
+
+
+@pytest.mark.parametrize("old", [", 7", "Fits", "# all", "11"])
+def test_the_hash_ignores_the_rest(notebook, project, old):
+    assert hash_after(notebook, project) == hash_after(notebook, project, old, old + "0")
+
+
+def test_a_cell_that_runs_again_takes_effect(notebook):
+    notebook.run("ROWS = [1]\ndef total(): return sum(ROWS)\ndef fit(): return total()")
+    first = notebook.upload()
+    notebook.run("ROWS.append(2)\ndef total(): return 10 * sum(ROWS)")
+    assert (in_worker(first), in_worker(notebook.upload())) == (1, 30)
+
+
+def test_only_the_needed_globals_and_lines_travel(notebook):
+    notebook.run("PASSWORD = 'sesame'\nclass Body: pass\ndef fit(body: 'Body' = None):\n    return 1 / 0")
+    folder = notebook.upload()
+
+    assert reader.versions_in(folder).keys() == {"fit", "Body"}
+    assert not any(b"sesame" in file.read_bytes() for file in folder.iterdir())
+    assert in_worker(folder, "__import__('inspect').getsource(resolve('__main__:fit'))").endswith("return 1 / 0\n")
+
+
+def test_the_code_in_an_input_travels_and_a_retry_brings_its_classes(notebook):
+    notebook.run("""
+        import threading
+        LOCK = threading.Lock()
+        class Unfit: lock = LOCK
+        class Rate: value = 3
+        def double(x): return 2 * x
+        @mobula.workflow
+        def flow(w, rate, change): pass
+    """)
+    start = notebook.upload("client.start(flow, Rate(), lambda x: double(x) + 1)")
+    rate, change = (f"load('{start}/.mobula/inputs/{number}')" for number in range(2))
+    retry = notebook.upload("Rate.value = 4; client.retry('a-1', flow)")
+
+    assert (in_worker(start, f"{change}({rate}.value)"), in_worker(retry, f"{rate}.value")) == (7, 4)
+    with pytest.raises(ChildProcessError, match=r"'double'.* name it in the code that you upload"):
+        in_worker(retry, change)
+
+
+def test_a_closure_takes_the_globals_of_its_script_along(notebook, project):
+    notebook.main.__file__ = str(project({"train.py": "raise SystemExit"}) / "train.py")
+    notebook.run("def score(): return RATE\ndef make(n): return lambda: n * score()\nRATE = 3")
+    folder = notebook.upload("client.sweep('a', make(2))")
+
+    target = json.loads((folder / "mobula-client.yaml").read_text())["steps"]["a"]["sweep"]["python"]
+    assert in_worker(folder, f"resolve({target!r})()") == 6
+
+
+def test_a_workflow_may_be_a_closure(notebook, server):
+    notebook.run("def make(n):\n def flow(w): return n\n return mobula.workflow(flow)")
+    folder = notebook.upload("client.start(make(3))")
+
+    assert server.requests[-1].query["file"] == "__main__:flow"
+    assert in_worker(folder, "resolve('__main__:flow')(None)") == 3
+
+
+def test_notebooks_stay_behind(notebook, project):
+    project({"day[1].ipynb": "", "old.ipynb": "", "sent.ipynb": "", ".mobulaignore": "!sent.ipynb"})
+    notebook.run("__session__ = '/home/day[1].ipynb'\ndef fit(): pass")
+
+    assert {file.stem for file in notebook.upload().glob("*.ipynb")} == {"sent"}
+    assert {file.stem for file in notebook.upload("client.sweep('a', 'lib:fit')").glob("*.ipynb")} == {"old", "sent"}
+
+
+@pytest.mark.parametrize(
+    ("value", "cause"),
+    [("[threading.Lock()]", "cannot pickle '_thread.lock'"), ("bytes(2 << 20)", "at most 1 MiB"), ("client", "token")],
+)
+def test_a_global_that_cannot_travel_is_named(notebook, server, monkeypatch, value, cause):
+    monkeypatch.setattr(writer, "_MAX_BYTES", 1 << 20)
+    notebook.run(f"import threading\nBAD = {value}\ndef inner(): return BAD\ndef fit(): return inner()")
+    with pytest.raises(TypeError, match=f"needs 'BAD', .*{cause}"):
+        notebook.upload()
+    assert server.to("/definitions") == []
+
+
+def test_the_settings_that_stay_behind_are_named(notebook, project, monkeypatch, capsys):
+    project({"settings.py": "RATE = 1"})
+    monkeypatch.setenv("STAGE", "test")
+    notebook.run("import os, settings\nsettings.RATE = 2\ndef fit(): return settings.RATE, os.environ['STAGE']")
+    notebook.upload()
+
+    notes = capsys.readouterr().err
+    assert "reads settings.RATE" in notes and "gets STAGE from its node" in notes
+
+
+AFTER_WORKFLOW = "[fit := resolve('__main__:fit'), g := WorkflowGlobals('__main__:fit', pathlib.Path.cwd()), fit()][1]"
+
+
+def test_a_task_must_not_read_a_global_that_its_workflow_has_changed(notebook):
+    notebook.run("ROWS = []\ndef count(): return len(ROWS)\ndef other(): pass\ndef fit(): ROWS.append((count, other))")
+    folder = notebook.upload()
+
+    assert in_worker(folder, f"{AFTER_WORKFLOW}.expected_by('__main__:other')") == []
+    with pytest.raises(ChildProcessError, match="reads ROWS, which the workflow has changed"):
+        in_worker(folder, f"{AFTER_WORKFLOW}.expected_by('__main__:count')")
+
+
+def test_reading_a_frame_or_using_a_model_of_pydantic_changes_no_global(notebook):
+    notebook.run("""
+        import pandas, pydantic
+        FRAME = pandas.DataFrame({"a": [1, 2], "b": ["x", "y"]})
+        class Total(pydantic.BaseModel):
+            value: int
+        def fit(): return Total(value=FRAME.groupby("b").a.sum().sum())
+    """)
+    result = in_worker(notebook.upload(), f"{AFTER_WORKFLOW}.expected_by('__main__:fit') or fit()")
+    assert result == notebook.main.Total(value=3)
+
+
+def test_another_version_of_python_is_refused(notebook, monkeypatch):
+    monkeypatch.setattr(reader, "PYTHON", "3.9")
+    notebook.run("def fit(): pass")
+    with pytest.raises(ChildProcessError, match=r"pickled in Python 3\.9"):
+        in_worker(notebook.upload())
+
+
+def test_code_from_a_module_needs_no_snapshot(notebook, project):
+    project({"lib.py": "def fit(): pass"})
+    folder = notebook.upload("from lib import fit; client.sweep('a', fit)")
+    assert not (folder / VALUES_FILE).exists() and not (folder / VERSIONS_FILE).exists()
+
+
+def test_the_variables_of_a_closure_count_as_arguments_and_its_source_as_code():
+    def adder(n):
+        return lambda x: x + n
+
+    def multiplier(n):
+        return lambda x: x * n
+
+    one, same, two, times = (step_code(function, ()) for function in (adder(1), adder(1), adder(2), multiplier(1)))
+    assert one.hash == two.hash != times.hash
+    assert one.captured == same.captured == times.captured != two.captured
+    assert digest([adder(1)]) == digest([adder(1)]) != digest([adder(2)])
+
+    low, high = (step_code(functools.partial(max, n), ()) for n in (1, 2))
+    assert low.hash == high.hash and low.captured != high.captured
