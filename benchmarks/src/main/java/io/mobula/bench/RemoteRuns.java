@@ -5,6 +5,7 @@ import io.mobula.bench.Results.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,6 +13,8 @@ import java.util.Map;
 record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
     static final String PREFIX = "remote";
     private static final String START = "remote first result";
+    private static final String EDIT_TO_START = "remote edit to start";
+    private static final String EDIT_TO_RESULT = "remote edit to result";
 
     static final List<Benchmark> ALL = List.of(
             new Benchmark(START, Unit.SECONDS, "new process without a cluster, until the result of its first task"),
@@ -19,7 +22,9 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
             new Benchmark("remote tasks sync", Unit.PER_SECOND, "empty task and its result, one at a time"),
             new Benchmark("remote actor calls sync", Unit.PER_SECOND, "empty call and its result, one at a time"),
             new Benchmark("remote put of 100 MB", Unit.MILLISECONDS, "put of an array"),
-            new Benchmark("remote put and get of 100 MB", Unit.MILLISECONDS, "put, get and sum of an array"));
+            new Benchmark("remote put and get of 100 MB", Unit.MILLISECONDS, "put, get and sum of an array"),
+            new Benchmark(EDIT_TO_START, Unit.SECONDS, "client.start of an edited workflow, on a running cluster"),
+            new Benchmark(EDIT_TO_RESULT, Unit.SECONDS, "that start, until the result of its one task"));
 
     List<Measurement> install(List<Peer> peers) throws IOException, InterruptedException {
         PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
@@ -38,6 +43,7 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
             try {
                 if (options.selection().has(START)) starts(program, results);
                 rates(program, results);
+                if (system.equals("mobula")) edits(python, results);
             } catch (IOException e) {
                 throw new IOException(e.getMessage() + " " + log().lastLines(), e);
             }
@@ -69,14 +75,35 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         }
     }
 
+    /** Ray has no workflows. */
+    private void edits(PythonPeer python, Results results) throws IOException, InterruptedException {
+        if (!options.selection().has(EDIT_TO_START) && !options.selection().has(EDIT_TO_RESULT)) return;
+        guard.check();
+        Path script = folders.programs().resolve("edited_workflow.py");
+        var command = List.of(
+                python.python().toString(),
+                script.toString(),
+                Integer.toString(options.timing().repeats()));
+        try (var cluster = LocalCluster.start(1, Runtime.getRuntime().availableProcessors())) {
+            var environment = new HashMap<>(cluster.environment());
+            environment.put("PYTHONPATH", sources().toString());
+            try (var process = ChildProcess.isolated(command, environment, folders.work(), log())) {
+                process.measureInto(results);
+            }
+        }
+    }
+
     private ChildProcess start(List<String> program, List<String> arguments) throws IOException, InterruptedException {
         guard.check();
         var command = new ArrayList<>(program);
         command.addAll(arguments);
-        Path sources = folders.root().resolve("ml-lib/python/src/main/python");
         Path home = folders.work().resolve("mobula-folder");
-        var environment = Map.of("PYTHONPATH", sources.toString(), "MOBULA_DIR", home.toString());
+        var environment = Map.of("PYTHONPATH", sources().toString(), "MOBULA_DIR", home.toString());
         return ChildProcess.isolated(command, environment, folders.work(), log());
+    }
+
+    private Path sources() {
+        return folders.root().resolve("ml-lib/python/src/main/python");
     }
 
     private LogFile log() {
