@@ -1,0 +1,106 @@
+"""Runs cells in a kernel of Jupyter, on a real cluster. `JupyterProcessIT` runs this in an empty folder."""
+
+import re
+import sys
+from pathlib import Path
+
+import nbclient
+from nbformat.v4 import new_code_cell, new_notebook
+
+EXAMPLE = Path(__file__).parents[5] / "examples/python/days-job/days_job.py"
+
+BEGINNING = """
+import dataclasses, os, pathlib, mobula
+client = mobula.connect()
+def failure_of(call, *args, **kwargs):
+    try:
+        call(*args, **kwargs)
+    except mobula.MobulaError as error:
+        return str(error)
+    raise AssertionError("no failure")
+"""
+
+FLOW = """
+RATE, DIVISOR = 2, 0
+@dataclasses.dataclass
+class Row:
+    value: int
+    mark: bytes
+def load(n): return Row(n * RATE, os.urandom(8))
+def divide(row): return row.value / DIVISOR
+@mobula.workflow
+def flow(w, n: int):
+    row = w.options(cache=3600).task("load", load, n)
+    sums = w.map("add", [1, 2], lambda x: x + row.value)
+    w.sleep("replay", 1.2)
+    return row, sums, w.options(retry=0).task("divide", divide, row)
+def objective(config): return {"score": config["x"] * RATE, "mark": os.urandom(8).hex()}
+def sweep(**more):
+    space = {"x": {"choice": [3]}}
+    return client.sweep("search", objective, space=space, trials=1, maximize="score", **more).result()["metrics"]
+"""
+
+
+def run(*cells):
+    """Returns the HTML that a new kernel shows."""
+    notebook = new_notebook(cells=[new_code_cell(cell) for cell in (BEGINNING, *cells)])
+    nbclient.NotebookClient(notebook, timeout=600).execute()
+    return "\n".join(output.get("data", {}).get("text/html", "") for cell in notebook.cells for output in cell.outputs)
+
+
+def edits():
+    run(FLOW, 'assert "row.value / DIVISOR" in failure_of(client.start(flow, 5).result)', "sweep()")
+    Path("day.ipynb").write_text("saved")
+    run(
+        "# A new kernel, and other lines.\n" + FLOW,
+        """
+        first = client.run("flow-1", allow_pickle=True).step_result("load")
+        cached = client.start(flow, 5)
+        assert failure_of(cached.result) and cached.step_result("load") == first
+        before = client.run("search-1").result()["metrics"]
+        assert sweep(retry_run="search-1", if_changed="repeat") == before
+        """,
+        "DIVISOR = 4",
+        'assert client.retry("flow-1", flow).result() == (Row(10, first.mark), [11, 12], 2.5)',
+        "RATE = 4",
+        """
+        assert client.start(flow, 5).result()[1:] == ([21, 22], 5)
+        assert sweep(retry_run="search-1", if_changed="repeat")["score"] == 12
+        assert client.train("loop", lambda worker: Row(RATE, b""), workers=1).result()["value"] == Row(4, b"")
+        """,
+    )
+
+
+def days_job():
+    html = run(
+        """
+        class Echo:
+            def __init__(self, key): self.key = key
+            async def echo(self, *args, **kwargs): return self.key, args, kwargs
+            def refuse(self): raise mobula.BadInput("not so")
+            def large(self): return bytes(17 << 20)
+        echo = client.deploy("echo", Echo, listen={"port": 0}, object_per_key=2, key={"header": "X-Key"})
+        handle = echo.handle(key="a")
+        assert handle.echo({1}, key=b"") == ("a", ({1},), {"key": b""})
+        assert "handle(key=" in failure_of(echo.handle().echo)
+        assert failure_of(handle.refuse) == "not so [BAD_REQUEST]"
+        assert "Its methods: echo" in failure_of(handle.ecco)
+        assert "Split the call" in failure_of(handle.large)
+        """,
+        *re.split(r"(?m)^# %%.*", EXAMPLE.read_text()),
+        """
+        assert np.array_equal(service.handle().tomorrow(table), search.result()["checkpoint"].predict(table))
+        assert failure_of(client.schedule, nightly, {"shops": 8}, cron="61 * * * *").startswith('At "cron"')
+        client._api.change("POST", "/triggers/nightly.schedule/fire", {})
+        after = 0
+        while not client._api.get("/runs", workflow="nightly")["items"]:
+            after = client._api.get("/run-events", after=after, waitMillis=1000)["next"]
+        assert client.run("nightly-1").result()["version"] == 2
+        assert np.abs(service.handle().tomorrow(table[:, :-1]) - table[:, -1]).mean() < 10
+        """,
+    )
+    assert "Run prepare-1: succeeded" in html and "<b>12 of 12 trials</b>" in html, html
+
+
+if __name__ == "__main__":
+    globals()[sys.argv[1]]()
