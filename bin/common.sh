@@ -127,7 +127,7 @@ exec_cli() {
   local flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx128m)
   [[ ${1:-} != sim ]] || flags=(-XX:+UseParallelGC -Xmx1g)
   [[ "${1:-} ${2:-}" != "serve run" ]] || flags=(-XX:+UseSerialGC) # without a cluster, it runs the replicas
-  [[ "${1:-} ${2:-}" != "workflow run" && "${1:-} ${2:-}" != "runs retry" && ${1:-} != preview ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # without a cluster, its heap holds the steps' values
+  [[ "${1:-} ${2:-}" != "workflow run" && "${1:-} ${2:-}" != "runs retry" && "${1:-} ${2:-}" != "runs debug" && ${1:-} != preview ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # without a cluster, its heap holds the steps' values
   [[ ${1:-} != ui ]] || flags=(-XX:+UseSerialGC -Xmx512m) # without a cluster, it is the server
   [[ ${1:-} != apply && ${1:-} != plan ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g) # it holds all files of a folder
   [[ ${1:-} != backup ]] || flags=(-XX:+UseSerialGC -Xmx2g) # a restore reads the index of the whole journal

@@ -7,7 +7,7 @@ import threading
 import types
 from typing import Any
 
-from mobula._worker import errors, libraries, targets, values
+from mobula._worker import errors, hook, libraries, targets, values
 from mobula._worker.link import Closed, Link, Message
 from mobula._worker.open_files import OpenFiles
 
@@ -97,7 +97,8 @@ class Calls:
         if target.startswith("."):
             return targets.member(self._kept, target[1:], f"The class {type(self._kept).__name__}")
         if target not in self._resolved:
-            self._resolved[target] = targets.resolve(target)
+            found = targets.resolve(target)
+            self._resolved[target] = found if target.startswith("mobula.") else hook.around(found)
         return self._resolved[target]
 
     def _await(self, coroutine: Any) -> Any:

@@ -16,7 +16,7 @@ from mobula._flow.code_hash import project_roots
 from mobula._flow.plain import for_any_language, for_python, is_json
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
-from mobula._worker import ask, folders, resolve
+from mobula._worker import ask, folders, hook, resolve
 
 _LISTS = ("pyproject.toml", "requirements.txt")
 _TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
@@ -72,7 +72,7 @@ def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
             f"The task reads {', '.join(names)}, which has another value in the workflow. A task runs in another"
             " process, and imports only its own module. Pass the value as an argument"
         )
-    result = function(*item, *arguments[0], **arguments[1])
+    result = hook.around(function)(*item, *arguments[0], **arguments[1])
     if inspect.iscoroutine(result):
         import asyncio
 

@@ -4,14 +4,14 @@ import inspect
 import os
 from typing import Any
 
-from mobula._worker import ignored, resolve
+from mobula._worker import hook, ignored, resolve
 
 
 def run(target: str, folder: str, arguments: dict[str, Any]) -> Any:
     """Calls the function in the step's own copy of the project's folder."""
     os.chdir(folder)
     ignored.guard(folder)
-    result = resolve(target)(**arguments)
+    result = hook.around(resolve(target))(**arguments)
     if inspect.iscoroutine(result):
         import asyncio
 

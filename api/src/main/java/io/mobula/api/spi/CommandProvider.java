@@ -3,6 +3,7 @@ package io.mobula.api.spi;
 import io.mobula.api.Mobula;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -97,6 +98,14 @@ public interface CommandProvider {
             if (project.isPresent()) throw new UnsupportedOperationException("This terminal has only one project");
             return this;
         }
+
+        /** The variables with which a child process connects to the cluster or the folder of the open session. */
+        default Map<String, String> sessionVariables() {
+            throw new UnsupportedOperationException("Only this process can use the session of this terminal");
+        }
+
+        /** From now on, Ctrl-C runs the action and does not end the command. */
+        default void onInterrupt(Runnable action) {}
 
         /** Whether a cluster is selected: by an address, or because one runs from the folder. */
         default boolean hasCluster() {

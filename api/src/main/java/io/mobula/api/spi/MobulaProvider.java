@@ -40,6 +40,12 @@ public interface MobulaProvider {
      */
     ActorContext actorContext();
 
+    /** Runs code on this thread of a program as if it were a task: {@link #current} and {@link #context} return these. */
+    default <T extends @Nullable Object> T callAsTask(
+            Mobula session, TaskContext context, ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
     /** Implements {@link ObjectRef#flatten}. */
     <T extends @Nullable Object> ObjectRef<T> flatten(ObjectRef<? extends ObjectRef<? extends T>> ref);
 

@@ -178,6 +178,14 @@ public interface RunStorage {
     /** In a driver only: starts a job with the class path that {@link #saveCode} has saved. The caller closes it. */
     Mobula connectWithCode(SavedValue code);
 
+    /**
+     * Writes the jars that {@link #saveCode} has saved into the folder, and returns them in their order. It leaves out
+     * Mobula's libraries, and the jars that this process has. An embedded program saves no code.
+     */
+    default List<Path> copyCode(SavedValue code, Path folder) throws IOException {
+        return List.of();
+    }
+
     /** The reason in words, if tasks of this job wait in this process for their project's quota or share. */
     default Optional<String> projectLimit() {
         return Optional.empty();

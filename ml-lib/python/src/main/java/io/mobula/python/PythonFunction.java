@@ -6,6 +6,8 @@ import io.mobula.api.spi.NamedBody;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.Keywords;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.exec.Debuggable;
+import io.mobula.run.exec.Debugger;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +64,12 @@ public record PythonFunction(ProjectSource source, String target, Map<String, @N
             String target,
             Class<T> result,
             List<String> names,
-            @Nullable Arguments arguments) implements Task<T>, NamedBody {
+            @Nullable Arguments arguments) implements Task<T>, NamedBody, Debuggable {
+    @Override
+    public Debugger debugger() {
+        return Debugger.PDB;
+    }
+
         @Override
         public String taskName() {
             return target;

@@ -10,6 +10,7 @@ import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.Replay;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.Services;
+import io.mobula.run.exec.StepSearch;
 import io.mobula.run.exec.Timers;
 import io.mobula.run.host.Hosts;
 import io.mobula.run.log.Ending;
@@ -18,6 +19,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
+import io.mobula.run.log.Values;
 import io.mobula.run.record.RecordJournal;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,10 +59,12 @@ public final class DryRun extends IdleWatch {
 
     private final boolean isBold;
     private final Optional<PreviewNotes> notes;
+    private final Optional<StepSearch> search;
     private boolean hasUsedStandIns;
 
-    private DryRun(RunCopy copy, boolean isBold, boolean isPreview) {
-        this.notes = isPreview ? Optional.of(new PreviewNotes()) : Optional.empty();
+    private DryRun(RunCopy copy, boolean isBold, Optional<PreviewNotes> notes, Optional<StepSearch> search) {
+        this.notes = notes;
+        this.search = search;
         this.copy = copy;
         this.isBold = isBold;
     }
@@ -71,12 +75,19 @@ public final class DryRun extends IdleWatch {
      * @param program must begin each execution with its original captured values
      */
     static Outcome of(Decider.Setup setup, RunCopy copy, Class<?> owner, RunProgram program) {
-        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, false));
+        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, Optional.empty(), Optional.empty()));
     }
 
     /** Like {@link #of}, but at the present time, and past the tasks whose results are in the cache. */
     static Outcome preview(Decider.Setup setup, RunCopy copy, Class<?> owner, RunProgram program) {
-        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, true));
+        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, Optional.of(new PreviewNotes()), Optional.empty()));
+    }
+
+    /** Like {@link #of}, with the run's own code. It offers each recorded task to the search. */
+    static Outcome searching(Decider.Setup setup, RunCopy copy, Class<?> owner, StepSearch search) {
+        var values = new Values(setup.storage(), owner.getClassLoader());
+        RunProgram program = setup.programs().load(copy.commands().definition(), values);
+        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, Optional.empty(), Optional.of(search)));
     }
 
     private static Outcome of(
@@ -147,6 +158,11 @@ public final class DryRun extends IdleWatch {
     @Override
     public Optional<PreviewNotes> preview() {
         return notes;
+    }
+
+    @Override
+    public Optional<StepSearch> search() {
+        return search;
     }
 
     @Override

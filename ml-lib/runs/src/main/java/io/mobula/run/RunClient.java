@@ -6,6 +6,7 @@ import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.exec.RunHooks;
 import io.mobula.run.exec.RunProgram;
+import io.mobula.run.exec.StepSearch;
 import io.mobula.run.log.Commands;
 import io.mobula.run.log.Counter;
 import io.mobula.run.log.RunCommand;
@@ -127,6 +128,11 @@ public final class RunClient {
     /** Executes the program on a copy of a run, as far as the recorded steps lead. */
     public DryRun.Outcome dryRun(RunCopy run, Class<?> owner, RunProgram program) {
         return DryRun.of(setup, run, owner, program);
+    }
+
+    /** Executes the run's own code on its copy, so that the search finds its task. */
+    public DryRun.Outcome search(RunCopy run, Class<?> owner, StepSearch search) {
+        return DryRun.searching(setup, run, owner, search);
     }
 
     /** The command that gives a run this program's code. */

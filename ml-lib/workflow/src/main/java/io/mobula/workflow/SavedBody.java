@@ -94,14 +94,19 @@ record SavedBody(
     /** A forgotten {@code get()} or {@code call()} compiles, and the step would succeed. */
     private static void refuseForgottenCall(@Nullable Object result) {
         if (result instanceof String text) OutText.refuseIn("The result of the body", text);
-        if (result instanceof Command
-                || result instanceof HttpCall
-                || result instanceof Command.WithSecrets
-                || result instanceof ModelCommand
-                || result instanceof HttpCall.WithSecrets
-                || result instanceof HttpCall.Upload
-                || result instanceof ActorStep)
+        if (result != null && isBuiltIn(result))
             throw new IllegalArgumentException(
                     "The body returned its " + result.getClass().getSimpleName() + " and did not run it. Add .call()");
+    }
+
+    /** Whether the object is one of Mobula's bodies for work in another process. */
+    static boolean isBuiltIn(Object body) {
+        return body instanceof Command
+                || body instanceof HttpCall
+                || body instanceof Command.WithSecrets
+                || body instanceof ModelCommand
+                || body instanceof HttpCall.WithSecrets
+                || body instanceof HttpCall.Upload
+                || body instanceof ActorStep;
     }
 }

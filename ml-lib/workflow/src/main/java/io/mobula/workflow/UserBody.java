@@ -3,7 +3,10 @@ package io.mobula.workflow;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
+import io.mobula.run.exec.Debuggable;
+import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.FactNames;
+import io.mobula.run.exec.ForeignCode;
 import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskCode;
@@ -109,6 +112,15 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
         return executed.captured().length == 1
                 && executed.captured()[0] instanceof LoadedBody loaded
                 && loaded.onlyContinuesSavedWork();
+    }
+
+    @Override
+    public Debugger debugger() {
+        Object self = executed.captured().length == 1 ? executed.captured()[0] : null;
+        if (self == null || !self.getClass().getName().equals(executed.code().ownerName())) return Debugger.JAVA;
+        if (self instanceof Debuggable own) return own.debugger();
+        boolean isForeign = Arrays.stream(executed.held()).anyMatch(ForeignCode.class::isInstance);
+        return isForeign || SavedBody.isBuiltIn(self) ? Debugger.NONE : Debugger.JAVA;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.cli.job.Interrupts;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Table;
@@ -12,7 +13,9 @@ import io.mobula.cli.text.Table.Column;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -175,6 +178,20 @@ final class ProvidedCommand implements Callable<Integer> {
         public void refuseOption(String name, String reason) {
             if (spec.commandLine().getParseResult().hasMatchedOption(name))
                 throw new IllegalArgumentException("%s Leave out %s.".formatted(reason, name));
+        }
+
+        @Override
+        public Map<String, String> sessionVariables() {
+            var variables = new HashMap<String, String>();
+            variables.put("MOBULA_ADDRESS", isEmbedded ? "embedded" : target().address());
+            variables.put("MOBULA_DIR", folder().toString());
+            chosenProject().ifPresent(name -> variables.put(ProjectName.VARIABLE, name.text()));
+            return variables;
+        }
+
+        @Override
+        public void onInterrupt(Runnable action) {
+            Interrupts.onInterrupt(action);
         }
 
         @Override

@@ -99,6 +99,12 @@ public final class RuntimeProvider implements MobulaProvider {
     }
 
     @Override
+    public <T extends @Nullable Object> T callAsTask(
+            Mobula session, TaskContext context, ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
+        return Sessions.callAsTask(session, context, body);
+    }
+
+    @Override
     public SharedMemory sharedMemory() {
         RunningTask running = RunningTask.current();
         return running == null

@@ -28,7 +28,12 @@ import io.mobula.session.error.InterruptedWaits;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.session.value.SavedValueCodec;
 import io.mobula.system.Concurrently;
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -236,20 +241,40 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     @Override
     public Mobula connectWithCode(SavedValue saved) {
+        List<Manifest.Entry> jars = jarsOf(saved);
+        var byHash = new HashMap<String, Manifest.Entry>();
+        jars.forEach(jar -> byHash.put(jar.sha256(), jar));
+        var fetched = new LazyMap<Manifest.Entry, Blob>();
+        BlobSource source = sha256 -> Optional.ofNullable(byHash.get(sha256))
+                .map(jar -> fetched.get(jar, _ -> new Blob.InSegment(fetch(jar))));
+        return services.jobs.connect(ShippedCode.of(new Manifest(jars).asSaved(), source), project());
+    }
+
+    @Override
+    public List<Path> copyCode(SavedValue saved, Path folder) throws IOException {
+        var copies = new ArrayList<Path>();
+        for (Manifest.Entry jar : jarsOf(saved)) {
+            if (Engine.isJar(jar.name()) || shippedJars.contains(new SavedValue.File(jar.sha256(), jar.sizeBytes())))
+                continue;
+            Path copy = folder.resolve(copies.size() + ".jar");
+            copies.add(Files.write(copy, fetch(jar).toArray(ValueLayout.JAVA_BYTE)));
+        }
+        return copies;
+    }
+
+    private List<Manifest.Entry> jarsOf(SavedValue saved) {
         if (!(load(saved, getClass().getClassLoader()) instanceof String[] names)
                 || names.length > saved.files().size())
             throw new IllegalArgumentException(saved + " is not a result of saveCode()");
         var jars = new ArrayList<Manifest.Entry>();
-        var values = new HashMap<String, DurableValue>();
         for (int i = 0; i < names.length; i++) {
             SavedValue.File file = saved.files().get(i);
             jars.add(new Manifest.Entry(names[i], file.sha256(), file.sizeBytes()));
-            values.put(file.sha256(), new DurableValue(file.sha256(), file.sizeBytes()));
         }
-        var fetched = new LazyMap<DurableValue, Blob>();
-        BlobSource source = sha256 -> Optional.ofNullable(values.get(sha256))
-                .map(value -> fetched.get(
-                        value, _ -> new Blob.InSegment(services.store.durable().load(value))));
-        return services.jobs.connect(ShippedCode.of(new Manifest(jars).asSaved(), source), project());
+        return jars;
+    }
+
+    private MemorySegment fetch(Manifest.Entry jar) {
+        return services.store.durable().load(new DurableValue(jar.sha256(), jar.sizeBytes()));
     }
 }

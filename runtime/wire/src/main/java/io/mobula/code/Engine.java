@@ -65,7 +65,7 @@ public final class Engine {
 
     private Engine() {}
 
-    static boolean isJar(String fileName) {
+    public static boolean isJar(String fileName) {
         return JARS.contains(LibraryName.of(fileName));
     }
 

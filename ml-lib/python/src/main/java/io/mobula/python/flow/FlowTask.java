@@ -9,6 +9,8 @@ import io.mobula.python.remote.StepPeer;
 import io.mobula.python.worker.Asks;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.run.cache.CacheIdentity;
+import io.mobula.run.exec.Debuggable;
+import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.ForeignCode;
 import io.mobula.workflow.io.StepVariables;
 import java.io.Serializable;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param arguments their digest. A replay compares it in place of the pickles, whose bytes may differ for equal values
  */
-record FlowTask(Call function, String arguments) implements Task<@Nullable Object> {
+record FlowTask(Call function, String arguments) implements Task<@Nullable Object>, Debuggable {
     /**
      * @param version the hash of the function's source, and of the project's code that it uses
      * @param values the pair of positional and named arguments, and then the item if the task belongs to a map
@@ -76,5 +78,10 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
         return function.variables.isPresent()
                 ? PythonWorker.start(function.source, function.variables.get().values())
                 : PythonWorker.shared(function.source);
+    }
+
+    @Override
+    public Debugger debugger() {
+        return Debugger.PDB;
     }
 }

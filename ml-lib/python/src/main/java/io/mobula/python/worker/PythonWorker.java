@@ -101,6 +101,8 @@ public final class PythonWorker implements AutoCloseable {
         try {
             setup.moveIn(worker);
             if (!variables.isEmpty()) worker.call(Void.class, "mobula._worker.processes:set_variables", variables);
+            Optional<WorkerHook> hook = WorkerHook.find();
+            if (hook.isPresent()) hook.get().install(worker);
             return worker.process;
         } catch (InterruptedException | RuntimeException failure) {
             worker.kill();
@@ -158,7 +160,7 @@ public final class PythonWorker implements AutoCloseable {
      */
     public static PythonWorker shared(WorkerSource source) throws InterruptedException {
         Gpus gpus = Gpus.current();
-        if (!gpus.isEmpty()) return start(source, Map.of());
+        if (!gpus.isEmpty() || WorkerHook.find().isPresent()) return start(source, Map.of());
         WorkerPool pool = WorkerPool.of(source, gpus.environment());
         var owner = new WorkerPool.Owner(RunFolder.owner(), secrets(pool));
         Optional<WorkerProcess> idle = pool.borrow(owner);

@@ -54,6 +54,11 @@ public interface RunHooks {
         return Optional.empty();
     }
 
+    /** Present in a dry run that looks for the body of a task. */
+    default Optional<StepSearch> search() {
+        return Optional.empty();
+    }
+
     default void reachedRecordedStep(StepHistory recorded, RunEvent.Step expected, Optional<String> change) {}
 
     /** Whether a step keeps its result although its code has changed, as it does in a retry. */

@@ -39,6 +39,10 @@ public interface TaskCode {
         return false;
     }
 
+    default Debugger debugger() {
+        return Debugger.NONE;
+    }
+
     /** Why the body must not run, if it reads the result of a marked step. */
     default Optional<String> missingInput() {
         return Optional.empty();

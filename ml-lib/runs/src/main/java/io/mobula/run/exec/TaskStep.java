@@ -146,6 +146,9 @@ public final class TaskStep {
             Optional<StepHistory> recorded,
             Optional<Map<String, String>> recordedInputs) {
         scope.run.idReaders.check(scope, identity, recorded);
+        Optional<StepSearch> search = scope.run.hooks().search();
+        if (search.isPresent() && recorded.isPresent())
+            search.get().offer(scope, recorded.get(), policy.assets(), code, recordedInputs.orElse(Map.of()));
         if (recorded.filter(StepHistory::hasEnded).isPresent())
             return result(scope, recorded.get(), identity, code, true);
         int repeats = recorded.map(step -> step.began().step().repeats())

@@ -32,7 +32,7 @@ public final class ArtifactTracker {
     private boolean isResultEmpty;
     private boolean keepsAfterFailure;
 
-    ArtifactTracker(
+    public ArtifactTracker(
             AttemptId attempt,
             Values values,
             StepPartitions partitions,
@@ -52,6 +52,10 @@ public final class ArtifactTracker {
 
     public ArtifactUse.Origin step() {
         return new ArtifactUse.Origin(attempt.run(), attempt.path());
+    }
+
+    public AttemptId attempt() {
+        return attempt;
     }
 
     public StepPartitions partitions() {
@@ -103,8 +107,8 @@ public final class ArtifactTracker {
         return AssetReports.pack(new StepReports(reports, isResultEmpty));
     }
 
-    @Nullable
-    Object run(StepBody body) throws Throwable {
+    /** Runs the body on this thread, with this tracker. */
+    public @Nullable Object run(StepBody body) throws Throwable {
         return ScopedValue.where(CURRENT, this).call(() -> body.run(values, attempt));
     }
 }

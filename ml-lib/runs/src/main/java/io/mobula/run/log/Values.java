@@ -163,7 +163,7 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
     }
 
     /** Removes the frames of the engine that called the user's code. */
-    private static void trimStack(Throwable thrown) {
+    public static void trimStack(Throwable thrown) {
         StackTraceElement[] frames = Arrays.stream(thrown.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().startsWith("io.mobula.run.")
                         && !frame.getClassName().startsWith("io.mobula.api.spi."))

@@ -9,7 +9,8 @@ import java.util.Optional;
  * the first start that would run something {@linkplain #end ends} that code with an answer, and the journal refuses
  * every write.
  *
- * <p>The mode holds either for a whole program, or for one action on one thread.
+ * <p>The mode holds either for a whole program, or for one action on one thread. {@code mobula runs debug} runs
+ * its step as such an action.
  */
 public final class DryStart {
     /** Set by {@code mobula preview PROGRAM}. */
@@ -86,6 +87,6 @@ public final class DryStart {
     public static void refuseChange() {
         if (isOn())
             throw new IllegalStateException(
-                    "This call would change stored runs, triggers, assets or deployments, and `mobula preview` cannot show its effect. Leave out the call for the preview");
+                    "This call would change stored runs, triggers, assets or deployments, which `mobula preview` and `mobula runs debug` never do. Leave out the call to use them");
     }
 }

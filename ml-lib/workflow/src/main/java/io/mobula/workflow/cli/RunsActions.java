@@ -21,6 +21,7 @@ import io.mobula.workflow.Workflows;
 import io.mobula.workflow.artifact.ArtifactLineage;
 import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.library.ChosenChange;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,6 +87,18 @@ public record RunsActions(Console console, RunsAccess access) {
                     Optional<String> step) {
         RunReports reports = connect();
         reports.logs(reports.find(id), step.orElse(""));
+    }
+
+    @Command(name = "debug", description = "Run a failed step on this machine, in pdb or a Java debugger.")
+    int debug(
+            @Parameters(paramLabel = "RUN", description = RUN) String id,
+            @Parameters(paramLabel = "STEP", arity = "0..1", description = "The path of a task. Default: the failed one.")
+                    Optional<String> step,
+            @Option(names = "--jar", paramLabel = "JAR", description = "Take the code from this jar or class path.")
+                    Optional<String> classPath,
+            @Option(names = "--port", paramLabel = "N", description = "For a Java debugger. Default: 5005; 0 takes a free one.")
+                    Optional<Integer> port) throws IOException {
+        return new DebugAction(connect(), JarOption.parse(classPath), port).run(id, step);
     }
 
     @Command(name = "graph", description = "Print the graph of a run for Mermaid, or as an image.")

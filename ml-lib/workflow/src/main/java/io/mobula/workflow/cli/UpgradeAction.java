@@ -5,17 +5,11 @@ import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.workflow.Comparison;
 import io.mobula.workflow.Workflow;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,13 +23,7 @@ import java.util.function.Supplier;
  */
 record UpgradeAction(String id, boolean isDryRun, List<Path> jars, String field) {
     static UpgradeAction of(String id, boolean isDryRun, Optional<String> classPath, String field) {
-        List<Path> jars = classPath.stream()
-                .flatMap(paths -> Arrays.stream(paths.split(File.pathSeparator, 0)))
-                .map(Path::of)
-                .toList();
-        for (Path jar : jars)
-            if (!Files.exists(jar))
-                throw new IllegalArgumentException("There is no file " + PrintableText.of(jar.toString()));
+        List<Path> jars = JarOption.parse(classPath);
         if (jars.isEmpty() && !field.isEmpty())
             throw new IllegalArgumentException("upgrade --workflow needs --jar with the new program");
         if (!jars.isEmpty() && !field.contains("."))
@@ -54,7 +42,7 @@ record UpgradeAction(String id, boolean isDryRun, List<Path> jars, String field)
     int run(Supplier<RunReports> connect) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (var loader = new URLClassLoader(urls(), Workflow.class.getClassLoader())) {
+        try (var loader = JarOption.loader(jars)) {
             Optional<Workflow<?, ?>> workflow = jars.isEmpty() ? Optional.empty() : Optional.of(workflow(loader));
             if (workflow.isPresent() && !isDryRun) thread.setContextClassLoader(loader);
             RunReports reports = connect.get();
@@ -99,12 +87,6 @@ record UpgradeAction(String id, boolean isDryRun, List<Path> jars, String field)
                 .orElseGet(() -> reports.workflows().upgrade(id));
         reports.console().terminal().recordChange("upgradeRun", id);
         return comparison;
-    }
-
-    private URL[] urls() throws IOException {
-        var urls = new ArrayList<URL>();
-        for (Path jar : jars) urls.add(jar.toUri().toURL());
-        return urls.toArray(URL[]::new);
     }
 
     private Workflow<?, ?> workflow(ClassLoader loader) {

@@ -18,7 +18,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the API's provider the session, context and output of the task that runs on the calling thread. */
 public final class Sessions {
+    private static final ScopedValue<ImitatedTask> IMITATED = ScopedValue.newInstance();
+
+    private record ImitatedTask(Mobula session, TaskContext context) {}
+
     private Sessions() {}
+
+    public static <T extends @Nullable Object> T callAsTask(
+            Mobula session, TaskContext context, ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
+        return ScopedValue.where(IMITATED, new ImitatedTask(session, context)).call(body);
+    }
 
     public static boolean inTask() {
         return RunningTask.current() != null;
@@ -31,6 +40,7 @@ public final class Sessions {
 
     public static Mobula current() {
         RunningTask running = RunningTask.current();
+        if (running == null && IMITATED.isBound()) return IMITATED.get().session();
         if (running == null) {
             throw new IllegalStateException(
                     "Mobula.current() works only within a task. Elsewhere use the session that connect() returned.");
@@ -40,6 +50,7 @@ public final class Sessions {
 
     public static TaskContext context() {
         RunningTask running = RunningTask.current();
+        if (running == null && IMITATED.isBound()) return IMITATED.get().context();
         if (running == null)
             throw new IllegalStateException(
                     "No task runs on this thread: TaskContext.current() works only within a task.");

@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.body;
 
 import io.mobula.api.Task;
+import io.mobula.run.exec.Debugger;
 import io.mobula.workflow.file.StepKind;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
@@ -31,5 +32,10 @@ public record KindRecipe(Class<? extends StepKind> type, long codeHash, Expressi
     @Override
     public boolean isConstant() {
         return false;
+    }
+
+    @Override
+    public Debugger debugger() {
+        return Debugger.JAVA;
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.body;
 
 import io.mobula.api.Task;
+import io.mobula.run.exec.Debugger;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
 import java.util.List;
@@ -20,5 +21,9 @@ public interface Recipe {
     /** Whether the body can be made while the file is read. It is then the same object as in a Java workflow. */
     default boolean isConstant() {
         return Expression.reads(expressions()).isEmpty();
+    }
+
+    default Debugger debugger() {
+        return Debugger.NONE;
     }
 }

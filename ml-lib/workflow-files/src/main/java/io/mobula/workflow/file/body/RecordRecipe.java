@@ -2,6 +2,7 @@ package io.mobula.workflow.file.body;
 
 import io.mobula.api.Action;
 import io.mobula.api.Task;
+import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.JsonInput;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.file.expression.Data;
@@ -67,5 +68,10 @@ public record RecordRecipe(Class<?> type, long codeHash, List<Expression> expres
             return time.toOffsetDateTime();
         return JsonInput.of(component.getGenericType())
                 .convertField(Data.json(value), "\"" + component.getName() + "\"");
+    }
+
+    @Override
+    public Debugger debugger() {
+        return Debugger.JAVA;
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.Task;
 import io.mobula.python.Notebook;
 import io.mobula.python.PythonProject;
 import io.mobula.python.step.FunctionStep;
+import io.mobula.run.exec.Debugger;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
@@ -61,5 +62,10 @@ public record PythonRecipe(
     @Override
     public boolean isConstant() {
         return false;
+    }
+
+    @Override
+    public Debugger debugger() {
+        return code instanceof OfFunction ? Debugger.PDB : Debugger.NONE;
     }
 }
