@@ -1,18 +1,12 @@
 package io.mobula.testkit;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.run.DeciderControl;
-import io.mobula.run.RunClient;
-import io.mobula.run.log.Retention;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Comparison;
 import io.mobula.workflow.Run;
-import io.mobula.workflow.StepStatus;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.testing.TestEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,22 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: the test's thread; {@link #now} on any thread.
  */
 public final class TestKit implements AutoCloseable {
-    private static final int MOST_CRASHES = 1_000;
-
-    private final Path folder;
-    private final Mobula mobula;
-    private final TestHooks hooks = new TestHooks();
-    private final DeciderControl decider;
-    private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final TestEngine engine;
 
     private TestKit(Path folder) {
-        this.folder = folder;
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
-        var _ = Workflows.on(mobula); // makes the client that the next line replaces
-        decider = RunClient.takeControl(mobula, this::now, hooks);
-        // Moving the clock must not delete ended runs.
-        new Retention(Duration.ofSeconds(Long.MAX_VALUE), Long.MAX_VALUE)
-                .write(RecordJournal.of(RunStorage.of(mobula)));
+        engine = new TestEngine(folder);
     }
 
     /** Starts a kit without {@link MobulaTest}. The caller closes it. */
@@ -61,21 +43,21 @@ public final class TestKit implements AutoCloseable {
 
     /** The session. Code that calls {@code Workflows.on} with it also gets this kit's clock and replacements. */
     public Mobula mobula() {
-        return mobula;
+        return engine.mobula();
     }
 
     public Workflows workflows() {
-        return Workflows.on(mobula);
+        return Workflows.on(mobula());
     }
 
     /** The time that workflows see. */
     public Instant now() {
-        return now;
+        return engine.now();
     }
 
     /** Blocks until no task of a workflow runs or is queued, and every run has ended or waits for the test. */
     public void awaitIdle() {
-        hooks.awaitIdle(decider::isUpToDate);
+        engine.awaitIdle();
     }
 
     /**
@@ -83,16 +65,12 @@ public final class TestKit implements AutoCloseable {
      * runs, so timers that they set on the way fire too.
      */
     public void advance(Duration time) {
-        if (time.isNegative()) throw new IllegalArgumentException("The clock cannot go back: the time is " + time);
-        Instant end = now.plus(time);
-        awaitIdle();
-        while (now.isBefore(end))
-            moveTo(decider.nextTimer().filter(end::isAfter).orElse(end));
+        engine.advance(time);
     }
 
     /** Lets later pauses between retries last until the test {@linkplain #advance moves the clock} past them. */
     public void keepRetryPauses() {
-        hooks.keepsRetryPauses = true;
+        engine.keepRetryPauses();
     }
 
     /**
@@ -103,7 +81,7 @@ public final class TestKit implements AutoCloseable {
      *     if several match a task, they count in this order
      */
     public void replace(String step, Callable<?> body) {
-        hooks.replacements.put(step, body);
+        engine.replace(step, attempt -> attempt.runInstead(body));
     }
 
     /**
@@ -126,15 +104,14 @@ public final class TestKit implements AutoCloseable {
     @CanIgnoreReturnValue
     public <I extends @Nullable Object, O extends @Nullable Object> O runWithCrashes(
             Workflow<I, O> workflow, I input, Consumer<Run<O>> prepare) {
-        awaitIdle();
-        hooks.limit(workflow.name(), 0);
+        engine.hold(workflow);
         try {
             Run<O> run = workflows().start(workflow, input);
             prepare.accept(run);
-            crashUntilEnd(workflow, run);
+            engine.crashUntilEnd(workflow, run, "Send signals in the third argument of runWithCrashes");
             return run.result();
         } finally {
-            hooks.removeLimit();
+            engine.release();
         }
     }
 
@@ -161,46 +138,10 @@ public final class TestKit implements AutoCloseable {
     /** Ends the session and deletes its folder. Throws {@code AssertionError} if a replacement was never used. */
     @Override
     public void close() {
-        try (var _ = hooks.replacements) {
-            mobula.close();
-            if (Files.exists(folder)) for (Path path : walk(folder).reversed()) Files.deleteIfExists(path);
-        } catch (IOException failure) {
-            throw new UncheckedIOException("Could not delete " + folder, failure);
-        }
+        engine.close();
     }
 
-    private void crashUntilEnd(Workflow<?, ?> workflow, Run<?> run) {
-        for (int crashes = 0; crashes <= MOST_CRASHES; crashes++) {
-            awaitIdle();
-            Comparison replay = workflows().compare(workflow, run.id());
-            if (replay.verdict() != Comparison.Verdict.SAME)
-                throw new AssertionError("The code of " + workflow + " does not do the same after a crash (" + replay
-                        + "). Use w.now() and w.random(), and read files, services and changing statics inside tasks");
-            if (run.status().state().hasEnded()) return;
-            if (!hooks.hasStoppedAStep()) moveTo(decider.nextTimer().orElseThrow(() -> waitsForEver(run)));
-            hooks.limit(workflow.name(), 1);
-            decider.restart();
-        }
-        throw new AssertionError(
-                "Run " + run + " has not ended after " + MOST_CRASHES + " crashes. Give it a smaller input");
-    }
-
-    private static AssertionError waitsForEver(Run<?> run) {
-        List<String> waits = run.steps().stream()
-                .filter(step -> step.state() == StepStatus.State.WAITING)
-                .map(step -> step.path() + " waits " + step.note())
-                .toList();
-        return new AssertionError(
-                "Run " + run + " cannot continue: " + waits + ". Send signals in the third argument of runWithCrashes");
-    }
-
-    private void moveTo(Instant time) {
-        now = time;
-        decider.fireDueTimers();
-        awaitIdle();
-    }
-
-    /** The folder and everything in it; each folder comes before its contents. */
+    /** The folder and everything in it, sorted. */
     private static List<Path> walk(Path folder) {
         try (var paths = Files.walk(folder)) {
             return paths.sorted().toList();

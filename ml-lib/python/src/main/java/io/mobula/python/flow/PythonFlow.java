@@ -1,5 +1,6 @@
 package io.mobula.python.flow;
 
+import io.mobula.api.spi.BodyCode;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.run.exec.JsonChecks;
@@ -47,5 +48,10 @@ public record PythonFlow(ProjectSource source, String target) implements Workflo
     @Override
     public @Nullable Object run(Steps w, @Nullable Object input) throws Exception {
         return new FlowRun(this, w).execute(input);
+    }
+
+    /** Whether the body of a step calls one Python function, as those of {@code w.task} and {@code w.map} do. */
+    public static boolean callsFunction(BodyCode body) {
+        return body.ownerName().equals(FlowTask.class.getName());
     }
 }

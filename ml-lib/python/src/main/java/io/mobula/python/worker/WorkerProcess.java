@@ -137,7 +137,7 @@ final class WorkerProcess {
         }
     }
 
-    private static ValueWriter.Written answer(List<?> ask, Asks asks, List<Exception> thrown)
+    static ValueWriter.Written answer(List<?> ask, Asks asks, List<Exception> thrown)
             throws InterruptedException {
         String kind = (String) ask.get(1);
         try {

@@ -1,5 +1,7 @@
 package io.mobula.run.exec;
 
+import io.mobula.api.spi.BodyCode;
+import io.mobula.run.core.Demand;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunSummary;
@@ -74,8 +76,12 @@ public interface RunHooks {
         return false;
     }
 
-    default StepBody body(String path, StepBody original) {
+    default StepBody body(String path, BodyCode method, StepBody original) {
         return original;
+    }
+
+    default Demand demand(String path, Demand planned) {
+        return planned;
     }
 
     default Duration retryPause(Duration planned) {

@@ -32,7 +32,7 @@ public record TaskOptions(
     private static final int MOST_KEY_CHARS = 200;
 
     static final TaskOptions NONE = of(Resources.none());
-    static final TaskOptions DEFAULTS = of(Resources.cpus(1));
+    public static final TaskOptions DEFAULTS = of(Resources.cpus(1));
     public static final TaskOptions AT_MOST_ONCE =
             new TaskOptions(Map.of(), Optional.empty(), Optional.empty(), true, Optional.empty());
 
@@ -145,7 +145,7 @@ public record TaskOptions(
         return priority.orElse(Priority.NORMAL).compareTo(Priority.NORMAL);
     }
 
-    Demand demand() {
+    public Demand demand() {
         return new Demand(amounts, rank());
     }
 }

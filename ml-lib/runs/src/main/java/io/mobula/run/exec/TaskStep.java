@@ -258,10 +258,10 @@ public final class TaskStep {
         if (!scope.join(run.writer.commit(step.began()))) throw new RunStopped();
         cache.takeWarnings().forEach(run.writer::append);
         String label = run.identity.workflow() + "/" + StepPaths.label(scope.path());
-        Demand demand = scope.options.demand();
+        Demand demand = run.hooks().demand(scope.path(), scope.options.demand());
         var work = new Work(
                 label,
-                run.hooks().body(scope.path(), places.around(code.body())),
+                run.hooks().body(scope.path(), code.method(), places.around(code.body())),
                 scope.program,
                 demand,
                 policy.timeout(),

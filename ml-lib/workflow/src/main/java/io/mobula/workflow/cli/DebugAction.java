@@ -33,7 +33,7 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
     }
 
     /** Returns the exit code. */
-    int run(String id, Optional<String> named) throws IOException {
+    int run(String id, Optional<String> named) throws IOException, InterruptedException {
         RunStore store = reports.client().store();
         RunSummary run = store.find(reports.find(id).id()).orElseThrow().summary();
         StepHistory recorded = StepChoice.of(store, run, named);
@@ -68,7 +68,7 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
         return ScopedValue.where(Debugger.PDB_TERMINAL, console.terminal()).call(() -> step.run(console::print));
     }
 
-    private int inJavaDebugger(StepSearch.Found task, List<Path> jars) throws IOException {
+    private int inJavaDebugger(StepSearch.Found task, List<Path> jars) throws IOException, InterruptedException {
         Console console = reports.console();
         int number = port.orElse(USUAL_PORT);
         console.print("It waits for a Java debugger. Attach your IDE, or type in another terminal:");
@@ -80,7 +80,7 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
         Process jvm = builder.start();
         // A JVM that a debugger has suspended ignores a request to end.
         try (var _ = ShutdownTask.register("mobula-debug-exit", Duration.ofSeconds(1), jvm::destroyForcibly)) {
-            return jvm.onExit().join().exitValue();
+            return jvm.waitFor();
         }
     }
 }

@@ -97,7 +97,7 @@ public record RunsActions(Console console, RunsAccess access) {
             @Option(names = "--jar", paramLabel = "JAR", description = "Take the code from this jar or class path.")
                     Optional<String> classPath,
             @Option(names = "--port", paramLabel = "N", description = "For a Java debugger. Default: 5005; 0 takes a free one.")
-                    Optional<Integer> port) throws IOException {
+                    Optional<Integer> port) throws IOException, InterruptedException {
         return new DebugAction(connect(), JarOption.parse(classPath), port).run(id, step);
     }
 

@@ -1,6 +1,8 @@
-package io.mobula.testkit;
+package io.mobula.workflow.testing;
 
+import io.mobula.api.spi.BodyCode;
 import io.mobula.run.core.AttemptId;
+import io.mobula.run.core.Demand;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
@@ -10,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,29 +23,35 @@ final class Replacements implements AutoCloseable {
     private static final String UNDO = StepPaths.undo("");
 
     /** A body that runs the replacement of this name, or nothing if there is none. */
-    private record Replaced(String owner, String name, StepBody original) implements StepBody {
+    private record Replaced(String owner, String name, BodyCode method, StepBody original) implements StepBody {
         @Override
         public @Nullable Object run(Values values, AttemptId attempt) throws Throwable {
-            return original.runInstead(
-                    Objects.requireNonNull(OPEN.get(owner)).bodies.getOrDefault(name, () -> null), attempt);
+            Replacement found = Objects.requireNonNull(OPEN.get(owner)).bodies.get(name);
+            return found == null
+                    ? original.runInstead(() -> null, attempt)
+                    : found.run(new Replacement.Attempt(method, original, values, attempt));
         }
     }
 
     private final String id = UUID.randomUUID().toString();
-    private final Map<String, Callable<?>> bodies = new ConcurrentHashMap<>();
+    private final Map<String, Replacement> bodies = new ConcurrentHashMap<>();
     private final Set<String> used = ConcurrentHashMap.newKeySet();
 
-    void put(String name, Callable<?> body) {
+    void put(String name, Replacement body) {
         OPEN.put(id, this);
         bodies.put(name, body);
     }
 
-    StepBody body(String path, StepBody original) {
+    StepBody body(String path, BodyCode method, StepBody original) {
         Optional<String> name = match(path);
         name.ifPresent(used::add);
         boolean undoesReplaced =
                 path.endsWith(UNDO) && match(StepPaths.owner(path)).isPresent();
-        return name.isPresent() || undoesReplaced ? new Replaced(id, name.orElse(path), original) : original;
+        return name.isPresent() || undoesReplaced ? new Replaced(id, name.orElse(path), method, original) : original;
+    }
+
+    Demand demand(String path, Demand planned) {
+        return match(path).map(bodies::get).map(found -> found.demand(planned)).orElse(planned);
     }
 
     private Optional<String> match(String path) {

@@ -1,12 +1,14 @@
-package io.mobula.testkit;
+package io.mobula.workflow.testing;
 
+import io.mobula.api.spi.BodyCode;
+import io.mobula.run.core.Demand;
 import io.mobula.run.exec.IdleWatch;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunSummary;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Applies the settings of a {@link TestKit} to its runs. */
+/** Applies the settings of a {@link TestEngine} to its runs. */
 final class TestHooks extends IdleWatch {
     final Replacements replacements = new Replacements();
     volatile boolean keepsRetryPauses;
@@ -34,8 +36,13 @@ final class TestHooks extends IdleWatch {
     }
 
     @Override
-    public StepBody body(String path, StepBody original) {
-        return replacements.body(path, original);
+    public StepBody body(String path, BodyCode method, StepBody original) {
+        return replacements.body(path, method, original);
+    }
+
+    @Override
+    public Demand demand(String path, Demand planned) {
+        return replacements.demand(path, planned);
     }
 
     @Override

@@ -1,0 +1,114 @@
+package io.mobula.python.testing;
+
+import io.mobula.python.Python;
+import io.mobula.python.PythonProject;
+import io.mobula.python.project.ProjectSource;
+import io.mobula.python.worker.Asks;
+import io.mobula.python.worker.Received;
+import io.mobula.run.RunClient;
+import io.mobula.run.log.Ending;
+import io.mobula.run.view.Words;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.Signal;
+import io.mobula.workflow.StepStatus;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.testing.TestEngine;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread. */
+final class KitAsks implements Asks {
+    private final TestEngine engine;
+
+    /** The code that the test has loaded last. Replaced tasks read it on their own threads. */
+    private volatile @Nullable Code code;
+
+    private record Code(ProjectSource project, Workflow<Map<String, Object>, @Nullable Object> workflow) {}
+
+    KitAsks(Path folder) {
+        engine = new TestEngine(folder);
+    }
+
+    @Override
+    public @Nullable Object answer(String kind, List<Received> values) {
+        return switch (kind) {
+            case "now" -> engine.now().toEpochMilli();
+            case "start" -> start(values.getFirst());
+            case "state" -> Words.of(idleRun(values).status().state());
+            case "steps" -> idleRun(values).steps().stream().map(KitAsks::describe).toList();
+            case "result" -> outcome(idleRun(values));
+            default -> {
+                perform(kind, values);
+                yield null;
+            }
+        };
+    }
+
+    private void perform(String kind, List<Received> values) {
+        switch (kind) {
+            case "load" -> {
+                PythonProject project = Python.project(Path.of(text(values, 0)), text(values, 1));
+                code = new Code(project.source(), project.workflow(text(values, 2)));
+            }
+            case "await_idle" -> engine.awaitIdle();
+            case "advance" -> engine.advance(Duration.ofMillis(values.getFirst().as(Long.class)));
+            case "keep_retry_pauses" -> engine.keepRetryPauses();
+            case "set_secret" -> engine.mobula().secrets().set(text(values, 0), text(values, 1));
+            case "replace" -> {
+                String step = text(values, 0);
+                engine.replace(step, new PythonReplacement(text(values, 1), step, () -> code().project()));
+            }
+            case "hold" -> engine.hold(code().workflow());
+            case "crash" ->
+                engine.crashUntilEnd(code().workflow(), idleRun(values), "Send signals in the argument prepare of run_with_crashes");
+            case "release" -> engine.release();
+            case "signal" ->
+                idleRun(values).send(Signal.of(text(values, 1), Object.class), values.get(2).as(Object.class), text(values, 3));
+            case "cancel" -> idleRun(values).cancel();
+            case "close" -> engine.close();
+            default -> throw new IllegalArgumentException("A test kit cannot answer '" + kind + "'");
+        }
+    }
+
+    private static String text(List<Received> values, int index) {
+        return values.get(index).as(String.class);
+    }
+
+    private Code code() {
+        return Objects.requireNonNull(code);
+    }
+
+    @SuppressWarnings("unchecked") // the arguments by their names
+    private String start(Received input) {
+        return Workflows.on(engine.mobula()).start(code().workflow(), (Map<String, Object>) input.as(Object.class)).id();
+    }
+
+    /** The run that the first value names. It has done all that it can, so no answer depends on timing. */
+    private Run<?> idleRun(List<Received> values) {
+        engine.awaitIdle();
+        return Workflows.on(engine.mobula()).find(text(values, 0)).orElseThrow();
+    }
+
+    private static Map<String, ?> describe(StepStatus step) {
+        return Map.of("path", step.path(), "state", Words.of(step.state()), "attempts", step.attempts());
+    }
+
+    private Map<String, ?> outcome(Run<?> run) {
+        Ending ending = RunClient.of(engine.mobula()).store().ending(run.id())
+                .orElseThrow(() -> TestEngine.cannotContinue(run, "Call signal() or advance() first"));
+        try {
+            return Collections.singletonMap("value", run.result());
+        } catch (WorkflowException failure) {
+            // The exception's own message names commands, which cannot reach the run of a test.
+            String why = ((Ending.Failed) ending).failure().describe();
+            return Map.of("code", failure.codeName(), "step", failure.step().orElse(""), "why", why);
+        }
+    }
+}

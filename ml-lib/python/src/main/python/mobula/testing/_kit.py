@@ -1,0 +1,191 @@
+"""The kit that a test gets, and its runs. `KitAsks` performs their methods in Java."""
+
+import os
+import sys
+import tempfile
+import uuid
+import zipfile
+from collections.abc import Callable, Mapping
+from datetime import datetime, timedelta, timezone
+from pathlib import Path
+from typing import Any, Generic, ParamSpec, TypeVar
+
+from mobula._client.archive import pack
+from mobula._client.program import Program
+from mobula._client.run import State
+from mobula._errors import RunFailed
+from mobula._flow.plain import for_python, to_json
+from mobula._flow.steps import Seconds
+from mobula._flow.steps import _millis as millis
+from mobula._flow.workflow import Workflow
+from mobula._names import folder_of, target_of
+from mobula._worker import data
+from mobula.testing._jvm import Jvm
+from mobula.testing._replacements import Replacements
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class TestRun(Generic[R]):
+    """A run of a kit. Each method first waits until the run has done all that it can. None moves the clock."""
+
+    __test__ = False
+
+    def __init__(self, ask: Callable[..., Any], id: str) -> None:
+        self.id = id
+        self._ask = ask
+
+    def __repr__(self) -> str:
+        return f"TestRun({self.id!r})"
+
+    def result(self) -> R:
+        """Raises RunFailed, or AssertionError if the run waits for a signal or a time."""
+        __tracebackhide__ = True
+        end = self._ask("result", self.id)
+        if "value" not in end:
+            raise RunFailed(end["code"], f"Run {self.id} has no result: {end['why']}", end["step"] or None)
+        result: R = end["value"]
+        return result
+
+    def state(self) -> State:
+        state: State = self._ask("state", self.id)
+        return state
+
+    def steps(self) -> list[dict[str, Any]]:
+        """The steps that have begun, each with `path`, `state` and `attempts`."""
+        return list(self._ask("steps", self.id))
+
+    def signal(self, name: str, payload: object = True, *, id: str | None = None) -> None:
+        """Sends JSON, also before the run waits for it. A signal with the name and id of an earlier one is ignored."""
+        self._ask("signal", self.id, name, data(to_json(payload, "The payload")), id or str(uuid.uuid4()))
+
+    def cancel(self) -> None:
+        self._ask("cancel", self.id)
+
+
+class TestKit:
+    """An embedded Mobula whose workflows a test controls. The fixture `mobula_kit` makes it.
+
+    Their clock starts at 2026-01-01 in UTC, and stands still unless the test moves it. Pauses between retries take no
+    time.
+    """
+
+    __test__ = False
+
+    def __init__(self, jvm: Jvm) -> None:
+        jvm.start()
+        self._jvm = jvm
+        self._home = tempfile.mkdtemp(dir=jvm.folder)
+        self._replacements = Replacements(os.path.join(self._home, "socket"))
+        self.configure()
+        self._ask("open", self._home)
+
+    def configure(
+        self,
+        *,
+        folder: str | os.PathLike[str] | None = None,
+        env: Mapping[str, str] | None = None,
+        secrets: Mapping[str, str] | None = None,
+    ) -> None:
+        """Sets these options of `mobula.connect` for the next runs."""
+        program = Program(dict(env or {}), dict(secrets or {}), None)
+        program.check()
+        self._program, self._folder = program, None if folder is None else Path(folder)
+
+    def set_secret(self, name: str, value: str) -> None:
+        """Stores a secret that only this kit has."""
+        self._ask("set_secret", name, value)
+
+    def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> TestRun[R]:
+        """Starts a run with a copy of the workflow's folder, in workers with the test's interpreter."""
+        self._load(workflow)
+        return self._start(workflow.input(*args, **kwargs))
+
+    def run_with_crashes(
+        self,
+        workflow: Workflow[..., R],
+        /,
+        *args: object,
+        prepare: Callable[[TestRun[R]], object] | None = None,
+        **kwargs: object,
+    ) -> R:
+        """Returns the result of a run that loses its memory after each step. When it only waits, the clock moves.
+
+        Raises AssertionError if a code replay takes another way or gives another result, or if the run waits for ever.
+
+        Args:
+            prepare: gets the run before its first step, to send signals.
+        """
+        __tracebackhide__ = True
+        self._load(workflow)
+        self._ask("hold")
+        try:
+            run: TestRun[R] = self._start(workflow.input(*args, **kwargs))
+            if prepare is not None:
+                prepare(run)
+            self._ask("crash", run.id)
+            return run.result()
+        finally:
+            if self._is_open():
+                self._ask("release")
+
+    def replace(self, step: str, function: Callable[..., object]) -> None:
+        """Calls this function in the test's own thread, in place of a task's function and with its arguments.
+
+        Args:
+            step: a path (`fit[2]/train`), a path without numbers (`fit/train`) or a name (`train`).
+        """
+        if not callable(function):
+            raise TypeError(f"The replacement of {step} is no function. For a fixed result, write `lambda *_: result`")
+        if not isinstance(step, str):
+            raise TypeError(f"replace() takes the name of a step as a text, and not {step!r:.100}")
+        self._replacements.functions[step] = function
+        self._ask("replace", step, self._replacements.path)
+
+    def now(self) -> datetime:
+        """The time that workflows see."""
+        return datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=self._ask("now"))
+
+    def await_idle(self) -> None:
+        """Waits until no task runs, and each run has ended or waits for the test."""
+        self._ask("await_idle")
+
+    def advance(self, time: Seconds) -> None:
+        """Moves the clock from timer to timer, with `await_idle` before and after each move."""
+        self._ask("advance", millis(time))
+
+    def keep_retry_pauses(self) -> None:
+        """Lets later pauses between retries last until the test moves the clock past them."""
+        self._ask("keep_retry_pauses")
+
+    def close(self) -> None:
+        """Ends the runs. Raises AssertionError if a replacement was never used."""
+        __tracebackhide__ = True
+        with self._replacements.listener:
+            if self._is_open():
+                self._ask("close")
+
+    def _load(self, workflow: Workflow[..., Any]) -> None:
+        """Gives Java the files that a client would upload."""
+        if not isinstance(workflow, Workflow):
+            raise TypeError(f"{workflow!r:.100} is not a workflow. Put @mobula.workflow before its definition")
+        folder, target = self._folder or folder_of(workflow), target_of(workflow)
+        with tempfile.TemporaryDirectory() as copy:
+            with pack(folder, self._program.files_for(target, folder)) as file, zipfile.ZipFile(file) as archive:
+                for entry in archive.infolist():
+                    os.chmod(archive.extract(entry, copy), entry.external_attr >> 16)
+            self._ask("load", copy, sys.executable, target)
+
+    def _start(self, input: dict[str, Any]) -> TestRun[Any]:
+        return TestRun(self._ask, self._ask("start", for_python(input)))
+
+    def _is_open(self) -> bool:
+        """The folder is deleted at the end of the kit, and at that of its JVM."""
+        return os.path.isdir(self._home)
+
+    def _ask(self, kind: str, *arguments: object) -> Any:
+        __tracebackhide__ = True
+        if not self._is_open():
+            raise RuntimeError("This kit has ended, with its test or because a wait was interrupted")
+        return self._jvm.ask(self._replacements, kind, *arguments)
