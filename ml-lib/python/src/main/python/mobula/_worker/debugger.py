@@ -38,6 +38,7 @@ class _Pdb(pdb.Pdb):
         def watch(frame: FrameType, event: str, argument: object) -> Any:
             if code is None or frame.f_code is code:
                 self.set_trace(frame)
+                self.botframe = frame.f_back  # `where` leaves out the frames of the worker
             return frame.f_trace
 
         sys.settrace(watch)

@@ -65,10 +65,10 @@ public record PythonFunction(ProjectSource source, String target, Map<String, @N
             Class<T> result,
             List<String> names,
             @Nullable Arguments arguments) implements Task<T>, NamedBody, Debuggable {
-    @Override
-    public Debugger debugger() {
-        return Debugger.PDB;
-    }
+        @Override
+        public Debugger debugger() {
+            return Debugger.PDB;
+        }
 
         @Override
         public String taskName() {

@@ -80,7 +80,11 @@ public final class DryRun extends IdleWatch {
 
     /** Like {@link #of}, but at the present time, and past the tasks whose results are in the cache. */
     static Outcome preview(Decider.Setup setup, RunCopy copy, Class<?> owner, RunProgram program) {
-        return of(setup, owner, program, isBold -> new DryRun(copy, isBold, Optional.of(new PreviewNotes()), Optional.empty()));
+        return of(
+                setup,
+                owner,
+                program,
+                isBold -> new DryRun(copy, isBold, Optional.of(new PreviewNotes()), Optional.empty()));
     }
 
     /** Like {@link #of}, with the run's own code. It offers each recorded task to the search. */

@@ -42,7 +42,8 @@ final class KitAsks implements Asks {
             case "now" -> engine.now().toEpochMilli();
             case "start" -> start(values.getFirst());
             case "state" -> Words.of(idleRun(values).status().state());
-            case "steps" -> idleRun(values).steps().stream().map(KitAsks::describe).toList();
+            case "steps" ->
+                idleRun(values).steps().stream().map(KitAsks::describe).toList();
             case "result" -> outcome(idleRun(values));
             default -> {
                 perform(kind, values);
@@ -67,10 +68,15 @@ final class KitAsks implements Asks {
             }
             case "hold" -> engine.hold(code().workflow());
             case "crash" ->
-                engine.crashUntilEnd(code().workflow(), idleRun(values), "Send signals in the argument prepare of run_with_crashes");
+                engine.crashUntilEnd(
+                        code().workflow(), idleRun(values), "Send signals in the argument prepare of run_with_crashes");
             case "release" -> engine.release();
             case "signal" ->
-                idleRun(values).send(Signal.of(text(values, 1), Object.class), values.get(2).as(Object.class), text(values, 3));
+                idleRun(values)
+                        .send(
+                                Signal.of(text(values, 1), Object.class),
+                                values.get(2).as(Object.class),
+                                text(values, 3));
             case "cancel" -> idleRun(values).cancel();
             case "close" -> engine.close();
             default -> throw new IllegalArgumentException("A test kit cannot answer '" + kind + "'");
@@ -87,7 +93,9 @@ final class KitAsks implements Asks {
 
     @SuppressWarnings("unchecked") // the arguments by their names
     private String start(Received input) {
-        return Workflows.on(engine.mobula()).start(code().workflow(), (Map<String, Object>) input.as(Object.class)).id();
+        return Workflows.on(engine.mobula())
+                .start(code().workflow(), (Map<String, Object>) input.as(Object.class))
+                .id();
     }
 
     /** The run that the first value names. It has done all that it can, so no answer depends on timing. */
@@ -101,7 +109,9 @@ final class KitAsks implements Asks {
     }
 
     private Map<String, ?> outcome(Run<?> run) {
-        Ending ending = RunClient.of(engine.mobula()).store().ending(run.id())
+        Ending ending = RunClient.of(engine.mobula())
+                .store()
+                .ending(run.id())
                 .orElseThrow(() -> TestEngine.cannotContinue(run, "Call signal() or advance() first"));
         try {
             return Collections.singletonMap("value", run.result());

@@ -20,7 +20,11 @@ public interface WorkerHook {
 
     /** The worker is not in the terminal's process group, and Java cannot send SIGINT. So Ctrl-C arrives as SIGTERM. */
     private static void installPdb(PythonWorker worker) throws InterruptedException {
-        worker.call(Void.class, "mobula._worker.debugger:install", ProcessHandle.current().pid());
-        ProcessHandle.of(worker.pid()).ifPresent(process -> Debugger.PDB_TERMINAL.get().onInterrupt(process::destroy));
+        worker.call(
+                Void.class,
+                "mobula._worker.debugger:install",
+                ProcessHandle.current().pid());
+        ProcessHandle.of(worker.pid())
+                .ifPresent(process -> Debugger.PDB_TERMINAL.get().onInterrupt(process::destroy));
     }
 }

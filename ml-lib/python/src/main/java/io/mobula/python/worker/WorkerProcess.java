@@ -137,8 +137,7 @@ final class WorkerProcess {
         }
     }
 
-    static ValueWriter.Written answer(List<?> ask, Asks asks, List<Exception> thrown)
-            throws InterruptedException {
+    static ValueWriter.Written answer(List<?> ask, Asks asks, List<Exception> thrown) throws InterruptedException {
         String kind = (String) ask.get(1);
         try {
             List<Received> values =

@@ -39,7 +39,8 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
         StepHistory recorded = StepChoice.of(store, run, named);
         SavedValue code = store.commands(id).definition().classPath().saved();
         try (var scratch = ProcessGroup.open()) { // its folder is deleted even if this JVM is killed
-            List<Path> jars = givenJars.isEmpty() ? reports.client().storage().copyCode(code, scratch.folder()) : givenJars;
+            List<Path> jars =
+                    givenJars.isEmpty() ? reports.client().storage().copyCode(code, scratch.folder()) : givenJars;
             try (var classes = JarOption.loader(jars)) {
                 DebuggedStep step = DebuggedStep.find(reports.mobula(), id, recorded.path(), classes);
                 boolean isPython = step.task().debugger() == Debugger.PDB;
@@ -71,9 +72,13 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
     private int inJavaDebugger(StepSearch.Found task, List<Path> jars) throws IOException, InterruptedException {
         Console console = reports.console();
         int number = port.orElse(USUAL_PORT);
+        if (!reports.client().storage().isEmbedded())
+            console.print(
+                    "After a long pause of all its threads, it loses the cluster. If it needs tasks, refs or secrets, let breakpoints suspend only one thread.");
         console.print("It waits for a Java debugger. Attach your IDE, or type in another terminal:");
         console.print("  jdb -attach " + DebugJvm.HOST + ":" + (number == 0 ? "PORT" : String.valueOf(number)));
-        console.print("  stop in " + task.method().ownerName() + "." + task.method().name());
+        console.print(
+                "  stop in " + task.method().ownerName() + "." + task.method().name());
         console.print("  cont");
         var builder = new ProcessBuilder(DebugJvm.command(task.context().attempt(), jars, number)).inheritIO();
         builder.environment().putAll(console.terminal().sessionVariables());

@@ -92,12 +92,13 @@ public record RunsActions(Console console, RunsAccess access) {
     @Command(name = "debug", description = "Run a failed step on this machine, in pdb or a Java debugger.")
     int debug(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
-            @Parameters(paramLabel = "STEP", arity = "0..1", description = "The path of a task. Default: the failed one.")
+            @Parameters(paramLabel = "STEP", arity = "0..1", description = "A task. Default: the failed one.")
                     Optional<String> step,
             @Option(names = "--jar", paramLabel = "JAR", description = "Take the code from this jar or class path.")
                     Optional<String> classPath,
-            @Option(names = "--port", paramLabel = "N", description = "For a Java debugger. Default: 5005; 0 takes a free one.")
-                    Optional<Integer> port) throws IOException, InterruptedException {
+            @Option(names = "--port", paramLabel = "N", description = "For a Java debugger. Default: 5005.")
+                    Optional<Integer> port)
+            throws IOException, InterruptedException {
         return new DebugAction(connect(), JarOption.parse(classPath), port).run(id, step);
     }
 

@@ -35,7 +35,9 @@ public final class DebugJvm {
         List<Path> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, 0))
                 .map(Path::of)
                 .toList();
-        List<Path> modules = own.stream().filter(jar -> String.valueOf(jar.getFileName()).startsWith("mobula-")).toList();
+        List<Path> modules = own.stream()
+                .filter(jar -> String.valueOf(jar.getFileName()).startsWith("mobula-"))
+                .toList();
         return Stream.of(modules, jars, own)
                 .flatMap(List::stream)
                 .distinct()

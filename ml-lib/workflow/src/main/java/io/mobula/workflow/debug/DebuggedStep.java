@@ -5,10 +5,12 @@ import io.mobula.api.Priority;
 import io.mobula.api.TaskContext;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.run.DryRun;
 import io.mobula.run.RunClient;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.StepSearch;
+import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCopy;
 import io.mobula.run.log.ShortText;
@@ -39,18 +41,25 @@ public record DebuggedStep(Mobula mobula, StepSearch.Found task) {
         RunClient client = RunClient.of(mobula);
         RunCopy copy = RunCopy.of(client.store(), run).orElseThrow(() -> refusal(path, "its run was deleted"));
         var search = new StepSearch(path);
-        Optional<Failure> stop = client.search(copy, owner(copy, classes), search)
-                .findings()
-                .stop();
+        DryRun.Outcome replay = client.search(copy, owner(copy, classes), search);
         return switch (search.result().orElse(null)) {
             case StepSearch.Found found -> new DebuggedStep(mobula, found);
             case StepSearch.Refused(String reason) -> throw refusal(path, reason);
             case null ->
                 throw refusal(
                         path,
-                        "on this machine, a code replay does not reach it with its recorded values"
-                                + stop.map(why -> ". It stops with " + why.describe()).orElse(""));
+                        "a code replay on this machine does not give its recorded values"
+                                + failureOf(replay)
+                                        .map(why -> ". It stops with " + why.describe())
+                                        .orElse(""));
         };
+    }
+
+    private static Optional<Failure> failureOf(DryRun.Outcome replay) {
+        Optional<Failure> stop = replay.findings().stop();
+        return stop.isEmpty() && replay.ending().orElse(null) instanceof Ending.Failed(Failure why, var _)
+                ? Optional.of(why)
+                : stop;
     }
 
     private static Class<?> owner(RunCopy run, ClassLoader classes) {
@@ -71,8 +80,11 @@ public record DebuggedStep(Mobula mobula, StepSearch.Found task) {
 
     /** Runs the body once on this thread, and prints how it has ended. Returns the exit code: 0 if it has a result. */
     public int run(Consumer<String> printLine) {
-        Consumer<String> print = text ->
-                SecretMask.ofProcess().apply(text).lines().map(line -> line.replace("\t", "    ")).forEach(printLine);
+        Consumer<String> print = text -> SecretMask.ofProcess()
+                .apply(text)
+                .lines()
+                .map(line -> line.replace("\t", "    "))
+                .forEach(printLine);
         try {
             List<String> refusedStart = DryStart.<Throwable>of(Optional.empty(), () -> {
                 String result = ShortText.of(SecretMask.ofProcess().apply(String.valueOf(call())), MAX_RESULT_CHARS);
@@ -88,8 +100,11 @@ public record DebuggedStep(Mobula mobula, StepSearch.Found task) {
 
     private @Nullable Object call() throws Throwable {
         AttemptId attempt = task.context().attempt();
-        var context = new Context(attempt.run() + "/" + attempt.path(), 1, "debugger", Optional.empty(), Priority.NORMAL, false);
-        return Providers.get().<@Nullable Object>callAsTask(mobula, context, () -> task.context().run(task.body()));
+        var context = new Context(
+                attempt.run() + "/" + attempt.path(), 1, "debugger", Optional.empty(), Priority.NORMAL, false);
+        return Providers.get()
+                .<@Nullable Object>callAsTask(
+                        mobula, context, () -> task.context().run(task.body()));
     }
 
     /** Java's frames say nothing about a Python function. */

@@ -110,7 +110,8 @@ public final class TestEngine implements AutoCloseable {
     public static AssertionError cannotContinue(Run<?> run, String advice) {
         List<String> waits = run.steps().stream()
                 .filter(step -> step.state() == StepStatus.State.WAITING || step.state() == StepStatus.State.RETRYING)
-                .map(step -> step.path() + " waits " + (step.state() == StepStatus.State.WAITING ? step.note() : "for its next attempt"))
+                .map(step -> step.path() + " waits "
+                        + (step.state() == StepStatus.State.WAITING ? step.note() : "for its next attempt"))
                 .toList();
         return new AssertionError("Run " + run + " cannot continue: " + waits + ". " + advice);
     }

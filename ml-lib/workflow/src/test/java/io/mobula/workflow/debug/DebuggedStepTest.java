@@ -15,6 +15,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Streams;
+import io.mobula.workflow.Cache;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.StepContext;
 import io.mobula.workflow.Workflow;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +64,10 @@ class DebuggedStepTest {
 
     private DebuggedStep find(String... named) {
         RunStore store = RunClient.of(mobula).store();
-        var task = StepChoice.of(store, store.find("job-1").orElseThrow().summary(), Stream.of(named).findFirst());
+        var task = StepChoice.of(
+                store,
+                store.find("job-1").orElseThrow().summary(),
+                Stream.of(named).findFirst());
         return DebuggedStep.find(mobula, "job-1", task.path(), getClass().getClassLoader());
     }
 
@@ -73,7 +78,8 @@ class DebuggedStepTest {
     }
 
     private void assertRefused(String part, String... named) {
-        String message = assertThrows(IllegalArgumentException.class, () -> find(named)).getMessage();
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> find(named)).getMessage();
         assertTrue(message.contains(part), message);
     }
 
@@ -99,7 +105,11 @@ class DebuggedStepTest {
     void aResultReachesNeitherTheRunNorTheCacheNorAnAsset() {
         Workflow<Void, Integer> workflow = Workflow.define("job", (w, _) -> {
             var first = w.task("first", () -> 40);
-            return w.task("sum").retry(ONCE).cache(Duration.ofDays(1)).produces("total").run(() -> first.get() + outside());
+            return w.task("sum")
+                    .retry(ONCE)
+                    .cache(Cache.forTime(Duration.ofDays(1)))
+                    .produces("total")
+                    .run(() -> first.get() + outside());
         });
         fail(workflow);
         var journal = RunClient.of(mobula).journal();
@@ -114,8 +124,14 @@ class DebuggedStepTest {
 
     @Test
     void theBodyHasItsContextAndItsSecretsAreMasked() {
-        fail(Workflow.durable("job", (w, _) -> w.task("login").atMostOnce().run(() -> List.of(
-                Secret.read("key").reveal(), StepContext.current().path(), TaskContext.current().node()))));
+        fail(Workflow.durable(
+                "job",
+                (w, _) -> w.task("login")
+                        .atMostOnce()
+                        .run(() -> List.of(
+                                Secret.read("key").reveal(),
+                                StepContext.current().path(),
+                                TaskContext.current().node()))));
         mobula.secrets().set("key", "a debugged password");
         assertEnds(0, "[***, login, debugger]", find());
         assertEquals(List.of("it is meant to run at most once"), find().task().warnings());
@@ -123,11 +139,13 @@ class DebuggedStepTest {
 
     @Test
     void theBodyStartsNoRun() {
-        fail(Workflow.durable("job", (w, _) -> w.task("start").retry(ONCE).run(() -> {
-            int number = outside();
-            Workflow<Void, Integer> inner = Workflow.durable("inner", (_, _) -> number);
-            return Workflows.on(Mobula.current()).start(inner, null).id();
-        })));
+        fail(Workflow.durable(
+                "job",
+                (w, _) -> w.task("start").retry(ONCE).run(() -> {
+                    int number = outside();
+                    Workflow<Void, Integer> inner = Workflow.durable("inner", (_, _) -> number);
+                    return Workflows.on(Mobula.current()).start(inner, null).id();
+                })));
         System.setProperty(OUTSIDE, "1");
         assertEnds(1, "it would start a run", find());
         assertEquals(1, Workflows.on(mobula).list().size());
@@ -140,7 +158,7 @@ class DebuggedStepTest {
             return w.task("parse").retry(ONCE).run(() -> Integer.parseInt(text));
         }));
         System.setProperty(OUTSIDE, "y");
-        assertRefused("does not reach it with its recorded values");
+        assertRefused("does not give its recorded values");
     }
 
     @Test
@@ -151,16 +169,22 @@ class DebuggedStepTest {
 
     @Test
     void withoutAFailedTaskTheUserMustNameOne() {
-        fail(Workflow.durable("job", (w, _) -> w.map("all", List.of(1, 2)).each(n -> w.task("same", () -> n)).get(2)));
+        fail(Workflow.durable(
+                "job",
+                (w, _) -> w.map("all", List.of(1, 2))
+                        .each(n -> w.task("same", () -> n))
+                        .get(2)));
         assertRefused("No task has made run job-1 fail");
         assertRefused("Several tasks of run job-1 fit", "all");
     }
 
     @Test
+    @Tag("slow")
     @Timeout(300)
     void theJvmWaitsForADebuggerAndThenRunsTheStep() throws Exception {
         fail(Workflow.durable("job", (w, _) -> w.task("parse").retry(ONCE).run(() -> Integer.parseInt("12,50"))));
-        var builder = new ProcessBuilder(DebugJvm.command(find().task().context().attempt(), List.of(), 0));
+        var builder =
+                new ProcessBuilder(DebugJvm.command(find().task().context().attempt(), List.of(), 0));
         builder.environment().putAll(Map.of("MOBULA_ADDRESS", "embedded", "MOBULA_DIR", folder.toString()));
         Process jvm = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (var output = jvm.inputReader(US_ASCII)) {
