@@ -116,6 +116,21 @@ def test_crashes_find_code_that_differs_and_waits_without_an_end(kit, flows):
         kit.run_with_crashes(flows.lengths, [])
 
 
+def test_a_workflow_of_the_test_starts_steps_and_catches_their_exceptions(kit):
+    @mobula.workflow
+    def pricing(w):
+        double = w.start.task("double", lambda n: 2 * n, 4)
+        best = w.sweep("search", "absent:fit", space={"x": {"uniform": [0, 1]}}, minimize="loss", trials=9)
+        try:
+            return w.options(retry=0).task("look", lambda key: key, "age")
+        except KeyError as missing:
+            return [double.result(), best["config"], *missing.args]
+
+    kit.replace("search", lambda: {"config": {"x": 1}})
+    kit.replace("look", {}.__getitem__)
+    assert kit.run_with_crashes(pricing) == [8, {"x": 1}, "age"]
+
+
 def test_a_failed_check_in_a_replacement_ends_the_kit(kit, flows):
     def ask(model):
         assert model == "expected"

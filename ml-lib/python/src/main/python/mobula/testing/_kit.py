@@ -1,5 +1,6 @@
 """The kit that a test gets, and its runs. `KitAsks` performs their methods in Java."""
 
+import inspect
 import os
 import sys
 import tempfile
@@ -10,15 +11,14 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Generic, ParamSpec, TypeVar
 
-from mobula._client.archive import pack
 from mobula._client.program import Program
 from mobula._client.run import State
+from mobula._client.upload import Upload
 from mobula._errors import RunFailed
+from mobula._flow.options import Seconds, millis
 from mobula._flow.plain import for_python, to_json
-from mobula._flow.steps import Seconds
-from mobula._flow.steps import _millis as millis
 from mobula._flow.workflow import Workflow
-from mobula._names import folder_of, target_of
+from mobula._names import folder_of, has_name
 from mobula._worker import data
 from mobula.testing._jvm import Jvm
 from mobula.testing._replacements import Replacements
@@ -170,12 +170,12 @@ class TestKit:
         """Gives Java the files that a client would upload."""
         if not isinstance(workflow, Workflow):
             raise TypeError(f"{workflow!r:.100} is not a workflow. Put @mobula.workflow before its definition")
-        folder, target = self._folder or folder_of(workflow), target_of(workflow)
+        upload = Upload(workflow, self._folder or _folder_of(workflow))
         with tempfile.TemporaryDirectory() as copy:
-            with pack(folder, self._program.files_for(target, folder)) as file, zipfile.ZipFile(file) as archive:
+            with upload.packed(self._program) as file, zipfile.ZipFile(file) as archive:
                 for entry in archive.infolist():
                     os.chmod(archive.extract(entry, copy), entry.external_attr >> 16)
-            self._ask("load", copy, sys.executable, target)
+            self._ask("load", copy, sys.executable, upload.target)
 
     def _start(self, input: dict[str, Any]) -> TestRun[Any]:
         return TestRun(self._ask, self._ask("start", for_python(input)))
@@ -189,3 +189,10 @@ class TestKit:
         if not self._is_open():
             raise RuntimeError("This kit has ended, with its test or because a wait was interrupted")
         return self._jvm.ask(self._replacements, kind, *arguments)
+
+
+def _folder_of(workflow: Workflow[..., Any]) -> Path:
+    """A workflow that a test defines belongs to the test's module, and not to the main program, which is pytest."""
+    if has_name(workflow):
+        return folder_of(workflow)
+    return Path(inspect.getfile(sys.modules[workflow.__module__])).parents[workflow.__module__.count(".")]

@@ -11,6 +11,8 @@ from multiprocessing.connection import Connection
 
 import cloudpickle
 
+from mobula import _raised
+
 
 class Replacements:
     """The functions that one test has put in place of steps."""
@@ -35,4 +37,4 @@ class Replacements:
             raise
         except Exception as error:
             traceback.print_exc()  # the pickle has no traceback
-            return True, cloudpickle.dumps(error)
+            return True, _raised.pickled(error, cloudpickle.dumps) or pickle.dumps(RuntimeError(repr(error)))
