@@ -11,11 +11,14 @@ import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -71,11 +74,9 @@ public final class WarmUp implements AutoCloseable {
     }
 
     private int practise(ExecutorParts parts) throws IOException, URISyntaxException, InterruptedException {
-        Path ownCode = Path.of(
-                WarmUp.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         Manifest libraries = ShippedCode.of(parts.jars()).manifest();
         int rounds = 0;
-        try (JobLoader tasks = JobLoader.ofPaths("warm-up", List.of(ownCode));
+        try (JobLoader tasks = JobLoader.ofPaths("warm-up", List.of(ownCode()));
                 var cluster = new PracticeCluster(tasks, parts)) {
             var work = new PracticeWork(cluster.mobula());
             do {
@@ -119,5 +120,14 @@ public final class WarmUp implements AutoCloseable {
     @Override
     public void close() {
         stopped.countDown();
+    }
+
+    /** The jar or folder of this class. A class from an AOT cache has no code source once its jar has moved, as in a wheel. */
+    private static Path ownCode() throws IOException, URISyntaxException {
+        URL file = Objects.requireNonNull(WarmUp.class.getResource("WarmUp.class"));
+        URL location = file.openConnection() instanceof JarURLConnection jar
+                ? jar.getJarFileURL()
+                : WarmUp.class.getProtectionDomain().getCodeSource().getLocation();
+        return Path.of(location.toURI());
     }
 }
