@@ -24,10 +24,14 @@ use_utf8() {
   [[ -z ${LC_ALL:-} ]] || export LC_ALL=C.UTF-8
 }
 
-# Sets JAVA_HOME and java. If there is no suitable JDK, find-jdk prints what to install.
+# Sets JAVA_HOME and java. The runtime of a wheel comes first, because its AOT caches fit no other. If there is no suitable JDK, find-jdk prints what to install.
 use_jdk() {
   use_utf8
-  JAVA_HOME=$("$root/bin/find-jdk") || exit 1
+  if [[ -d $dist/java && -z ${MOBULA_JDK:-} ]]; then
+    JAVA_HOME=$dist/java
+  else
+    JAVA_HOME=$("$root/bin/find-jdk") || exit 1
+  fi
   export JAVA_HOME
   java=$JAVA_HOME/bin/java
 }
@@ -98,7 +102,7 @@ class_path() { list_jars && joined_by : "${jars[@]}"; }
 # Prints the folder of each example with a real model: the modules of the Maven profile `models`.
 model_examples() { sed -n 's|.*<module>\(examples/models/.*\)</module>.*|\1|p' "$root/pom.xml"; }
 
-# aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command` or a `program`. JvmCommand selects the cache of nodes by the same rule.
+# aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command`, a `program` or `python`. JvmCommand selects the cache of nodes by the same rule.
 # Java 25 can run the old classes of a cache after a jar was replaced. So each jar must have the time that bin/make-aot has noted.
 aot_flags() {
   local jar noted
@@ -211,7 +215,7 @@ exec_program() {
   local own=("${jvm_flags[@]}" "${program_flags[@]}") chosen="${options[*]:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
   # On two CPUs, the helper threads of G1 cost more than they gain. A JVM refuses two collectors, and an @file may name one.
   [[ $chosen =~ -XX:\+Use[A-Za-z0-9]+GC|(^|\ )@ ]] || (($(getconf _NPROCESSORS_ONLN) > 2)) || own+=(-XX:+UseSerialGC)
-  aot_flags program
+  if [[ $1 == io.mobula.python.remote.ProgramMain && -f $dist/mobula-python.aot ]]; then aot_flags python; else aot_flags program; fi
   [[ ! "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" =~ -Xshare|-XX:AOT|SharedArchive ]] || aot=()
   options=("${own[@]}" ${options[@]+"${options[@]}"})
   list_client_jars "${options[@]}"

@@ -4,13 +4,16 @@ import shutil
 import sys
 from pathlib import Path
 
+from mobula import _aot
 from mobula._errors import MobulaError
 
 
 def launcher() -> list[str]:
     """The `mobula` script: that of the wheel, of the clone that holds this package, or else the one on PATH."""
     package = Path(__file__).resolve().parent
-    for root in (package / "_dist", *package.parents[5:6]):
+    if (package / "_dist").is_dir():
+        return _with_uv(["bash", str(_aot.prepared(package / "_dist") / "mobula")])
+    for root in package.parents[5:6]:
         if (root / "bin" / "common.sh").is_file():
             return ["bash", str(root / "mobula")]
     on_path = shutil.which("mobula")
@@ -20,3 +23,14 @@ def launcher() -> list[str]:
             "This package has no `mobula` command. Install the wheel, or give connect() the URL of the control API",
         )
     return [on_path]
+
+
+def _with_uv(command: list[str]) -> list[str]:
+    """Ends PATH with the uv that came with the wheel, and with a Python outside a virtual environment, for uv."""
+    try:
+        from uv import find_uv_bin
+
+        folders = f"{Path(find_uv_bin()).parent}:{sys.base_prefix}/bin"
+    except (ImportError, FileNotFoundError):  # the work that needs uv says how to install it
+        return command
+    return ["bash", "-c", 'PATH=$PATH:$0 exec "$@"', folders, *command]

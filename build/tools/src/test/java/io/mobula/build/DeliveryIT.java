@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +26,22 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class DeliveryIT {
     private static final String XGBOOST = "<dependency><groupId>ml.dmlc</groupId>"
             + "<artifactId>xgboost4j_2.13</artifactId><version>2.1.4</version></dependency>";
+
+    /** Prints the files that the JVM of a task has mapped, and then the process ids of that JVM and of the worker. */
+    private static final String JVM_OF_A_TASK = """
+            import os, pathlib, mobula
+
+            @mobula.remote
+            def describe():
+                process = pathlib.Path("/proc/self")
+                while "libjvm.so" not in (maps := (process / "maps").read_text()):
+                    process = process.with_name((process / "stat").read_text().split()[3])
+                files = {line.split(maxsplit=5)[-1] for line in maps.splitlines() if "/" in line}
+                return [*files, f"{process.name} {os.getpid()}"]
+
+            for line in mobula.get(describe.remote()):
+                print(line)
+            """;
 
     private static Path delivered;
 
@@ -56,32 +71,45 @@ class DeliveryIT {
 
     @Test
     void theArchiveListsItsLicencesAndRunsTheDemo() throws IOException {
-        String licences = Files.readString(delivered.resolve("archive/LICENCES.txt"));
+        String licences = licencesOfArchive();
         for (String library : List.of("pekko-actor", "esotericsoftware:kryo", "(MIT) react "))
             assertTrue(licences.contains(library), library);
         outside.run(unpacked(), "demo", "--small");
     }
 
     @Test
-    void theWheelListsTheSameLicencesAndRunsTheFirstPythonProgram() throws IOException {
-        Path folder = outside.folder();
-        Path pip = PythonEnvironment.programs(CHECKOUT, List.of("tools")).resolve("pip");
-        outside.run(pip, "wheel", "--quiet", "--wheel-dir", folder, CHECKOUT.root());
-        Path wheel = Folders.list(folder, "mobula-*.whl").getFirst();
-        try (var files = new ZipFile(wheel.toFile())) {
-            Files.copy(files.getInputStream(files.getEntry("mobula/_dist/LICENCES.txt")), folder.resolve("licences"));
-        }
-        assertEquals(-1, Files.mismatch(delivered.resolve("archive/LICENCES.txt"), folder.resolve("licences")));
+    void theWheelForLinuxNeedsNeitherJavaNorUv() throws IOException {
+        var wheel = InstalledWheel.build(outside, "");
+        assertTrue(wheel.name().matches(".*-py3-none-(manylinux_2_\\d+|linux)_\\w+\\.whl"), wheel.name());
+        assertTrue(wheel.licences().startsWith(licencesOfArchive() + "\nThe Java runtime"));
+        assertTrue(Files.readString(wheel.dist().resolve("java/legal/java.base/LICENSE"))
+                .contains("CLASSPATH"));
 
-        Path programs = folder.resolve("venv/bin");
-        outside.run("python3", "-m", "venv", "venv");
-        Outside.run(PythonEnvironment.pipInstall(programs.getParent(), wheel));
-        Path letters = write(
-                "letters/letters.py", examples("python-client.md", "python").getFirst());
-        Command program = outside.command(programs.resolve("python"), "letters.py");
-        List<String> said = Outside.run(program.in(letters.getParent()).firstOnPath(programs));
-        assertTrue(said.contains("letters-1 counted 8 letters"), said::toString);
-        outside.run(programs.resolve("mobula"), "cluster", "down");
+        Path task = write("task/task.py", JVM_OF_A_TASK);
+        List<String> embedded = Outside.run(wheel.python(task));
+        assertRanOn(wheel.dist(), "python", embedded);
+        for (String pid : embedded.getLast().split(" ", -1)) awaitEnd(Long.parseLong(pid));
+
+        write("letters/requirements.txt", "cloudpickle"); // The node needs uv for it.
+        assertCountsLetters(wheel);
+        write("task/requirements.txt", "cloudpickle"); // Here the program's own JVM needs uv.
+        assertRanOn(wheel.dist(), "executor", Outside.run(wheel.python(task)));
+        Outside.run(wheel.mobula("cluster", "down"));
+
+        Path source = write("java/Home.java", "void main() { IO.println(System.getProperty(\"java.home\")); }");
+        assertEquals(List.of(wheel.dist().resolve("java").toString()), Outside.run(wheel.mobula("run", source)));
+        Command chosen = wheel.mobula("run", source).variable("MOBULA_JDK", Checkout.JDK);
+        assertEquals(List.of(Checkout.JDK.toString()), Outside.run(chosen));
+    }
+
+    @Test
+    void theWheelForAnySystemUsesTheInstalledJdk() throws IOException {
+        var wheel = InstalledWheel.build(outside, "any");
+        assertTrue(wheel.name().endsWith("-py3-none-any.whl"), wheel.name());
+        assertEquals(licencesOfArchive(), wheel.licences());
+        assertEquals(List.of(wheel.dist().resolve("lib")), Folders.list(wheel.dist(), "*"));
+        assertCountsLetters(wheel);
+        Outside.run(wheel.mobula("cluster", "down"));
     }
 
     @Test
@@ -139,6 +167,27 @@ class DeliveryIT {
         String jars = Files.readString(outside.folder().resolve("jars"));
         List<String> said = outside.run(Checkout.JAVA, "-cp", jars, "Reader.java");
         assertTrue(said.contains("42.0"), said::toString);
+    }
+
+    /** A JVM unmaps a cache that it rejects, so a mapped cache is in use. */
+    private static void assertRanOn(Path dist, String cache, List<String> mapped) {
+        for (String file : List.of("java/lib/server/libjvm.so", "mobula-" + cache + ".aot"))
+            assertTrue(mapped.contains(dist.resolve(file).toString()), () -> file + " is not in " + mapped);
+    }
+
+    private static void awaitEnd(long pid) {
+        ProcessHandle.of(pid)
+                .ifPresent(left -> left.onExit().orTimeout(1, TimeUnit.MINUTES).join());
+    }
+
+    private void assertCountsLetters(InstalledWheel wheel) throws IOException {
+        String program = examples("python-client.md", "python").getFirst();
+        List<String> said = Outside.run(wheel.python(write("letters/letters.py", program)));
+        assertTrue(said.contains("letters-1 counted 8 letters"), said::toString);
+    }
+
+    private static String licencesOfArchive() throws IOException {
+        return Files.readString(delivered.resolve("archive/LICENCES.txt"));
     }
 
     private static Path unpacked() {
