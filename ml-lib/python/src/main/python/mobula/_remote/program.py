@@ -7,18 +7,15 @@ import dataclasses
 import json
 import os
 import socket
-import subprocess
 import sys
-import tempfile
 import threading
 from pathlib import Path
 from queue import Empty, SimpleQueue
 from typing import Any
 
+from mobula._child_jvm import MAX_EXIT_SECONDS, ChildJvm
 from mobula._client.variables import refuse_misspelt
-from mobula._errors import MobulaError
 from mobula._flow import attempt
-from mobula._launcher import launcher
 from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
 from mobula._remote.in_step import StepConnection
@@ -31,8 +28,8 @@ _MAX_UNSENT_BYTES = 16 << 20
 _MAX_UNCUT_BYTES = 2048
 """A local socket takes a message of this size whole or not at all."""
 _MAX_DROP_DELAY_SECONDS = 0.05
-_MAX_EXIT_SECONDS = 30
-_MAX_SOCKET_FOLDER_CHARS = 55
+_MAIN = ("-XX:TieredStopAtLevel=1", "io.mobula.python.remote.ProgramMain")
+"""This JVM only passes messages on. Its optimizing compiler would take more time from the workers than it saves."""
 
 _lock = threading.RLock()
 
@@ -40,13 +37,13 @@ _lock = threading.RLock()
 class _ProgramConnection(Connection):
     """Other threads read and write, so Ctrl-C never cuts a message. The writer also joins the messages of a loop.
 
-    A caller writes a short message itself if it is a question, or the first order after one. That saves a thread switch.
+    A caller writes a short message itself if it is a question, or the first order after one. That is faster.
     """
 
     def __init__(self, namespace: str | None, shows_output: bool) -> None:
-        self._jvm, channel = _start_jvm()
+        self._jvm = ChildJvm(_MAIN)
         program = os.urandom(8).hex()
-        super().__init__(channel, program, namespace or program)
+        super().__init__(self._jvm.channels[0], program, namespace or program)
         self._pid = os.getpid()
         self._shows_output = shows_output
         self._decoders = [codecs.getincrementaldecoder("utf-8")("replace") for _ in range(2)]
@@ -94,46 +91,18 @@ class _ProgramConnection(Connection):
             return
         self.end = "shutdown() was called"
         self._wake_ups.put(None)
-        self._writer.join(_MAX_EXIT_SECONDS)
+        self._writer.join(MAX_EXIT_SECONDS)
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_WR)
-        try:
-            self._jvm.communicate(timeout=_MAX_EXIT_SECONDS)  # it ends with its input
-        except subprocess.TimeoutExpired:
-            self._jvm.kill()
-            self._jvm.wait()
-        self._reader.join(_MAX_EXIT_SECONDS)  # it prints the last lines
+        self._jvm.end()
+        self._reader.join(MAX_EXIT_SECONDS)  # it prints the last lines
         self._socket.close()
         values.unmap_stores()
 
     def forked(self) -> None:
         super().forked()
-        if self._jvm.stdin is not None:
-            self._jvm.stdin.close()
-
-
-def _jvm_command() -> list[str]:
-    # This JVM only passes messages on. The optimizing compiler would take more time from the workers than it saves.
-    return [*launcher(), "run", "-XX:TieredStopAtLevel=1", "io.mobula.python.remote.ProgramMain"]
-
-
-def _start_jvm() -> tuple["subprocess.Popen[bytes]", socket.socket]:
-    parent = tempfile.gettempdir() if len(tempfile.gettempdir()) <= _MAX_SOCKET_FOLDER_CHARS else "/tmp"
-    with tempfile.TemporaryDirectory(prefix="mobula-", dir=parent) as folder, socket.socket(socket.AF_UNIX) as listener:
-        path = os.path.join(folder, "socket")
-        listener.bind(path)
-        listener.listen()
-        listener.settimeout(0.1)
-        # In a session of its own, it does not get the Ctrl-C that is meant for a `get`.
-        jvm = subprocess.Popen([*_jvm_command(), path], stdin=subprocess.PIPE, start_new_session=True)
-        while jvm.poll() is None:
-            with contextlib.suppress(TimeoutError):
-                channel = listener.accept()[0]
-                channel.settimeout(None)
-                return jvm, channel
-    raise MobulaError(
-        "PYTHON_START_FAILED", f"Mobula's JVM has ended with exit code {jvm.returncode}. `mobula version` shows why"
-    )
+        if self._jvm.process.stdin is not None:
+            self._jvm.process.stdin.close()
 
 
 def init(

@@ -2,22 +2,15 @@
 
 import contextlib
 import os
-import socket
-import subprocess
-import tempfile
 import threading
 from multiprocessing.connection import wait
 from typing import Any
 
-from mobula._errors import MobulaError
-from mobula._launcher import launcher
+from mobula._child_jvm import ChildJvm, socket_folder
 from mobula._worker import values
 from mobula._worker.errors import UnfitValue
 from mobula._worker.link import Closed, Link
 from mobula.testing._replacements import Replacements
-
-_MAX_SOCKET_FOLDER_CHARS = 55
-_MAX_EXIT_SECONDS = 30
 
 _OF_CLUSTERS = ("MOBULA_ADDRESS", "MOBULA_TOKEN", "MOBULA_JOB_TOKEN", "MOBULA_PROJECT", "MOBULA_DASHBOARD_PORT")
 _ERRORS: dict[str, type[Exception]] = {
@@ -40,19 +33,11 @@ class Jvm:
         if self._is_running:
             return
         with contextlib.ExitStack() as resources:
-            parent = tempfile.gettempdir() if len(tempfile.gettempdir()) <= _MAX_SOCKET_FOLDER_CHARS else "/tmp"
-            self.folder = resources.enter_context(tempfile.TemporaryDirectory(prefix="mobula-", dir=parent))
-            path = os.path.join(self.folder, "socket")
-            listener = resources.enter_context(socket.create_server(path, family=socket.AF_UNIX))
-            process = subprocess.Popen(
-                [*launcher(), "run", "io.mobula.python.testing.KitMain", path],
-                stdin=subprocess.PIPE,
-                env=self._variables | {"MOBULA_DIR": self.folder},
-                start_new_session=True,  # Ctrl-C in pdb must not end it
-            )
-            resources.callback(_end, process)
-            self._messages = resources.enter_context(_accept(listener, process))
-            resources.enter_context(_accept(listener, process))  # a worker would print to this one
+            self.folder = resources.enter_context(socket_folder())
+            # A worker would print to the second connection.
+            jvm = ChildJvm(["io.mobula.python.testing.KitMain"], 2, self._variables | {"MOBULA_DIR": self.folder})
+            resources.callback(jvm.end)
+            self._messages, _ = map(resources.enter_context, jvm.channels)
             self._link = Link(self._messages)
             self._resources, self._is_running = resources.pop_all(), True
 
@@ -92,21 +77,3 @@ class Jvm:
     def close(self) -> None:
         self._is_running = False
         self._resources.close()
-
-
-def _accept(listener: socket.socket, process: "subprocess.Popen[bytes]") -> socket.socket:
-    while not wait([listener], 0.1):
-        if process.poll() is not None:
-            raise MobulaError(
-                "PYTHON_START_FAILED",
-                f"Mobula's JVM has ended with exit code {process.returncode}. `mobula version` shows why",
-            )
-    return listener.accept()[0]
-
-
-def _end(process: "subprocess.Popen[bytes]") -> None:
-    try:
-        process.communicate(timeout=_MAX_EXIT_SECONDS)  # it ends with its input
-    except subprocess.TimeoutExpired:
-        process.kill()
-        process.wait()
