@@ -20,6 +20,10 @@
       <artifactId>mobula-workflow</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-train</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>

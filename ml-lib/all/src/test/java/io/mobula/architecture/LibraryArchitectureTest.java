@@ -118,11 +118,14 @@ class LibraryArchitectureTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tune", "train", "serve", "run"})
-    void noLibraryKnowsAnother(String library) {
+    void aLibraryKnowsOnlyThoseBelowIt(String library) {
         String own = "io.mobula." + library + "..";
-        String[] allowed = Set.of("tune", "train", "serve").contains(library)
-                ? new String[] {own, "io.mobula.run..", "io.mobula.workflow.."}
-                : new String[] {own};
+        String[] allowed = switch (library) {
+            // A trial on several workers is a training run.
+            case "tune" -> new String[] {own, "io.mobula.train..", "io.mobula.run..", "io.mobula.workflow.."};
+            case "run" -> new String[] {own};
+            default -> new String[] {own, "io.mobula.run..", "io.mobula.workflow.."};
+        };
         noClasses()
                 .that()
                 .resideInAPackage(own)

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param run the number of this task among those of the trial, from 1
  * @param attempt the number of the attempt, from 1; grows after failures, not after pauses
  * @param furtherThreads the whole CPUs that the task reserves beyond the first
+ * @param group empty if the task runs the trainable itself
  */
 record Assignment(
         String id,
@@ -23,9 +24,10 @@ record Assignment(
         int run,
         int attempt,
         TrialCheckpoint checkpoint,
-        @AddedField int furtherThreads) {
+        @AddedField int furtherThreads,
+        @AddedField Optional<TrialGroup> group) {
     Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
-        this(id, trial, repeat, run, attempt, checkpoint, 0);
+        this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty());
     }
 
     Assignment(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from) {
@@ -41,9 +43,9 @@ record Assignment(
                                 from.get().iteration(), from.get().value()));
     }
 
-    Assignment reserving(Resources resources) {
+    Assignment reserving(Resources resources, Optional<TrialGroup> workers) {
         int further = Math.max(0, (int) resources.amount(Resources.CPU) - 1);
-        return new Assignment(id, trial, repeat, run, attempt, checkpoint, further);
+        return new Assignment(id, trial, repeat, run, attempt, checkpoint, further, workers);
     }
 
     TaskId task() {

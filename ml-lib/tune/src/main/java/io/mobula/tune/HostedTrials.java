@@ -16,6 +16,7 @@ import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.HostSlot;
@@ -213,6 +214,11 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     @Override
     public void reply(TaskId task, int iteration, Optional<String> end) {
         order(task, new Order.Answer(new Reply(task, iteration, end)));
+    }
+
+    @Override
+    public void answer(TaskId task, int call, SweepAnswer answer) {
+        order(task, new Order.Answer(new Reply(task, call, answer)));
     }
 
     @Override

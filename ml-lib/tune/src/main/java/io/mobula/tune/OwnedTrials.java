@@ -8,6 +8,7 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.run.host.StepRelay;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class OwnedTrials<C, M> implements TrialRunner<C> {
 
     @Override
     public void start(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from, C config) {
-        var assignment = new Assignment(task, id, repeat, attempt, from).reserving(tasks.resources());
+        Assignment assignment = tasks.sized(new Assignment(task, id, repeat, attempt, from));
         ObjectRef<Void> ref = relay.isEmpty()
                 ? tasks.start(assignment, config)
                 : tasks.startInStep(assignment, config, relay.get().sender());
@@ -71,6 +72,11 @@ final class OwnedTrials<C, M> implements TrialRunner<C> {
     @Override
     public void reply(TaskId task, int iteration, Optional<String> end) {
         replies.add(new Reply(task, iteration, end));
+    }
+
+    @Override
+    public void answer(TaskId task, int call, SweepAnswer answer) {
+        replies.add(new Reply(task, call, answer));
     }
 
     @Override

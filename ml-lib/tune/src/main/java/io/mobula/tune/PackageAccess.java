@@ -38,6 +38,11 @@ enum PackageAccess implements SweepAccess {
     }
 
     @Override
+    public <C> C accepted(SearchSpace<C> space, Object config) {
+        return space.accepted(config);
+    }
+
+    @Override
     public ClassLoader classes(SearchSpace<?> space) {
         return space.classes();
     }

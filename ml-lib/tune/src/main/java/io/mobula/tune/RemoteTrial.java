@@ -8,9 +8,13 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.train.Worker;
 import io.mobula.tune.exec.CheckpointIgnored;
+import io.mobula.tune.request.SweepAnswer;
+import io.mobula.tune.request.SweepRequest;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The implementation of {@link Trial} in the task that runs the user's code. Only for the thread of this code. */
 final class RemoteTrial<M> implements Trial<M> {
@@ -22,7 +26,9 @@ final class RemoteTrial<M> implements Trial<M> {
     private final ActorHandle<ReportInbox> inbox;
     private final Objective<M> objective;
     private final Assignment assignment;
-    private final String node = TaskContext.current().node();
+    private final Optional<Worker> worker;
+    private final String node;
+    private int requests;
     private int iteration;
     /** Whether the user's code has read the checkpoint. */
     private boolean hasAsked;
@@ -35,7 +41,11 @@ final class RemoteTrial<M> implements Trial<M> {
     /** The last report; empty unless the sweep has answered it. */
     private Optional<TrialMessage.Reported> answered = Optional.empty();
 
-    private RemoteTrial(ActorHandle<ReportInbox> inbox, Objective<M> objective, Assignment assignment) {
+    private RemoteTrial(
+            ActorHandle<ReportInbox> inbox, Objective<M> objective, Assignment assignment, Optional<Worker> worker) {
+        this.worker = worker;
+        this.node =
+                worker.map(Worker::node).orElseGet(() -> TaskContext.current().node());
         this.inbox = inbox;
         this.objective = objective;
         this.assignment = assignment;
@@ -50,22 +60,46 @@ final class RemoteTrial<M> implements Trial<M> {
             Assignment assignment,
             C config)
             throws Exception {
-        RemoteTrial<M> trial = new RemoteTrial<>(inbox, objective, assignment);
+        RemoteTrial<M> trial = new RemoteTrial<>(inbox, objective, assignment, Optional.empty());
         TrialMessage.Began began = new TrialMessage.Began(assignment.trial(), assignment.run(), trial.node);
         inbox.send(i -> i.began(began));
+        if (assignment.group().isEmpty()) trial.train(trainable, config);
+        else
+            assignment.group().get().run(assignment.id(), worker -> {
+                new RemoteTrial<>(inbox, objective, assignment, Optional.of(worker)).train(trainable, config);
+                return true;
+            });
+    }
+
+    private <C> void train(Trainable<C, M> trainable, C config) throws Exception {
         try {
-            trainable.run(config, trial);
+            trainable.run(config, this);
         } catch (Exception | Error e) {
             // After a stop, exceptions of the user's code do not matter: the sweep has already recorded the trial's
             // end.
-            if (trial.stopped.isEmpty() && trial.ignored.isEmpty()) throw e;
+            if (stopped.isEmpty() && ignored.isEmpty()) throw e;
         }
-        if (trial.ignored.isPresent()) throw trial.ignored.get(); // also if the user's code has caught it
+        if (ignored.isPresent()) throw ignored.get(); // also if the user's code has caught it
     }
 
     @Override
     public String id() {
         return assignment.id();
+    }
+
+    @Override
+    public int number() {
+        return assignment.trial();
+    }
+
+    @Override
+    public String objective() {
+        return objective.name();
+    }
+
+    @Override
+    public Optional<Worker> worker() {
+        return worker;
     }
 
     @Override
@@ -99,21 +133,60 @@ final class RemoteTrial<M> implements Trial<M> {
 
     @Override
     public void report(M metrics) {
-        report(metrics, new TrialCheckpoint.None());
+        report(metrics, new TrialCheckpoint.None(), false);
     }
 
     @Override
     public void report(M metrics, Object checkpoint) {
-        report(metrics, new TrialCheckpoint.State(iteration + 1, checkpoint));
+        report(metrics, new TrialCheckpoint.State(iteration + 1, checkpoint), false);
     }
 
-    private void report(M metrics, TrialCheckpoint checkpoint) {
-        stopped.ifPresent(reason -> {
-            throw new TrialStopped(id(), reason);
-        });
-        if (!hasAsked && assignment.iteration() > 0) {
+    @Override
+    public void complete(M metrics) {
+        report(metrics, new TrialCheckpoint.None(), true);
+    }
+
+    @Override
+    public void complete(M metrics, Object checkpoint) {
+        report(metrics, new TrialCheckpoint.State(iteration + 1, checkpoint), true);
+    }
+
+    @Override
+    public <V> V suggest(String name, Domain<V> domain) {
+        return request(new SweepRequest.Suggest(name, domain)).parameter(name, domain);
+    }
+
+    @Override
+    public void prune() {
+        var _ = request(new SweepRequest.Prune());
+    }
+
+    private SweepAnswer.Accepted request(SweepRequest.Action action) {
+        throwIfStopped();
+        requests++;
+        int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
+        var message = new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
+        Reply reply = untilAnswered(
+                () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
+        obey(reply);
+        return reply.answer().orElseThrow().orThrow();
+    }
+
+    private void throwIfStopped() {
+        if (stopped.isPresent()) throw new TrialStopped(id(), stopped.get());
+    }
+
+    /** Whether this code's metrics and checkpoints count. */
+    private boolean isFirstRank() {
+        return worker.map(Worker::rank).orElse(0) == 0;
+    }
+
+    private void report(M metrics, TrialCheckpoint checkpoint, boolean isLast) {
+        throwIfStopped();
+        // The other ranks may get the state from rank 0.
+        if (isFirstRank() && !hasAsked && assignment.iteration() > 0) {
             // Code that reports only once needs no checkpoint. Its report has counted already.
-            if (assignment.iteration() == 1 && !hasRepeatedFirst) {
+            if (assignment.iteration() == 1 && !hasRepeatedFirst && !isLast && worker.isEmpty()) {
                 hasRepeatedFirst = true;
                 return;
             }
@@ -127,9 +200,10 @@ final class RemoteTrial<M> implements Trial<M> {
                 iteration + 1,
                 objective.scoreOrThrow(metrics),
                 metrics,
-                checkpoint);
+                checkpoint,
+                isLast);
         answered = Optional.empty();
-        Reply reply = ask(message);
+        Reply reply = worker.isEmpty() ? ask(message) : TrialGroup.report(worker.get(), message, () -> ask(message));
         iteration++;
         answered = Optional.of(repeated(message, new TrialCheckpoint.None()));
         obey(reply);
@@ -140,7 +214,7 @@ final class RemoteTrial<M> implements Trial<M> {
         if (answered.isEmpty() && stopped.isEmpty() && !hasRepeatedFirst)
             throw new IllegalStateException(id() + " has no report for this checkpoint. Call report(metrics) first");
         // A report that was interrupted has not counted, so its state belongs to no iteration.
-        if (answered.isEmpty()) return;
+        if (answered.isEmpty() || !isFirstRank()) return;
         Reply reply = ask(repeated(answered.get(), new TrialCheckpoint.State(iteration, checkpoint)));
         if (stopped.isEmpty()) obey(reply);
     }
@@ -170,11 +244,19 @@ final class RemoteTrial<M> implements Trial<M> {
 
     /** Sends a report until the sweep's reply comes. Repeating it does no harm. If the metrics or the checkpoint cannot be sent, that exception goes to the user's code unchanged. */
     private Reply ask(TrialMessage.Reported message) {
+        return untilAnswered(() -> {
+            // The name of this variable is a part of the name by which nodes of earlier releases know the lambda.
+            Optional<Reply> reply =
+                    inbox.<Optional<Reply>>callAsync(i -> i.report(message)).get();
+            return reply;
+        });
+    }
+
+    private Reply untilAnswered(Supplier<Optional<Reply>> call) {
         long endNanos = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                Optional<Reply> reply =
-                        inbox.<Optional<Reply>>callAsync(i -> i.report(message)).get();
+                Optional<Reply> reply = call.get();
                 if (reply.isPresent()) return reply.get();
                 endNanos = System.nanoTime() + PATIENCE.toNanos();
             } catch (WaitInterruptedException e) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The actor makes no decisions and may be lost. Trials and the sweep then repeat their calls to the restarted actor.
  *
- * <p>Thread safety: any thread. Limits: each task of a trial has at most one open report and two messages that were not fetched.
+ * <p>Thread safety: any thread. Limits: each task of a trial has at most one open call for each worker, and one more message that was not fetched.
  */
 sealed class ReportInbox permits TrialHost {
     /** How long a call may wait for an answer before the caller must repeat it. While a node drains, no new calls reach its actors, so calls without this limit would never end and would keep this actor on the node. */
@@ -47,12 +47,23 @@ sealed class ReportInbox permits TrialHost {
 
     /** Answers a report with the sweep's reply. If the reply takes too long, the answer is empty, and the trial must repeat the report. */
     synchronized CompletionStage<Optional<Reply>> report(TrialMessage.Reported message) {
-        CompletableFuture<Optional<Reply>> answer = new CompletableFuture<>();
-        open.values().removeIf(CompletableFuture::isDone);
-        open.put(new Report(message.trial(), message.run(), message.iteration()), answer);
+
         arrived.removeIf(earlier -> earlier instanceof TrialMessage.Reported
                 && earlier.trial() == message.trial()
                 && earlier.run() == message.run());
+        return passAndWait(message, message.iteration());
+    }
+
+    /** Answers a request in the same way. */
+    synchronized CompletionStage<Optional<Reply>> request(TrialMessage.Requested message) {
+        arrived.remove(message);
+        return passAndWait(message, message.call());
+    }
+
+    private CompletionStage<Optional<Reply>> passAndWait(TrialMessage message, int number) {
+        CompletableFuture<Optional<Reply>> answer = new CompletableFuture<>();
+        open.values().removeIf(CompletableFuture::isDone);
+        open.put(new Report(message.trial(), message.run(), number), answer);
         batching.reported(message.trial(), System.nanoTime());
         pass(message);
         return answer.completeOnTimeout(Optional.empty(), longest.toMillis(), TimeUnit.MILLISECONDS);

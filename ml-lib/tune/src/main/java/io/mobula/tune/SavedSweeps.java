@@ -230,10 +230,10 @@ final class SavedSweeps<C, M> {
         long finished = finished(history);
         String id = history.data.id();
         String news =
-                "continues run " + id + ", in which " + finished + " of " + history.trials() + " trials have finished";
+                "continues run " + id + ", in which " + finished + " of " + history.total() + " trials have finished";
         int failed = history.failed().size();
         if (failed > 0) news += "; " + failed + " failed, which retryFailed() would run again";
-        if (finished == history.trials()) news += ". To start over: mobula runs delete " + id;
+        if (finished == history.total()) news += ". To start over: mobula runs delete " + id;
         print(news);
     }
 

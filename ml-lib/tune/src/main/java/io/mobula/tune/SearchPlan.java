@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.AddedField;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
 import java.util.List;
@@ -18,7 +19,21 @@ record SearchPlan<C, M>(
         List<Observation<C>> earlier,
         int repeats,
         OptionalDouble goal,
-        OptionalInt patience) {
+        OptionalInt patience,
+        @AddedField int furtherWorkers) {
+
+    SearchPlan(
+            SweepPlan<C, M> sweep,
+            List<Objective<M>> furtherObjectives,
+            List<Fn<C, Boolean>> constraints,
+            boolean distinct,
+            List<C> known,
+            List<Observation<C>> earlier,
+            int repeats,
+            OptionalDouble goal,
+            OptionalInt patience) {
+        this(sweep, furtherObjectives, constraints, distinct, known, earlier, repeats, goal, patience, 0);
+    }
     /** @param trials the number of trials, including repeats */
     static <C, M> SearchPlan<C, M> of(SweepSetup<C, M> setup, int trials) {
         Options<C, M> o = setup.options();
@@ -31,7 +46,8 @@ record SearchPlan<C, M>(
                 o.earlier,
                 o.repeats,
                 o.goal,
-                o.patience);
+                o.patience,
+                o.workers - 1);
     }
 
     SweepSetup<C, M> setup(Mobula mobula, String name) {
@@ -44,6 +60,7 @@ record SearchPlan<C, M>(
             o.repeats = repeats;
             o.goal = goal;
             o.patience = patience;
+            o.workers = 1 + furtherWorkers;
         });
         return new SweepSetup<>(mobula, name, sweep.trainable(), options);
     }

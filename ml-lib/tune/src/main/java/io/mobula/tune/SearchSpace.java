@@ -4,6 +4,7 @@ import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.run.progress.RecordFields;
 import io.mobula.tune.point.StableRandom;
+import io.mobula.tune.setup.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -92,6 +93,22 @@ public final class SearchSpace<C> {
             parts.put(new Part(Map.class, name), domain);
         });
         return new SearchSpace<>((Class<Map<String, Object>>) (Class<?>) Map.class, parts);
+    }
+
+    /**
+     * Creates a space without declared parameters. Each trial asks for its own with {@link Trial#suggest}, so a parameter can
+     * depend on earlier ones. The trainable gets an empty configuration, and a {@link Result} has the suggested values.
+     *
+     * <p>As in Optuna, a trial that was stopped or cancelled has no value, so it cannot be the best.
+     */
+    @SuppressWarnings("unchecked") // a class has no type arguments
+    public static SearchSpace<Map<String, Object>> open() {
+        return new SearchSpace<>((Class<Map<String, Object>>) (Class<?>) Map.class, Map.of());
+    }
+
+    /** Whether {@link #open} has created this space. */
+    public boolean isOpen() {
+        return type == Map.class && given.isEmpty();
     }
 
     /** Returns a copy with a domain for a component of the configuration, in place of its annotation. Name the component by its accessor, as in {@code with(Config::rate, …)}. */
@@ -220,6 +237,19 @@ public final class SearchSpace<C> {
         } catch (IllegalArgumentException outside) {
             return false;
         }
+    }
+
+    /** This space's own form of a user's configuration, whose numbers may have other classes. */
+    C accepted(Object config) {
+        if (!type.isInstance(config)) throw new IllegalArgumentException(config + " is no " + type.getSimpleName());
+        if (!(config instanceof Map<?, ?> named)) {
+            checkRestorable(type.cast(config));
+            return type.cast(config);
+        }
+        var own = new LinkedHashMap<Object, Object>(named);
+        given.forEach((part, domain) -> own.computeIfPresent(
+                part.component, (_, value) -> Parameter.find(domain, value).orElse(value)));
+        return isOpen() ? type.cast(own) : fromValues(valuesOf(type.cast(own)));
     }
 
     C fromValues(double[] values) {

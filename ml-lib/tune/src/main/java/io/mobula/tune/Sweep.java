@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A sweep that was started with {@link Tuner#start} or found with {@link Tuner#find}. It runs until it has its results or, unless it is detached, until the {@code Mobula} session that started it is closed.
@@ -38,4 +39,26 @@ public interface Sweep<C, M> {
 
     /** Ends the sweep early and cancels its unfinished trials. Does not wait; {@link #results} then returns the results so far. */
     void stop();
+
+    /**
+     * Gives the running sweep one more trial, which starts ahead of those that wait. In an {@linkplain SearchSpace#open open space}, the search chooses the values that the map lacks.
+     *
+     * <p>Failure: {@code IllegalArgumentException} if the configuration is outside the space. {@code IllegalStateException} if the sweep is not running.
+     *
+     * @return the id of the trial
+     */
+    @CanIgnoreReturnValue
+    default String add(C config) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement add");
+    }
+
+    /** Starts the next trial of a sweep {@linkplain Tuner#start(io.mobula.api.Mobula, String) without a trainable}. Empty if no trial is left. */
+    default Optional<AskedTrial<C, M>> ask() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement ask");
+    }
+
+    /** Finds an unfinished trial that any program has got from {@link #ask}. */
+    default AskedTrial<C, M> asked(int number) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement asked");
+    }
 }

@@ -69,6 +69,7 @@ record SweepPlan<C, M>(
                     o.trialTimeout = trialTimeout;
                     o.keepCheckpoints = keepCheckpoints;
                     o.seed = seed;
+                    o.isAsked = trainable instanceof NoTrainable;
                 }));
     }
 }

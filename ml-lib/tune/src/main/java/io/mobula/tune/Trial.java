@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.train.Worker;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,32 @@ import java.util.Optional;
 public interface Trial<M> {
     /** The name of the trial in tables, logs and results, such as {@code trial-07}. */
     String id();
+
+    /** The number of the trial in its sweep, from 0. */
+    default int number() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement number");
+    }
+
+    /** The name of the metric that the sweep maximizes or minimizes. */
+    default String objective() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement objective");
+    }
+
+    /** This worker's rank, collective calls and share of the data; empty unless the trial has several {@linkplain Tuner#workers workers}. Reports and checkpoints reach the sweep only through the trial. */
+    default Optional<Worker> worker() {
+        return Optional.empty();
+    }
+
+    /**
+     * Asks the search for the value of a parameter in an {@linkplain SearchSpace#open open space}. A trial always gets the same value for a name, also after a failure. A range of real numbers with {@code points} gives only those points.
+     *
+     * <p>Failure: {@code IllegalArgumentException} in another space, or if the trial has used the name with another domain.
+     *
+     * <p>Cost: that of a report.
+     */
+    default <V> V suggest(String name, Domain<V> domain) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement suggest");
+    }
 
     /** The number of the attempt, from 1. It grows after each failure, but not after a pause. */
     int attempt();
@@ -66,5 +93,20 @@ public interface Trial<M> {
      */
     default void addCheckpoint(Object checkpoint) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement addCheckpoint");
+    }
+
+    /** Reports the result of the trial, about which the scheduler is not asked. Always throws {@link TrialStopped}. */
+    default void complete(M metrics) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement complete");
+    }
+
+    /** Like {@link #complete(Object)}, with a checkpoint. */
+    default void complete(M metrics, Object checkpoint) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement complete");
+    }
+
+    /** Gives the trial up, so that it ends as {@link TrialStatus#STOPPED}. Always throws {@link TrialStopped}. */
+    default void prune() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement prune");
     }
 }

@@ -221,7 +221,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
     @SuppressWarnings("unchecked") // the sweep has the same plan as this host
     private void submit(Task task) {
         TrialTasks<C, M> placed = task.isPinned ? onThisNode : onAnyNode;
-        task.ref = placed.start(task.order.assignment().reserving(placed.resources()), (C) task.order.config());
+        task.ref = placed.start(placed.sized(task.order.assignment()), (C) task.order.config());
         TrialTasks.whenEnded(
                 task.ref,
                 Threads::start,

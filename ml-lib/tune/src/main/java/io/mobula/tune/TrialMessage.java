@@ -1,7 +1,9 @@
 package io.mobula.tune;
 
+import io.mobula.api.spi.AddedField;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialRunner;
+import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.Report;
 import java.util.Optional;
@@ -22,11 +24,12 @@ sealed interface TrialMessage {
     default void passTo(TrialRunner.Listener sweep) {
         switch (this) {
             case Began _ -> sweep.began(task(), node());
+            case Requested it -> sweep.requested(task(), it.call, it.action);
             case Reported it -> {
                 Optional<Checkpoint> saved = it.checkpoint instanceof TrialCheckpoint.State(int iteration, Object value)
                         ? Optional.of(new Checkpoint(iteration, value))
                         : Optional.empty();
-                sweep.reported(task(), node(), new Report(it.iteration, it.score, it.metrics, saved));
+                sweep.reported(task(), node(), new Report(it.iteration, it.score, it.metrics, saved, it.isLast));
             }
         }
     }
@@ -39,8 +42,34 @@ sealed interface TrialMessage {
      *
      * @param iteration the number of the iteration, from 1
      * @param score the value of the objective for these metrics; higher is always better
+     * @param isLast whether the report completes the trial
      */
     record Reported(
-            int trial, int run, String node, int iteration, double score, Object metrics, TrialCheckpoint checkpoint)
-            implements TrialMessage {}
+            int trial,
+            int run,
+            String node,
+            int iteration,
+            double score,
+            Object metrics,
+            TrialCheckpoint checkpoint,
+            @AddedField boolean isLast)
+            implements TrialMessage {
+        Reported(
+                int trial,
+                int run,
+                String node,
+                int iteration,
+                double score,
+                Object metrics,
+                TrialCheckpoint checkpoint) {
+            this(trial, run, node, iteration, score, metrics, checkpoint, false);
+        }
+    }
+
+    /**
+     * The trial waits for the answer to a request, which it may send more than once.
+     *
+     * @param call identifies the request within its task. It is negative, so that it differs from every iteration
+     */
+    record Requested(int trial, int run, String node, int call, SweepRequest.Action action) implements TrialMessage {}
 }

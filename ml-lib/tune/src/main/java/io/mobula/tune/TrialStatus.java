@@ -12,7 +12,7 @@ public enum TrialStatus {
     RETRYING("retrying"),
     /** The trial has finished: the user's code returned, or it has reported the last iteration of the scheduler. */
     COMPLETED("done"),
-    /** The scheduler has ended the trial early. */
+    /** The scheduler, or the trial's own code, has ended the trial early. */
     STOPPED("stopped"),
     /** The trial has failed: it reported an infinite value or NaN. */
     DIVERGED("diverged"),

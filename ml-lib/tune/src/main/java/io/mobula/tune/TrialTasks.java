@@ -24,6 +24,7 @@ import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -43,6 +44,7 @@ final class TrialTasks<C, M> {
     private final Objective.Direction direction;
     private final Retry retry;
     private final Resources resources;
+    private final Optional<TrialGroup> group;
 
     /** @param placement says on which nodes the tasks may run */
     TrialTasks(SweepSetup<C, M> setup, ActorHandle<ReportInbox> inbox, TaskBuilder placement) {
@@ -53,15 +55,19 @@ final class TrialTasks<C, M> {
         this.direction = Objective.of(options.objective).direction();
         this.retry = options.retry;
         this.resources = options.resources;
+        this.group =
+                options.workers > 1 ? Optional.of(new TrialGroup(sweep, options.workers, resources)) : Optional.empty();
         this.inbox = inbox;
         // The sweep itself restarts failed trials. If the runtime repeated a task, it would continue from an old
         // checkpoint.
-        this.task = placement.resources(options.resources).maxRetries(0);
+        this.task = placement
+                .resources(group.isPresent() ? SweepSetup.labelsOf(resources) : resources)
+                .maxRetries(0);
     }
 
-    /** The resources that each task reserves. */
-    Resources resources() {
-        return resources;
+    /** Adds the threads and the workers that each trial has. */
+    Assignment sized(Assignment assignment) {
+        return assignment.reserving(resources, group);
     }
 
     /** Starts a task of a trial. The trainable and the metric are captured directly and not in a record, so that the runtime finds the refs in them, which the task depends on. */

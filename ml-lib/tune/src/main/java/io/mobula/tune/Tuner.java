@@ -5,8 +5,10 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.run.progress.NamedMetric;
 import io.mobula.run.record.DryStart;
+import io.mobula.run.record.EarlierRecords;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.PreparedTrainable;
@@ -192,6 +194,14 @@ public final class Tuner<C, M> {
         return with(o -> o.resources = each);
     }
 
+    /**
+     * Runs each trial on this many workers, which each reserve the {@link #resources}. All run the trainable, and find each other with {@link Trial#worker}. They must report equally often; the metrics and the checkpoint of rank 0 count. If one fails, the trial does. Default 1.
+     */
+    public Tuner<C, M> workers(int count) {
+        check(count >= 1, "workers", count, "1 or more");
+        return with(o -> o.workers = count);
+    }
+
     /** Sets whether and how often a trial is started again after its code threw an exception. Default never. A trial that ran out of memory is started again only if {@link Retry#on} names {@code OutOfMemoryError}. */
     public Tuner<C, M> retry(Retry policy) {
         return with(o -> o.retry = policy);
@@ -319,6 +329,11 @@ public final class Tuner<C, M> {
         return begin(mobula, name, trainable);
     }
 
+    /** Starts a sweep that runs no code. Programs {@linkplain Sweep#ask ask} it for trials, and tell it their results. Other programs can {@linkplain #find find} it if it is saved or detached. */
+    public Sweep<C, M> start(Mobula mobula, String name) {
+        return with(o -> o.isAsked = true).begin(mobula, name, new NoTrainable<>());
+    }
+
     /**
      * Starts the sweep, shows its progress, and returns its results when it has ended.
      *
@@ -335,6 +350,11 @@ public final class Tuner<C, M> {
         if (name.isBlank()) throw new IllegalArgumentException("The name of a sweep is blank");
         options.check();
         if (options.detached) checkDetached(mobula, name);
+        boolean needsThisRelease = options.space.isOpen() || options.isAsked || options.workers > 1;
+        if (needsThisRelease && !RunStorage.of(mobula).hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL))
+            throw new IllegalStateException(
+                    "Sweep " + name
+                            + " has an open space, several workers or no trainable, which some nodes do not know. Finish the upgrade first");
         var setup = new SweepSetup<>(mobula, name, trainable, options);
         if (options.resume || options.detached) return new SavedSweeps<>(mobula, name, options).start(setup);
         if (DryStart.isOn())

@@ -72,7 +72,7 @@ class SweepRecordingTest {
             TrialRecords<Config, Epoch> records =
                     new TrialRecords<>(setup.options(), proposals, withTrials(initial, states));
             for (int i = 0; i < scores.length; i++)
-                records.add(trials - 4 + i, new Report(1, scores[i], new Epoch(0, scores[i]), Optional.empty()));
+                records.add(trials - 4 + i, new Report(1, scores[i], new Epoch(0, scores[i]), Optional.empty(), false));
 
             SweepProgress progress =
                     sum(sum(new SweepRecording<>(setup, records).changes()).compact());

@@ -17,9 +17,18 @@ public sealed interface Event {
      * @param iteration the number of the iteration, from 1. A task that started from a checkpoint continues its count
      * @param score the value of the objective; higher is better. An infinite value or NaN ends the trial
      * @param checkpoint whether a checkpoint of this iteration was stored
+     * @param isLast whether this is the result of the trial, about which the scheduler is not asked
      */
-    record TrialReported(int trial, int run, int iteration, double score, boolean checkpoint, long nowNanos)
-            implements Event {}
+    record TrialReported(
+            int trial, int run, int iteration, double score, boolean checkpoint, boolean isLast, long nowNanos)
+            implements Event {
+        public TrialReported(int trial, int run, int iteration, double score, boolean checkpoint, long nowNanos) {
+            this(trial, run, iteration, score, checkpoint, false, nowNanos);
+        }
+    }
+
+    /** The code of a running trial has given it up. */
+    record TrialPruned(int trial, long nowNanos) implements Event {}
 
     /** The user's code of a trial has returned. */
     record TrialEnded(int trial, int run, long nowNanos) implements Event {}
@@ -41,6 +50,9 @@ public sealed interface Event {
 
     /** The search has chosen a configuration for further trials. This event or {@link SearchEnded} must come when {@link SweepState#needsTrial} holds. */
     record TrialsAdded(int count, long nowNanos) implements Event {}
+
+    /** The user has asked an unfinished sweep for this many more trials than were planned. */
+    record PlanExtended(int count, long nowNanos) implements Event {}
 
     /** No further trials will be added. */
     record SearchEnded(long nowNanos) implements Event {}

@@ -56,6 +56,7 @@ final class SweepTransition {
             case Event.TrialBegan(int trial, int run, var _) -> began(trial, run);
             case Event.TrialReported reported -> reported(reported);
             case Event.TrialEnded(int trial, int run, var _) -> ended(trial, run);
+            case Event.TrialPruned(int trial, var _) -> stop(trial, Ending.PRUNED, "");
             case Event.TrialFailed failed -> failed(failed);
             case Event.Ticked _ -> ticked();
             case Event.Resized resized -> concurrency = isPaused() ? 0 : Math.max(1, resized.concurrency());
@@ -67,13 +68,13 @@ final class SweepTransition {
             case Event.TrialsAdded(int count, var _) -> {
                 for (int i = 0; i < count; i++) trials = trials.withOneMore();
             }
+            case Event.PlanExtended(int count, var _) -> planned += count;
             case Event.SearchEnded _ -> planned = trials.size();
             case Event.GoalMet _ -> close(Effect.Reason.GOAL_MET, "another trial reached the goal");
             case Event.StopRequested _ -> close(Effect.Reason.STOP_REQUESTED, "the sweep was stopped");
         }
         settle();
-        if (event instanceof Event.TrialReported(int trial, int run, var _, var _, var _, var _))
-            releaseTask(trial, run);
+        if (event instanceof Event.TrialReported report) releaseTask(report.trial(), report.run());
     }
 
     private boolean isPaused() {
@@ -149,10 +150,11 @@ final class SweepTransition {
         if (report.checkpoint()) state = state.kept(iteration);
         put(trial, state);
         if (reportsAreSpent()) {
-            if (rules.policy().afterReport(trial, state()) == Policy.Verdict.COMPLETE)
+            if (report.isLast() || rules.policy().afterReport(trial, state()) == Policy.Verdict.COMPLETE)
                 stop(trial, Ending.COMPLETED, "");
             closeForReports();
-        } else decide(trial, WaitMode.HELD);
+        } else if (report.isLast()) stop(trial, Ending.COMPLETED, "");
+        else decide(trial, WaitMode.HELD);
     }
 
     private boolean reportsAreSpent() {

@@ -25,7 +25,7 @@ public final class Failures {
     public static <C, M> void check(
             SweepAccess access, String sweep, List<Result<C, M>> all, Map<Integer, Throwable> causes) {
         checkPromoted(access, sweep, all);
-        if (!all.stream().allMatch(result -> result.status().isFailure())) return;
+        if (all.isEmpty() || !all.stream().allMatch(result -> result.status().isFailure())) return;
         Map<String, Long> counts = all.stream().collect(Collectors.groupingBy(Failures::cause, Collectors.counting()));
         String kinds = counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue(Comparator.reverseOrder())

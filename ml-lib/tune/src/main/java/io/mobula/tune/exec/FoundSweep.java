@@ -7,13 +7,15 @@ import io.mobula.tune.Results;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.rank.TrialRanking;
+import io.mobula.tune.request.RequestSlots;
+import io.mobula.tune.request.SweepAnswer;
+import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.SavedTrial;
 import io.mobula.tune.state.SweepHistory;
 import io.mobula.tune.state.TrialRecords;
-import io.mobula.tune.view.WatchedSweep;
 import io.mobula.workflow.library.FoundRun;
 import java.time.Duration;
 import java.util.List;
@@ -26,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A view of a saved sweep that runs elsewhere or has stopped. It follows the sweep's log. */
-public final class FoundSweep<C, M> implements WatchedSweep<C, M> {
+public final class FoundSweep<C, M> implements SweepClient<C, M> {
     private final FoundRun found;
     private final SweepHistory<C, M> history;
     private final Options<C, M> options;
@@ -97,6 +99,11 @@ public final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     }
 
     @Override
+    public SweepAnswer send(SweepRequest request) {
+        return new RequestSlots(history.data, history.values).send(found.runs(), request);
+    }
+
+    @Override
     public void abandon(Duration atMost) {}
 
     @Override
@@ -107,13 +114,13 @@ public final class FoundSweep<C, M> implements WatchedSweep<C, M> {
     private synchronized List<Result<C, M>> read(RunSummary run) {
         boolean running = found.runs().isExecuted(run);
         history.refresh();
-        if (options.choosesOnDemand() || history.started().size() == history.trials()) proposals = null;
-        else if (proposals == null || planned != history.trials()) {
+        if (options.choosesOnDemand() || history.started().size() == history.total()) proposals = null;
+        else if (proposals == null || planned != history.total()) {
             OptionalInt count = OptionalInt.of(history.trials() / options.repeats);
             proposals = new Proposals<>(options.with(o -> o.trials = count), history.savedConfigs());
         }
         int trials = Math.max(history.started().size(), proposals == null ? 0 : proposals.size());
-        planned = proposals == null && run.state().hasEnded() ? trials : history.trials();
+        planned = proposals == null && run.state().hasEnded() ? trials : history.total();
         Map<Integer, Checkpoint> checkpoints = running ? Map.of() : history.loadCheckpoints();
         State state = running ? State.RUNNING : run.state().hasEnded() ? run.state() : State.PAUSED;
         lastKnown = IntStream.range(0, trials)
@@ -134,7 +141,7 @@ public final class FoundSweep<C, M> implements WatchedSweep<C, M> {
             status = TrialStatus.CANCELLED;
             cause = "the sweep ended before this trial did";
         } else if (status == TrialStatus.RUNNING && sweep == State.PAUSED) status = TrialStatus.PAUSED;
-        OptionalDouble value = saved.scores.isEmpty()
+        OptionalDouble value = saved.scores.isEmpty() || !options.hasValue(status)
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(options.objective.signed(saved.scores.getLast()));
         return new Result<>(

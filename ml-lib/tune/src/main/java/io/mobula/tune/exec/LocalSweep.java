@@ -15,13 +15,14 @@ import io.mobula.tune.SweepException;
 import io.mobula.tune.core.Effect;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.rank.TrialRanking;
+import io.mobula.tune.request.SweepAnswer;
+import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.setup.SweepAccess;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.SweepHistory;
 import io.mobula.tune.state.SweepJournal;
 import io.mobula.tune.state.TrialRecords;
-import io.mobula.tune.view.WatchedSweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The implementation of {@link Sweep}, with a thread in the user's process that runs the {@link SweepLoop}. */
-public final class LocalSweep<C, M> implements WatchedSweep<C, M> {
+public final class LocalSweep<C, M> implements SweepClient<C, M> {
     private static final Logger LOG = LoggerFactory.getLogger(LocalSweep.class);
 
     private final SweepSetup<C, M> setup;
@@ -70,7 +71,7 @@ public final class LocalSweep<C, M> implements WatchedSweep<C, M> {
 
     public static <C, M> LocalSweep<C, M> begin(SweepSetup<C, M> setup, TrialRunner.Factory<C> runner) {
         var proposals = new Proposals<>(setup.options(), Proposals.Saved.none());
-        SweepState state = SweepState.initial(setup.rules(proposals), proposals.size());
+        SweepState state = SweepState.initial(setup.rules(proposals), setup.options().isAsked ? 0 : proposals.size());
         return new LocalSweep<>(setup, proposals, new TrialRecords<>(setup.options(), proposals, state), null, runner)
                 .start();
     }
@@ -113,8 +114,10 @@ public final class LocalSweep<C, M> implements WatchedSweep<C, M> {
     }
 
     private void warnOfOldCheckpoint(int trial, Result<C, M> best) {
+        // The result of a trial in an open space is one more report, after the last iteration.
+        int iterations = best.reports().size() - (setup.options().space.isOpen() ? 1 : 0);
         records.checkpointed(trial)
-                .filter(iteration -> iteration < best.reports().size())
+                .filter(iteration -> iteration < iterations)
                 .ifPresent(iteration -> LOG.warn(
                         "The best trial of sweep {}, {}, is ranked by its report {}, but its checkpoint is from report {}. Save a checkpoint with the last report, or with Trial.addCheckpoint",
                         name,
@@ -206,5 +209,14 @@ public final class LocalSweep<C, M> implements WatchedSweep<C, M> {
     @Override
     public void stop() {
         loop.stop();
+    }
+
+    @Override
+    public SweepAnswer send(SweepRequest request) {
+        CompletableFuture<SweepAnswer> answer = loop.request(request);
+        CompletableFuture.anyOf(answer, done).handle((_, _) -> true).join();
+        if (answer.isDone()) return answer.join();
+        var _ = results(); // throws the cause if the sweep has failed
+        return SweepAnswer.ended(name);
     }
 }

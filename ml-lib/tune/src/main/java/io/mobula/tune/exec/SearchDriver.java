@@ -1,19 +1,27 @@
 package io.mobula.tune.exec;
 
+import io.mobula.tune.Domain;
 import io.mobula.tune.Result;
+import io.mobula.tune.Search;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.core.Scores;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.Trials;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.setup.Proposals;
+import io.mobula.tune.setup.Sampler;
+import io.mobula.tune.setup.SearchSampler;
 import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.state.SweepDefinition;
 import io.mobula.tune.state.TrialRecords;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +33,9 @@ public final class SearchDriver<C, M> {
     private final Proposals<C, M> proposals;
     private final TrialRecords<C, M> records;
     private final String sweep;
+
+    /** Null unless the space is open. */
+    private final @Nullable Sampler sampler;
 
     /** The states that the search knows. */
     private Trials told = Trials.NONE;
@@ -39,7 +50,22 @@ public final class SearchDriver<C, M> {
         this.proposals = proposals;
         this.records = records;
         this.sweep = setup.name();
+        this.sampler = options.space.isOpen() ? sampler(setup) : null;
         warnAtStart(records.state().concurrency());
+    }
+
+    private static Sampler sampler(SweepSetup<?, ?> setup) {
+        Search search = setup.options().search;
+        return search instanceof Sampler.Source own ? own.open(setup) : new SearchSampler(search, setup.options().seed);
+    }
+
+    Proposals<C, M> proposals() {
+        return proposals;
+    }
+
+    /** Whether the sweep would start a trial by itself, if that had a configuration. */
+    boolean needsTrial() {
+        return !options.isAsked && records.state().needsTrial();
     }
 
     /** Returns the event that follows from the present state; empty if there is none. */
@@ -47,14 +73,72 @@ public final class SearchDriver<C, M> {
         SweepState state = records.state();
         if (state.finished().isPresent()) return Optional.empty();
         if (hasMetGoal()) return Optional.of(new Event.GoalMet(System.nanoTime()));
-        if (!state.needsTrial()) return Optional.empty();
+        return needsTrial() ? Optional.of(nextTrial()) : Optional.empty();
+    }
+
+    /** Returns the event that adds the next trial, or else the one that ends the search. */
+    Event nextTrial() {
+        SweepState state = records.state();
+        if (proposals.size() > state.trials().size()) return new Event.TrialsAdded(options.repeats, System.nanoTime());
         tellChanges(state);
         patient = options.patience.isEmpty() || patience.judgedAfterBest() < options.patience.getAsInt();
         if (patient) {
-            if (proposals.chooseNext()) return Optional.of(new Event.TrialsAdded(options.repeats, System.nanoTime()));
+            if ((sampler == null || !sampler.isExhausted()) && proposals.chooseNext())
+                return new Event.TrialsAdded(options.repeats, System.nanoTime());
             warnOfFewerTrials();
         }
-        return Optional.of(new Event.SearchEnded(System.nanoTime()));
+        return new Event.SearchEnded(System.nanoTime());
+    }
+
+    /** Gives a trial a value for a parameter. Empty if it has one. Throws {@code IllegalArgumentException} to refuse. */
+    Optional<Parameter> suggest(int trial, String name, Domain<?> domain) {
+        if (sampler == null)
+            throw new IllegalArgumentException(
+                    "Sweep " + sweep + " has a space of its own, so its trials cannot suggest " + name
+                            + ". Read the configuration, or start the sweep without that space");
+        for (Parameter known : proposals.parameters(trial)) {
+            if (!known.name().equals(name)) continue;
+            if (SweepDefinition.domain(known.domain()).equals(SweepDefinition.domain(domain))) return Optional.empty();
+            throw new IllegalArgumentException(
+                    "%s has got %s from %s, and now asks for %s. Give each domain its own name"
+                            .formatted(
+                                    records.id(trial),
+                                    name,
+                                    SweepDefinition.domain(known.domain()),
+                                    SweepDefinition.domain(domain)));
+        }
+        Optional<Object> fixed =
+                Optional.ofNullable(proposals.fixed(trial).get(name)).map(value -> within(name, domain, value));
+        tellChanges(records.state());
+        // The sampler also hears of a fixed parameter, so that it can refuse the domain.
+        Object chosen = sampler.choose(trial, name, domain);
+        var parameter = new Parameter(name, domain, fixed.orElseGet(() -> within(name, domain, chosen)));
+        proposals.addParameter(trial, parameter);
+        tell(trial, trialsOf(trial));
+        return Optional.of(parameter);
+    }
+
+    private static Object within(String name, Domain<?> domain, Object value) {
+        return Parameter.find(domain, value)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        name + " is " + value + ", which is outside its domain " + SweepDefinition.domain(domain)));
+    }
+
+    /** Warns if an added trial of an open space has not asked for all its values. A name may be misspelled. */
+    void warnOfUnusedValues(int trial) {
+        if (sampler == null) return;
+        var unused = new LinkedHashSet<Object>(proposals.fixed(trial).keySet());
+        proposals.parameters(trial).forEach(parameter -> unused.remove(parameter.name()));
+        if (!unused.isEmpty())
+            LOG.warn(
+                    "{} of sweep {} was added with values for {}, but has never asked for them",
+                    records.id(trial),
+                    sweep,
+                    unused);
+    }
+
+    void close() {
+        if (sampler != null) sampler.close();
     }
 
     /** Whether the goal, the patience or a budget has ended the sweep. Call it only after the end. */
@@ -80,11 +164,18 @@ public final class SearchDriver<C, M> {
                 .distinct()
                 .forEach(configuration -> {
                     List<Result<C, M>> trials = trialsOf(configuration);
-                    proposals.tell(configuration, trials);
+                    tell(configuration, trials);
                     note(configuration, trials);
                 });
         told = state.trials();
         toldEnded = state.tally().ended();
+    }
+
+    private void tell(int number, List<Result<C, M>> trials) {
+        if (sampler == null) proposals.tell(number, trials);
+        else
+            sampler.tell(new Sampler.TrialFacts(
+                    options.ranking().observe(number, trials), proposals.parameters(number), proposals.fixed(number)));
     }
 
     private List<Result<C, M>> trialsOf(int configuration) {
@@ -107,7 +198,7 @@ public final class SearchDriver<C, M> {
 
     private void warnAtStart(int concurrency) {
         if (proposals.planned() < proposals.wanted()) warnOfFewerTrials();
-        boolean needsResults = options.search.isAdaptive() && options.earlier.isEmpty();
+        boolean needsResults = options.search.isAdaptive() && options.earlier.isEmpty() && !options.isAsked;
         if (needsResults && proposals.size() < proposals.planned() && concurrency >= proposals.planned())
             LOG.warn(
                     "The search of sweep {} cannot learn from results, because all {} trials start at once. Set concurrency(…) well below trials(…)",

@@ -1,14 +1,18 @@
 package io.mobula.tune.exec;
 
 import io.mobula.api.spi.Step;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepEvent;
 import io.mobula.tune.core.Effect;
+import io.mobula.tune.core.Ending;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.core.Phase;
 import io.mobula.tune.core.SweepCore;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
 import io.mobula.tune.rank.ObjectiveCheck;
+import io.mobula.tune.request.SweepAnswer;
+import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.Report;
@@ -25,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -35,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The code of a sweep's thread. It turns messages of trials into events, passes them to {@link SweepCore}, and carries out the orders that follow.
  *
- * <p>Thread safety: {@link #stop}, {@link #setPaused} and {@link #execute} from any thread, everything else only on the thread of the sweep.
+ * <p>Thread safety: {@link #stop}, {@link #setPaused}, {@link #request} and {@link #execute} from any thread, everything else only on the thread of the sweep.
  */
 final class SweepLoop<C, M> implements TrialRunner.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SweepLoop.class);
@@ -48,6 +53,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     private final TrialRecords<C, M> records;
     private final SearchDriver<C, M> search;
     private final TrialRunner<C> runner;
+    private final RequestHandler<C, M> requests;
 
     private final ObjectiveCheck<M> objectives;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
@@ -67,6 +73,9 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     private long lastCheckNanos;
     private long pausedAtNanos;
 
+    /** The thread of the sweep, while it runs. */
+    private volatile @Nullable Thread thread;
+
     SweepLoop(
             SweepSetup<C, M> setup,
             TrialRecords<C, M> records,
@@ -78,7 +87,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
         this.records = records;
         this.search = search;
-        this.runner = runner.create(this);
+        this.runner = setup.options().isAsked ? new OutsideTrials<>(this) : runner.create(this);
+        this.requests = new RequestHandler<>(setup, records, search, journal, this);
 
         this.objectives =
                 new ObjectiveCheck<>(setup.name(), setup.options().ranking().objectives());
@@ -101,6 +111,20 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         });
     }
 
+    /** The answer never comes if the sweep ends first. */
+    CompletableFuture<SweepAnswer> request(SweepRequest request) {
+        if (Thread.currentThread().equals(thread))
+            throw new IllegalStateException("A listener of sweep " + setup.name()
+                    + " would wait for its own thread. Make the call on another one");
+        var saved = new CompletableFuture<SweepAnswer>();
+        execute(() -> {
+            SweepAnswer answer = requests.handle(request);
+            if (journal != null) journal.flush();
+            saved.complete(answer);
+        });
+        return saved;
+    }
+
     /** The exceptions that ended trials, by the number of the trial. Complete when {@link #run} has returned. */
     Map<Integer, Throwable> causes() {
         return causes;
@@ -110,7 +134,9 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     void run() throws InterruptedException {
         try {
             lastCheckNanos = System.nanoTime();
+            thread = Thread.currentThread();
             runner.open();
+            if (journal != null) journal.requests().watch(() -> thread != null, () -> execute(requests::handleSlots));
             records.firstReports(objectives::check);
             if (search.hasMetGoal()) apply(new Event.GoalMet(System.nanoTime()));
             apply(new Event.Opened(System.nanoTime()));
@@ -124,6 +150,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             }
             if (journal != null && search.hasReachedLimit()) journal.recordReachedLimit();
         } finally {
+            thread = null;
+            search.close();
             runner.close();
         }
     }
@@ -167,14 +195,39 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     }
 
     @Override
-    public void reported(TaskId task, String node, Report report) {
+    public void requested(TaskId task, int call, SweepRequest.Action action) {
+        if (!isCurrent(task)) {
+            runner.reply(task, call, Optional.of("the sweep has ended this attempt"));
+            return;
+        }
+        // A request that ends the trial gets its reply like a report.
+        openReports.put(task, call);
+        SweepAnswer answer = requests.act(task.trial(), action);
+        if (openReports.remove(task) != null) runner.answer(task, call, answer);
+    }
+
+    private boolean isCurrent(TaskId task) {
+        return records.state().trials().get(task.trial()).run() == task.run() && takesPlace(task.trial());
+    }
+
+    @Override
+    public void reported(TaskId task, String node, Report sent) {
         long nowNanos = System.nanoTime();
         int trial = task.trial();
-        int iteration = report.iteration();
         records.setNode(trial, task.run(), node);
-        openReports.put(task, iteration);
+        openReports.put(task, sent.iteration());
         TrialState state = records.state().trials().get(trial);
-        boolean current = state.run() == task.run() && state.phase().takesPlace();
+        boolean current = isCurrent(task);
+        // The result must count even if an earlier attempt has made more reports than this one.
+        Report report =
+                current && sent.isLast() ? sent.withIteration(state.scores().size() + 1) : sent;
+        int iteration = report.iteration();
+        if (journal == null
+                && report.checkpoint()
+                        .filter(saved -> saved.value() instanceof SavedFolder)
+                        .isPresent())
+            throw new IllegalStateException("Sweep " + setup.name()
+                    + " is not saved, so it cannot keep a folder as a checkpoint. Add resume()");
         boolean checkpoint = current && report.checkpoint().isPresent();
         if (journal != null && checkpoint)
             journal.addCheckpoint(trial, report.checkpoint().get());
@@ -182,7 +235,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         if (state.run() == task.run() && state.phase() instanceof Phase.Ended) addLateCheckpoint(trial, report, state);
         if (first && iteration == 1) objectives.check(records.id(trial), metrics(report));
         if (first) notifyListeners(new SweepEvent.Reported<>(records.id(trial), iteration, metrics(report)));
-        apply(new Event.TrialReported(trial, task.run(), iteration, report.score(), checkpoint, nowNanos));
+        apply(new Event.TrialReported(
+                trial, task.run(), iteration, report.score(), checkpoint, report.isLast(), nowNanos));
     }
 
     /** Stores the checkpoint that a stopped trial has added to its last report. */
@@ -216,7 +270,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         TaskFailure failure = failed.get();
         TrialState before = records.state().trials().get(run.trial());
         boolean current = before.run() == run.run() && before.phase().hasTask();
-        if (journal != null && current && failure.stopsSavedSweep()) throw setup.lost(failure.text(), failure.error());
+        if (journal != null && current && (failure.stopsSavedSweep() || setup.lacksRoomForGroup()))
+            throw setup.lost(failure.text(), failure.error());
         int attempt = before.attempt();
         lastErrors.put(run.trial(), failure.error());
         apply(new Event.TrialFailed(run.trial(), run.run(), failure.kind(), failure.text(), nowNanos));
@@ -229,7 +284,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     // ---- time
 
     private long untilNextWakeNanos() {
-        if (records.state().needsTrial()) return 0;
+        if (search.needsTrial()) return 0;
         long nowNanos = System.nanoTime();
         long waitNanos = CHECK_INTERVAL.toNanos();
         OptionalLong wake = records.state().nextWakeNanos();
@@ -263,7 +318,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         } while (System.nanoTime() - startNanos < CHECK_INTERVAL.toNanos());
     }
 
-    private void apply(Event event) {
+    void apply(Event event) {
         Step<SweepState, Effect> step = SweepCore.next(records.state(), event);
         records.state(step.state());
         step.effects().forEach(this::perform);
@@ -279,7 +334,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             }
             case Effect.StopTrial(int trial, int run, String reason) -> end(new TaskId(trial, run), reason);
             case Effect.CopyTrial copy -> copy(copy);
-            case Effect.Conclude(int trial, var _, var _) -> {
+            case Effect.Conclude(int trial, Ending ending, var _) -> {
+                if (ending == Ending.COMPLETED) search.warnOfUnusedValues(trial);
                 Optional<Throwable> error = Optional.ofNullable(lastErrors.get(trial));
                 error.ifPresent(cause -> causes.put(trial, cause));
                 records.concluded(trial, error.map(TaskFailure::thrown));
@@ -304,7 +360,13 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         int trial = start.trial();
         TaskId run = new TaskId(trial, start.run());
         Optional<Checkpoint> from = records.checkpoint(trial, start.fromIteration());
-        runner.start(run, records.id(trial), records.repeat(trial), start.attempt(), from, records.config(trial));
+        runner.start(
+                run,
+                records.id(trial),
+                records.repeat(trial),
+                start.attempt(),
+                from,
+                search.proposals().atStart(records.config(trial)));
         running.put(run, OptionalLong.empty());
         notifyListeners(new SweepEvent.Started<>(
                 records.id(trial), records.config(trial), start.attempt(), start.fromIteration()));

@@ -113,6 +113,7 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
         int reports = trial.scores().size();
         if (!status.hasEnded()
                 || status.isFailure()
+                || !setup.options().hasValue(status)
                 || reports == 0
                 || trial.scores().at(reports) <= bestScore) return false;
         bestScore = trial.scores().at(reports);
@@ -162,6 +163,7 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
         List<String> waits = new ArrayList<>();
         if (starting > 0) waits.add(waiting(starting) + " for a node with " + resources());
         if (queued > 0 && state.isPaused()) waits.add(waiting(queued) + " for the end of the pause");
+        else if (queued > 0 && setup.options().isAsked) waits.add(waiting(queued) + " for a program that asks");
         else if (queued > 0)
             waits.add(waiting(queued) + " for a turn; the limit is " + state.concurrency() + " at a time");
         if (tally.atRung() > 0) waits.add(waiting(tally.atRung()) + " for the scheduler's next comparison");

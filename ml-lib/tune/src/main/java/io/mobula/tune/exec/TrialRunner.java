@@ -1,5 +1,7 @@
 package io.mobula.tune.exec;
 
+import io.mobula.tune.request.SweepAnswer;
+import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.Report;
 import java.time.Duration;
@@ -21,6 +23,9 @@ public interface TrialRunner<C> {
 
         void reported(TaskId task, String node, Report report);
 
+        /** @param call identifies the request in its reply, as the iteration does for a report */
+        void requested(TaskId task, int call, SweepRequest.Action action);
+
         /** Whether the trial with this number is running or about to. */
         boolean takesPlace(int trial);
 
@@ -38,6 +43,9 @@ public interface TrialRunner<C> {
 
     /** @param end the reason for which the trial must end; empty if it continues */
     void reply(TaskId task, int iteration, Optional<String> end);
+
+    /** Answers a request after which the trial continues. */
+    void answer(TaskId task, int call, SweepAnswer answer);
 
     void cancel(TaskId task);
 

@@ -2,6 +2,7 @@ package io.mobula.tune.export;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
+import io.mobula.tune.SavedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,9 @@ public final class CheckpointFiles {
     private CheckpointFiles() {}
 
     public static void write(Object checkpoint, Path file) throws IOException {
+        if (checkpoint instanceof SavedFolder)
+            throw new IOException(
+                    "The checkpoint is a folder. Get it with checkpoint(SavedFolder.class), and call copyTo");
         try {
             ResultFiles.write(
                     file,

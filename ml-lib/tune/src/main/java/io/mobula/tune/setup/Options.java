@@ -10,6 +10,7 @@ import io.mobula.tune.Scheduler;
 import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.SweepEvent;
+import io.mobula.tune.TrialStatus;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.core.Limits;
 import io.mobula.tune.core.SweepRules;
@@ -67,6 +68,10 @@ public final class Options<C, M> implements Cloneable {
     public int repeats = 1;
     public OptionalDouble goal = OptionalDouble.empty();
     public OptionalInt patience = OptionalInt.empty();
+    public int workers = 1;
+
+    /** Whether the sweep has no trainable, so that programs ask for its trials. */
+    public boolean isAsked;
 
     public Options(SearchSpace<C> space, Scorer<M> objective, SweepAccess access) {
         this.access = access;
@@ -96,6 +101,13 @@ public final class Options<C, M> implements Cloneable {
     /** Throws {@code IllegalArgumentException} if options contradict each other. */
     public void check() {
         scheduler.check(space);
+        if (space.isOpen()) checkOpenSpace();
+        else
+            refuse(
+                    search instanceof Sampler.Source,
+                    "with a space of its own",
+                    "a sampler, which needs trials that suggest their parameters");
+        if (isAsked) checkAsked();
         if (repeats > 1 && !(scheduler instanceof Scheduler.Fifo))
             throw new IllegalArgumentException(
                     "A sweep with repeats(…) cannot have a scheduler, because a mean needs all of its trials complete. Remove one of the two options");
@@ -105,7 +117,42 @@ public final class Options<C, M> implements Cloneable {
                         "startWith(…) has " + config + ", which breaks a constraint of where(…). Remove it");
     }
 
-    boolean allows(C config) {
+    private void checkOpenSpace() {
+        String sweep = "whose trials suggest their parameters";
+        boolean hasSampler = search instanceof Sampler.Source;
+        refuse(
+                !hasSampler && !search.equals(Search.random()) && !search.equals(Search.tpe()),
+                sweep,
+                "a search other than random or tpe");
+        refuse(hasSampler && seed != 0, "with a sampler", "a seed beside that of the sampler");
+        refuse(repeats > 1, sweep, "repeats");
+        refuse(distinct || !constraints.isEmpty(), sweep, "distinct() or where(…)");
+        refuse(!known.isEmpty() || !earlier.isEmpty(), sweep, "startWith(…) or learnFrom(…)");
+    }
+
+    private void checkAsked() {
+        String sweep = "for ask and tell";
+        refuse(
+                !(scheduler instanceof Scheduler.Fifo || scheduler instanceof Scheduler.MedianStopping),
+                sweep,
+                "a scheduler other than median stopping, because its trials cannot be paused");
+        refuse(repeats > 1, sweep, "repeats");
+        refuse(concurrency.isPresent(), sweep, "a concurrency");
+        refuse(retry.times() > 0 || retryFailed, sweep, "retries");
+        refuse(workers > 1 || !resources.equals(Resources.cpus(1)), sweep, "workers or resources");
+    }
+
+    private static void refuse(boolean isSet, String sweep, String option) {
+        if (isSet)
+            throw new IllegalArgumentException("A sweep " + sweep + " cannot have " + option + ". Remove that option");
+    }
+
+    /** Whether a trial's last report gives its value. In an open space, a trial that was ended early has none. */
+    public boolean hasValue(TrialStatus status) {
+        return !space.isOpen() || (status != TrialStatus.STOPPED && status != TrialStatus.CANCELLED);
+    }
+
+    public boolean allows(C config) {
         try {
             for (Fn<C, Boolean> constraint : constraints) if (!constraint.apply(config)) return false;
             return true;
@@ -116,7 +163,7 @@ public final class Options<C, M> implements Cloneable {
 
     /** Whether configurations are chosen one by one when there is room for them, and not all at the start. */
     public boolean choosesOnDemand() {
-        return search.isAdaptive() || goal.isPresent() || patience.isPresent();
+        return space.isOpen() || search.isAdaptive() || goal.isPresent() || patience.isPresent();
     }
 
     /** Whether {@link Search#configs} has the configurations of all trials, in this and every later release. */
@@ -124,20 +171,27 @@ public final class Options<C, M> implements Cloneable {
         boolean fixed = search instanceof Search.Random
                 || search instanceof Search.Grid
                 || search instanceof Search.QuasiRandom;
-        return fixed && constraints.isEmpty() && !distinct && known.isEmpty() && earlier.isEmpty() && repeats == 1;
+        return fixed
+                && !space.isOpen()
+                && constraints.isEmpty()
+                && !distinct
+                && known.isEmpty()
+                && earlier.isEmpty()
+                && repeats == 1;
     }
 
     public SweepRules rules(Proposals<C, M> proposals, int concurrency) {
         Limits limits =
                 new Limits(nanos(budget), reports, nanos(trialTimeout), maxRetries, waitsLendAll() ? MAX_HELD : 0);
         var policy = new SchedulerPolicy<>(scheduler, space, seed, proposals::config, this::allows);
-        return new SweepRules(proposals.planned(), concurrency, policy, RetryRule.of(retry), limits);
+        return new SweepRules(proposals.total(), concurrency, policy, RetryRule.of(retry), limits);
     }
 
     /** Whether a waiting task releases all of its resources. It only releases CPUs: if it kept other resources, trials that need them could never start, and it would wait forever. */
     private boolean waitsLendAll() {
-        return resources.withoutSelectors().amounts().entrySet().stream()
-                .allMatch(entry -> entry.getKey().equals(Resources.CPU) || entry.getValue() == 0);
+        return workers == 1
+                && resources.withoutSelectors().amounts().entrySet().stream()
+                        .allMatch(entry -> entry.getKey().equals(Resources.CPU) || entry.getValue() == 0);
     }
 
     private static OptionalLong nanos(Optional<Duration> time) {

@@ -10,14 +10,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Chooses the configurations of a sweep: first those of {@link Tuner#startWith}, then those of the search.
+ * Chooses the configurations of a sweep: first those of {@link Tuner#startWith}, then those of the search. The user may add others in between.
  *
  * <p>Thread safety: {@link #config} and {@link #size} from any thread, everything else from one thread at a time.
  */
@@ -27,8 +31,18 @@ public final class Proposals<C, M> {
      *
      * @param configs those of the trials that have started
      * @param computed whether the search computes the same ones again from the seed, so that none is stored
+     * @param added the configurations that the user has added, by the number of their first trial
+     * @param parameters those that the trials of an open space have asked for
      */
-    public record Saved<C>(List<C> configs, boolean computed) {
+    public record Saved<C>(
+            List<C> configs,
+            boolean computed,
+            NavigableMap<Integer, C> added,
+            Map<Integer, List<Parameter>> parameters) {
+        public Saved(List<C> configs, boolean computed) {
+            this(configs, computed, new TreeMap<>(), Map.of());
+        }
+
         public static <C> Saved<C> none() {
             return new Saved<>(List.of(), true);
         }
@@ -41,6 +55,8 @@ public final class Proposals<C, M> {
     private final int wanted;
     private final int planned;
     private final Deque<C> known = new ArrayDeque<>();
+    private final NavigableMap<Integer, C> added;
+    private final Map<Integer, List<Parameter>> parameters;
     /** The values of the configurations that the search may not choose again. */
     private final Set<List<Double>> tried = new HashSet<>();
     /** The configuration of each trial that has one. */
@@ -54,10 +70,14 @@ public final class Proposals<C, M> {
     /** Chooses all configurations, or only the first if the others depend on results. */
     public Proposals(Options<C, M> options, Saved<C> saved) {
         this.options = options;
-        this.computed = saved.computed() && options.configsFollowFromSeed();
-        this.distinct = options.distinct || options.search.isAdaptive();
+        this.added = new TreeMap<>(saved.added());
+        this.parameters = new HashMap<>(saved.parameters());
+        this.computed = saved.computed() && added.isEmpty() && options.configsFollowFromSeed();
+        this.distinct = options.distinct || (options.search.isAdaptive() && !options.space.isOpen());
         this.wanted = wantedTrials(options);
-        this.searcher = options.search.begin(new SearchContext<>(options.space, options.seed, this::accepts));
+        this.searcher = options.space.isOpen()
+                ? _ -> Optional.of(Parameter.config(options.space, List.of()))
+                : options.search.begin(new SearchContext<>(options.space, options.seed, this::accepts));
         for (Observation<C> earlier : options.earlier) {
             tried.add(key(earlier.config()));
             searcher.tell(
@@ -65,14 +85,17 @@ public final class Proposals<C, M> {
         }
         this.first = told;
         if (!computed) restore(saved.configs());
-        int needed = options.choosesOnDemand() ? Math.clamp(saved.configs().size(), 1, wanted) : wanted;
+        int all = wanted + addedTrials();
+        int needed = options.choosesOnDemand()
+                ? Math.clamp(Math.max(saved.configs().size(), endOfAdded()), options.isAsked ? 0 : 1, all)
+                : all;
         boolean more = true;
         while (more && size() < needed) more = chooseNext();
-        if (configs.isEmpty())
+        if (configs.isEmpty() && needed > 0)
             throw new IllegalArgumentException("The search has found no configuration of "
                     + options.space.type().getSimpleName()
                     + " that meets the constraints and is new. Check where(…), or widen the search space");
-        this.planned = options.choosesOnDemand() ? wanted : size();
+        this.planned = options.choosesOnDemand() ? wanted : size() - addedTrials();
     }
 
     private static int wantedTrials(Options<?, ?> options) {
@@ -101,7 +124,21 @@ public final class Proposals<C, M> {
         return wanted;
     }
 
-    /** The number of trials, unless the search ends earlier. */
+    /** The number of trials with those that the user has added. */
+    public int total() {
+        return planned + addedTrials();
+    }
+
+    public int addedTrials() {
+        return added.size() * options.repeats;
+    }
+
+    /** The number after the last trial that the user has added; 0 if there is none. */
+    public int endOfAdded() {
+        return added.isEmpty() ? 0 : added.lastKey() + options.repeats;
+    }
+
+    /** The number of trials without those that the user has added, unless the search ends earlier. */
     public int planned() {
         return planned;
     }
@@ -117,14 +154,53 @@ public final class Proposals<C, M> {
 
     /** Whether a saved sweep must store the configuration of each trial that starts. */
     public boolean mustBeStored() {
-        return !computed;
+        return !computed || !added.isEmpty();
     }
 
     /** Adds the trials of the next configuration. Returns false if there is none. */
     public boolean chooseNext() {
+        C ofUser = added.get(size());
+        if (ofUser != null) {
+            add(atStart(ofUser));
+            return true;
+        }
         Optional<C> next = known.isEmpty() ? searcher.ask(told).map(this::checked) : Optional.of(known.remove());
         next.ifPresent(this::add);
         return next.isPresent();
+    }
+
+    /**
+     * Puts a configuration of the user ahead of those that wait, and returns the number of its first trial.
+     *
+     * @param started the number of trials that have started
+     */
+    public int insert(C config, int started) {
+        // An adaptive search knows the configurations by their numbers, so none may move.
+        int trial = options.search.isAdaptive()
+                ? size()
+                : Math.max(endOfAdded(), Math.ceilDiv(started, options.repeats) * options.repeats);
+        added.put(trial, config);
+        add(trial, atStart(config));
+        return trial;
+    }
+
+    /** The configuration with which a trial starts. It is empty in an open space, where the trial asks for each value. */
+    public C atStart(C config) {
+        return options.space.isOpen() ? Parameter.config(options.space, List.of()) : config;
+    }
+
+    /** The values with which the user has added a trial of an open space. */
+    public Map<?, ?> fixed(int trial) {
+        return added.get(trial) instanceof Map<?, ?> values ? values : Map.of();
+    }
+
+    public List<Parameter> parameters(int trial) {
+        return parameters.getOrDefault(trial, List.of());
+    }
+
+    public void addParameter(int trial, Parameter parameter) {
+        parameters.merge(trial, List.of(parameter), Options::concat);
+        configs.set(trial, Parameter.config(options.space, parameters(trial)));
     }
 
     /** Gives a trial the configuration at a point. */
@@ -138,8 +214,14 @@ public final class Proposals<C, M> {
     }
 
     private void add(C config) {
+        add(size(), config);
+    }
+
+    private void add(int trial, C config) {
+        configs.addAll(trial, Collections.nCopies(options.repeats, config));
+        // The other configurations of a search that does not learn must stay the same after a resume.
+        if (added.containsKey(trial) && !options.search.isAdaptive()) return;
         if (distinct) tried.add(key(config));
-        configs.addAll(Collections.nCopies(options.repeats, config));
         searcher.tell(new Observation<>(told++, config, TrialStatus.WAITING, List.of(), List.of()));
     }
 

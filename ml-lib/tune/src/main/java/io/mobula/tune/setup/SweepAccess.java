@@ -26,6 +26,9 @@ public interface SweepAccess {
     /** Throws {@code IllegalArgumentException} unless the values of the configuration lead back to it. */
     <C> void checkRestorable(SearchSpace<C> space, C config);
 
+    /** The space's own form of a user's configuration. Throws {@code IllegalArgumentException} if the space lacks it. */
+    <C> C accepted(SearchSpace<C> space, Object config);
+
     /** The text of a space that a saved sweep stores. */
     String text(SearchSpace<?> space);
 

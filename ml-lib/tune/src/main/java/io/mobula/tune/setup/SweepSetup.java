@@ -26,7 +26,8 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
             tracked.sweepEnded(name, state, mobula.task().resources(labelsOf(options.resources)));
     }
 
-    private static Resources labelsOf(Resources resources) {
+    /** The same choice of nodes, without any amounts. */
+    public static Resources labelsOf(Resources resources) {
         Resources labels = Resources.none();
         for (String selector : resources.selectors()) labels = labels.where(selector);
         return labels;
@@ -46,12 +47,21 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
 
     /** The number of trials that may run at the same time: the user's setting, or as many as the nodes have resources for. It is at least 1; the runtime reports a trial that fits nowhere. Sends no message. */
     public int concurrency() {
+        if (options.isAsked) return Options.MAX_TRIALS;
         if (options.concurrency.isPresent()) return options.concurrency.getAsInt();
-        return Math.clamp(
-                mobula.cluster().nodes().stream().mapToLong(this::room).sum(), 1, Options.MAX_TRIALS);
+        return Math.clamp(room() / options.workers, 1, Options.MAX_TRIALS);
     }
 
-    /** The number of trials that fit on the node if it has no other work. */
+    /** Whether trials have several workers, and the cluster is too small for them. */
+    public boolean lacksRoomForGroup() {
+        return options.workers > 1 && room() < options.workers;
+    }
+
+    private long room() {
+        return mobula.cluster().nodes().stream().mapToLong(this::room).sum();
+    }
+
+    /** The number of trials, or of their workers, that fit on the node if it has no other work. */
     public long room(Cluster.Node node) {
         if (!mobula.cluster().matches(node, options.resources)) return 0;
         return Math.min(Options.MAX_TRIALS, options.resources.timesIn(node.capacity()));

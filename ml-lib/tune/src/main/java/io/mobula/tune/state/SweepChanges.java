@@ -54,7 +54,7 @@ public final class SweepChanges<C, M> {
         this.otherSettings = history.otherSettings();
         if (!history.allFailed()) trainable.ifPresent(this::compareTrainable);
         if (otherSettings.isEmpty()) compareConfigs();
-        else if (OF_THE_SEARCH.containsAll(history.otherOptions.keySet())) matchConfigs();
+        else if (!options.space.isOpen() && OF_THE_SEARCH.containsAll(history.otherOptions.keySet())) matchConfigs();
         else affectAll("the settings have changed");
         if (kept().findAny().isPresent()) compareMetric();
         if (!affected.isEmpty()) addDependents();

@@ -6,6 +6,7 @@ import io.mobula.tune.Scheduler;
 import io.mobula.tune.Search;
 import io.mobula.tune.core.Pruning;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Sampler;
 import java.lang.reflect.Array;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ public final class SweepDefinition {
                     case Search.Random _ -> "random";
                     case Search.Grid _ -> "grid";
                     case Search.QuasiRandom _ -> "quasiRandom";
+                    case Sampler.Source sampler -> sampler.description();
                     default -> settings(options.search);
                 });
         texts.put(

@@ -83,6 +83,32 @@ public sealed interface SweepEntry extends RunData.Item {
     @Field(5)
     record Reused(@Field(1) Map<Integer, Integer> earlier) implements SweepEntry {}
 
+    /**
+     * The user has added a configuration to the running sweep.
+     *
+     * @param trial the number of its first trial
+     * @param fixed in an open space, the map of its values
+     */
+    @Field(6)
+    record Added(
+            @Field(1) int trial,
+            @Field(2) Config config,
+            @Field(3) Optional<Value> fixed) implements SweepEntry {
+        @Override
+        public List<Value> keptValues() {
+            return fixed.stream().toList();
+        }
+    }
+
+    /** A trial of an open space has got a {@code Parameter}. */
+    @Field(7)
+    record Suggested(@Field(1) int trial, @Field(2) Value parameter) implements SweepEntry {
+        @Override
+        public List<Value> keptValues() {
+            return List.of(parameter);
+        }
+    }
+
     /** The new state of a trial, with the reports that it has made since its last change. */
     record Change(
             @Field(1) int trial,

@@ -9,6 +9,7 @@ import io.mobula.tune.SearchSpace;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.rank.Scorer;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.setup.Proposals;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,6 +57,8 @@ public final class SweepHistory<C, M> {
     private SearchSpace<C> space;
 
     private final Map<Integer, C> configs = new HashMap<>();
+    private final NavigableMap<Integer, C> added = new TreeMap<>();
+    private final Map<Integer, List<Parameter>> parameters = new HashMap<>();
     /** The result of {@link Search#configs} for the last start; empty until it is needed. */
     private List<C> computed = List.of();
     /** Whether each trial has the configuration that {@link Search#configs} gives it in this program's space. */
@@ -103,8 +107,9 @@ public final class SweepHistory<C, M> {
                 case SweepEntry.Progressed progressed -> add(progressed);
                 case SweepEntry.Configured configured -> add(configured);
                 case SweepEntry.Reused reused -> add(reused);
-                case SweepEntry.Retried(List<Integer> again) ->
-                    again.forEach(trial -> started.get(trial).startOver());
+                case SweepEntry.Retried(List<Integer> again) -> again.forEach(this::startOver);
+                case SweepEntry.Added config -> add(config);
+                case SweepEntry.Suggested suggested -> add(suggested);
             }
             entriesRead++;
         });
@@ -144,6 +149,11 @@ public final class SweepHistory<C, M> {
         return trials;
     }
 
+    /** The number of trials with those that the user has added. */
+    public int total() {
+        return trials + added.size() * repeats;
+    }
+
     /** The trials that were ever started, by number. */
     public List<SavedTrial<M>> started() {
         return started;
@@ -151,12 +161,13 @@ public final class SweepHistory<C, M> {
 
     /** The configuration of a trial that has started. */
     public C config(int trial) {
+        if (space.isOpen()) return Parameter.config(space, parameters.getOrDefault(trial, List.of()));
         return Objects.requireNonNull(configs.get(trial));
     }
 
     public Proposals.Saved<C> savedConfigs() {
         return new Proposals.Saved<>(
-                IntStream.range(0, started.size()).mapToObj(this::config).toList(), allComputed);
+                IntStream.range(0, started.size()).mapToObj(this::config).toList(), allComputed, added, parameters);
     }
 
     /** How this program continues if it repeats nothing for a change. A sweep whose trials have all failed starts over. */
@@ -168,10 +179,10 @@ public final class SweepHistory<C, M> {
 
     Proposals<C, M> proposals(Proposals.Saved<C> saved) {
         var proposals = new Proposals<>(options, saved);
-        if (proposals.wanted() >= saved.configs().size()) return proposals;
+        int begun = Math.max(saved.configs().size(), proposals.endOfAdded()) - proposals.addedTrials();
+        if (proposals.wanted() >= begun) return proposals;
         throw changed(
-                "has already started " + saved.configs().size() + " trials, but this program asks for "
-                        + proposals.wanted() + " in all",
+                "has already started " + begun + " trials, but this program asks for " + proposals.wanted() + " in all",
                 "Ask for more, use another name, or start over after `mobula runs delete " + data.id() + "`");
     }
 
@@ -181,7 +192,8 @@ public final class SweepHistory<C, M> {
 
     boolean allFailed() {
         return !started.isEmpty()
-                && (started.size() == trials || options.choosesOnDemand())
+                && (started.size() == total()
+                        || (options.choosesOnDemand() && added.ceilingKey(started.size()) == null))
                 && started.stream().allMatch(trial -> trial.last.status().isFailure());
     }
 
@@ -194,7 +206,7 @@ public final class SweepHistory<C, M> {
     }
 
     private boolean allFinished() {
-        return started.size() == trials && !allFailed() && started.stream().allMatch(SavedTrial::isFinished);
+        return started.size() == total() && !allFailed() && started.stream().allMatch(SavedTrial::isFinished);
     }
 
     /** The numbers of the trials that have failed. */
@@ -231,8 +243,11 @@ public final class SweepHistory<C, M> {
         if (fingerprint.isEmpty() && begun.fingerprint().isPresent())
             for (SavedTrial<M> trial : started)
                 if (trial.hasResults()) trial.ranWith.add(begun.fingerprint().get());
-        if (begun.fingerprint().isPresent() && !begun.fingerprint().equals(fingerprint))
+        if (begun.fingerprint().isPresent() && !begun.fingerprint().equals(fingerprint)) {
             fingerprint = begun.fingerprint();
+            // Other code may ask for other parameters.
+            parameters.keySet().removeIf(trial -> !started.get(trial).hasResults());
+        }
         if (begun.afresh()) discardAll();
         Map<String, String> saved = new LinkedHashMap<>(begun.definition());
         repeats = Integer.parseInt(saved.computeIfAbsent(SweepDefinition.REPEATS, _ -> "1"));
@@ -253,10 +268,34 @@ public final class SweepHistory<C, M> {
         withUnloaded.clear();
         configs.clear();
         storedConfigs.clear();
+        added.clear();
+        parameters.clear();
         otherOptions.clear();
         hasCopies = false;
         allComputed = true;
         elapsed = Duration.ZERO;
+    }
+
+    private void startOver(int trial) {
+        started.get(trial).startOver();
+        parameters.remove(trial);
+    }
+
+    private void add(SweepEntry.Added entry) {
+        if (!otherOptions.isEmpty()) return;
+        added.put(
+                entry.trial(),
+                entry.fixed()
+                        .map(values::load)
+                        .map(space.type()::cast)
+                        .orElseGet(() ->
+                                options.access.fromValues(space, entry.config().values())));
+    }
+
+    private void add(SweepEntry.Suggested entry) {
+        if (!otherOptions.isEmpty()) return;
+        var parameter = (Parameter) Objects.requireNonNull(values.load(entry.parameter()));
+        parameters.merge(entry.trial(), List.of(parameter), Options::concat);
     }
 
     private void add(SweepEntry.Reused entry) {

@@ -7,13 +7,16 @@ import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.tune.Result;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.core.Phase;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
 import io.mobula.tune.core.Trials;
+import io.mobula.tune.request.RequestSlots;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.setup.SweepSetup;
 import java.time.Duration;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Saves the progress of a sweep with {@link Tuner#resume}. Only for the thread of the sweep. */
@@ -51,6 +55,9 @@ public final class SweepJournal<C, M> {
     /** The status that each trial had when the earlier process last wrote it. */
     private final List<TrialStatus> savedStatus;
 
+    /** The further parts of the next write. */
+    private final List<Consumer<Transaction>> extras = new ArrayList<>();
+
     private Trials written;
 
     /** Continues from a history that {@link #begin} has brought up to date. */
@@ -70,7 +77,7 @@ public final class SweepJournal<C, M> {
         SweepState state = SweepState.resumed(
                 setup.rules(proposals),
                 started,
-                proposals.size(),
+                setup.options().isAsked ? started.size() : proposals.size(),
                 System.nanoTime() - history.elapsed().toNanos());
         this.savedStatus =
                 history.started().stream().map(trial -> trial.savedStatus).toList();
@@ -148,13 +155,38 @@ public final class SweepJournal<C, M> {
 
     /** Notes a checkpoint that is about to enter the records, so that it is saved together with its report. */
     public void addCheckpoint(int trial, Checkpoint checkpoint) {
-        if (newCheckpoints.size() >= CHECKPOINTS_PER_WRITE) flush();
+        // The names of one folder's parts may fill a third of a transaction.
+        boolean hasFolder = newCheckpoints.values().stream().anyMatch(other -> other.value() instanceof SavedFolder);
+        if (hasFolder || newCheckpoints.size() >= CHECKPOINTS_PER_WRITE) flush();
         newCheckpoints.put(trial, checkpoint);
     }
 
     /** Notes that a trial has got another configuration. */
     public void addConfig(int trial) {
         newConfigs.add(trial);
+    }
+
+    /** Notes a configuration that the user has added. */
+    public void addTrial(int trial, C config) {
+        Options<C, M> options = setup.options();
+        Optional<Value> fixed =
+                options.space.isOpen() ? Optional.of(values.save(config, "an added configuration")) : Optional.empty();
+        var entry = new SweepEntry.Added(
+                trial, new SweepEntry.Config(options.access.valuesOf(options.space, config)), fixed);
+        addToNextWrite(change -> lease.data().append(change, entry));
+    }
+
+    public void addParameter(int trial, Parameter parameter) {
+        var entry = new SweepEntry.Suggested(trial, values.save(parameter, "a parameter of " + records.id(trial)));
+        addToNextWrite(change -> lease.data().append(change, entry));
+    }
+
+    public void addToNextWrite(Consumer<Transaction> part) {
+        extras.add(part);
+    }
+
+    public RequestSlots requests() {
+        return new RequestSlots(lease.data(), values);
     }
 
     public void dropCheckpoints(List<Integer> trials) {
@@ -187,11 +219,12 @@ public final class SweepJournal<C, M> {
             if (isFirstResult || newConfigs.contains(trial)) configs.put(trial, configFacts.of(records.config(trial)));
             if (proposals.mustBeStored() && written.getOrFresh(trial).run() == 0) newConfigs.add(trial);
         }
-        if (!changes.isEmpty() || !newCheckpoints.isEmpty()) {
+        if (!changes.isEmpty() || !newCheckpoints.isEmpty() || !extras.isEmpty()) {
             var change = new Transaction();
             if (!newConfigs.isEmpty()) lease.data().append(change, configured(setup.options(), newConfigs, proposals));
             newCheckpoints.forEach((trial, checkpoint) -> {
                 Value value = values.save(checkpoint.value(), "the checkpoint of " + records.id(trial));
+                if (checkpoint.value() instanceof SavedFolder folder) value = FolderParts.keptWith(value, folder);
                 lease.data()
                         .put(
                                 change,
@@ -202,10 +235,12 @@ public final class SweepJournal<C, M> {
                     Duration.ofNanos(System.nanoTime() - state.openedNanos().orElseThrow());
 
             lease.data().append(change, new SweepEntry.Progressed(elapsed, changes, configs));
+            extras.forEach(part -> part.accept(change));
             write(setup, lease, change);
         }
         written = state.trials();
         newConfigs.clear();
+        extras.clear();
         newCheckpoints.clear();
         deleteCheckpoints(setup, lease, droppedCheckpoints);
         droppedCheckpoints.clear();

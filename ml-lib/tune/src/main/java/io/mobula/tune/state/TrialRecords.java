@@ -20,6 +20,7 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
 public final class TrialRecords<C, M> {
     private final Proposals<C, M> proposals;
     private final Scorer<M> objective;
+    private final Predicate<TrialStatus> hasValue;
     private final int repeats;
     private final int keep;
     private final List<List<M>> reports = new ArrayList<>();
@@ -45,6 +47,7 @@ public final class TrialRecords<C, M> {
     public TrialRecords(Options<C, M> options, Proposals<C, M> proposals, SweepState initial) {
         this.proposals = proposals;
         this.objective = options.objective;
+        this.hasValue = options::hasValue;
         this.repeats = options.repeats;
         this.keep = options.keepCheckpoints;
         this.state = initial;
@@ -177,7 +180,7 @@ public final class TrialRecords<C, M> {
 
     private boolean counts(int trial) {
         TrialState it = state.trials().get(trial);
-        return it.scores().size() > 0 && !status(it.phase()).isFailure();
+        return it.scores().size() > 0 && !status(it.phase()).isFailure() && hasValue.test(status(it.phase()));
     }
 
     private double newest(int trial) {
@@ -207,7 +210,7 @@ public final class TrialRecords<C, M> {
     /** The result for a state of the trial. If the state is an earlier one, the result may have further reports. */
     public synchronized Result<C, M> result(int trial, TrialState it) {
         int made = it.scores().size();
-        OptionalDouble value = made == 0
+        OptionalDouble value = made == 0 || !hasValue.test(status(it.phase()))
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(objective.signed(it.scores().at(made)));
         long used = it.usedNanos();
