@@ -16,6 +16,8 @@ def page() -> GeneratedPage:
     directives = [".. currentmodule:: mobula\n"]
     for name in names:
         members = "" if _kind(name) == "function" else "   :members:\n   :undoc-members:\n"
+        if _kind(name) == "class" and getattr(mobula, name).__base__.__module__.startswith("mobula."):
+            members += "   :inherited-members:\n"
         directives.append(f".. auto{_kind(name)}:: {name}\n{members}")
     return GeneratedPage("Python API", "python-api.md", f"{text}\n\n" + fenced("{eval-rst}", "\n".join(directives)))
 

@@ -87,7 +87,8 @@ class Document:
                 self._check(item, schema["items"])
         if schema.get("type") == "object":
             for name, item in value.items():
-                self._check(item, schema.get("additionalProperties") or schema["properties"][name])
+                others = schema.get("additionalProperties", False)
+                self._check(item, schema["properties"][name] if others is False else others)
 
     def _resolved(self, node):
         if "$ref" not in node:

@@ -10,17 +10,17 @@ from mobula.tuning import Trial
 
 @pytest.fixture
 def run(java, project):
-    def call(code, iteration=0, **keywords):
-        folder = project({"trials.py": f"import pathlib, mobula\n{code}"})
+    def call(code, iteration=0, has_space=True, **keywords):
+        project({"trials.py": f"import pathlib, mobula\n{code}"})
         facts = {"id": "trial-07", "attempt": 2, "repeat": 1, "iteration": iteration}
-        java.call("mobula._worker.trial:run", "trials:train", str(folder), {"rate": 0.5}, facts, **keywords)
+        java.call("mobula._worker.trial:run", "trials:train", {"rate": 0.5} if has_space else {}, facts, **keywords)
         return java.asks
 
     return call
 
 
 def test_a_trial_continues_from_its_checkpoint_and_fetches_it_once(java, run):
-    java.answer = lambda kind, *_: Blob("writable", stored([7])) if kind == "checkpoint" else None
+    java.answer = lambda kind, *_: {"value": Blob("writable", stored([7]))} if kind == "checkpoint" else None
     code = """
 def train(config, trial):
     for step in range(trial.iteration, 5):
@@ -73,7 +73,7 @@ def test_a_function_gets_what_its_signature_asks_for(run, code, keywords, report
         ("return 0.9", "has reported nothing, and has returned float"),
         ("trial.report(a=1); return 0.9", "has returned float, which a sweep cannot use"),
         ("trial.report(0.9)", "Metrics need names"),
-        ("trial.report(a=1, checkpoint=pathlib.Path('model'))", "A checkpoint cannot be a path"),
+        ("trial.report(a=1, checkpoint=pathlib.Path('model'))", "The checkpoint model is no folder"),
     ],
 )
 def test_a_result_that_would_be_lost_fails_the_trial(run, body, message):
@@ -97,6 +97,39 @@ def test_a_function_that_no_trial_could_call_fails_the_check(java, project, code
     with pytest.raises(Failure, match=message):
         java.call("mobula._worker.trial:check", "trials:train", keywords)
     assert java.call("mobula._worker.trial:check", "trials:good", ["rows"]) >= 0
+
+
+def test_an_objective_suggests_reports_and_completes(java, run):
+    java.answer = lambda kind, *_: {"drop": 0.2} if kind == "suggest" else None
+    code = "def train(t): t.report(t.suggest_float('drop', 0, 0.35, step=0.1), 0); return t.params['drop'] * 2"
+    assert run(code, has_space=False) == [
+        ("suggest", "drop", {"uniform": [0, 0.3], "points": 4}),
+        ("report", {"value": 0.2}),
+        ("complete", {"value": 0.4}),
+    ]
+
+
+def test_an_objective_that_ignores_should_prune_ends_at_its_next_report(java, run):
+    java.answer = lambda *_: "stopped"
+    code = "def train(t): t.report(1, 0); assert t.should_prune(); t.report(2, 1); assert False"
+    assert run(code, has_space=False) == [("report", {"value": 1})]
+
+
+@pytest.mark.parametrize(
+    ("body", "message"),
+    [
+        ("return 1, 2", "has returned tuple. Return one number"),
+        ("trial.report(1, 3); trial.report(1, 3)", "Steps must grow"),
+        ("trial.report({'a': 1}, 3)", "A step belongs to a single value"),
+        ("trial.suggest_float('a', 1, 2, step=0.5, log=True)", "cannot be combined with log=True"),
+        ("trial.suggest_int('a', 1, 9, step=2, log=True)", "cannot be combined with log=True"),
+        ("trial.suggest_categorical('a', [len])", "must be a literal of Python"),
+        ("trial.set_user_attr('value', 1); return 2", "has the metric 'value' twice"),
+    ],
+)
+def test_a_wrong_call_of_an_objective_fails_its_trial(run, body, message):
+    with pytest.raises(Failure, match=message):
+        run(f"def train(trial): {body}", has_space=False)
 
 
 def test_metrics_become_plain_values_with_dotted_names():

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from mobula._client.deployment import Deployment
     from mobula._client.deployment import DeploymentHandle as DeploymentHandle
     from mobula._client.run import LogEntry, Run
+    from mobula._client.sweeps import AskedTrial as AskedTrial
     from mobula._flow.steps import StartedStep as StartedStep
     from mobula._flow.steps import Steps
     from mobula._flow.workflow import Workflow, workflow
@@ -35,12 +36,15 @@ if TYPE_CHECKING:
     from mobula._remote.waiting import cancel as cancel
     from mobula._remote.waiting import wait as wait
     from mobula.tuning import Trial, TrialStopped
+    from mobula.tuning import TrialPruned as TrialPruned
+    from mobula.tuning import copy_checkpoint as copy_checkpoint
 else:
     # Each worker imports this package, so the larger parts are imported at their first use.
     _MODULES = {
         "_client.client": ("Client", "connect"),
         "_client.deployment": ("Deployment", "DeploymentHandle"),
         "_client.run": ("LogEntry", "Run"),
+        "_client.sweeps": ("AskedTrial",),
         "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),
         "_remote.actors": ("get_actor", "kill", "method"),
@@ -50,7 +54,7 @@ else:
         "_remote.program": ("init", "is_initialized", "shutdown"),
         "_remote.refs": ("ObjectRef", "get", "put"),
         "_remote.waiting": ("cancel", "wait"),
-        "tuning": ("Trial", "TrialStopped"),
+        "tuning": ("Trial", "TrialPruned", "TrialStopped", "copy_checkpoint"),
     }
 
     def __dir__():

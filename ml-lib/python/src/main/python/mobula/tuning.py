@@ -5,8 +5,10 @@ from __future__ import annotations
 import functools
 import os
 from collections.abc import Mapping
-from typing import Any
+from pathlib import Path
+from typing import Any, SupportsFloat
 
+from mobula._suggestions import Suggestions
 from mobula._worker import ask, pickled
 from mobula._worker.metrics import plain_metrics
 
@@ -15,17 +17,43 @@ class TrialStopped(BaseException):
     """Raised by `Trial.report` to end the function early. Not an `Exception`, so that it is not caught by mistake."""
 
 
-class Trial:
-    """Connects `train(config, trial)` with its sweep."""
+class TrialPruned(Exception):
+    """Raise it to give a trial up, which is no failure. `optuna.TrialPruned` has the same effect."""
 
-    def __init__(self, id: str, attempt: int, repeat: int, iteration: int) -> None:
+
+class Trial(Suggestions):
+    """Connects `train(config, trial)` or `objective(trial)` with its sweep."""
+
+    def __init__(
+        self,
+        id: str,
+        attempt: int,
+        repeat: int,
+        iteration: int,
+        *,
+        number: int = 0,
+        objective: str = "value",
+        rank: int = 0,
+        size: int = 1,
+    ) -> None:
         self.id = id
         """The name in tables, such as `trial-07`."""
+        self.number = number
+        """The number in its sweep, from 0."""
         self.attempt = attempt
         """Counts from 1, and grows after each failure."""
         self.repeat = repeat
         """The number among the repeats of this configuration, from 0."""
+        self.rank = rank
+        """The number of this worker, from 0."""
+        self.size = size
+        """The number of the trial's workers."""
+        self.params = {}
+        self.user_attrs: dict[str, object] = {}
+        """The values of `set_user_attr`."""
         self._iteration = iteration
+        self._objective = objective
+        self._stop_reason: str | None = None
 
     @property
     def iteration(self) -> int:
@@ -34,28 +62,88 @@ class Trial:
 
     @functools.cached_property
     def checkpoint(self) -> Any:
-        """A writable copy of the state from which this call should continue, or None."""
-        return ask("checkpoint")
+        """A writable copy of the state from which this call should continue, or None. A folder comes as its `Path`."""
+        saved = ask("checkpoint")
+        return Path(saved["folder"]) if "folder" in saved else saved.get("value")
 
-    def report(self, metrics: Mapping[str, object] | None = None, /, *, checkpoint: Any = None, **more: object) -> None:
-        """Reports one iteration, with its checkpoint if there is one. Raises `TrialStopped` if the trial must end."""
-        if metrics is not None and not isinstance(metrics, Mapping):
-            raise TypeError("Metrics need names, as in trial.report(accuracy=0.9)")
-        for twice in more.keys() & (metrics or {}).keys():
-            raise ValueError(f"The report has the metric {twice!r} twice")
-        state = [] if checkpoint is None else [_saved(checkpoint)]
-        reason = ask("report", plain_metrics({**(metrics or {}), **more}), *state)
-        self._iteration += 1
-        if reason is not None:
-            raise TrialStopped(reason)
+    def report(
+        self,
+        metrics: Mapping[str, object] | SupportsFloat | None = None,
+        step: Any = None,
+        /,
+        *,
+        checkpoint: Any = None,
+        **more: object,
+    ) -> None:
+        """Reports one iteration, with its checkpoint if there is one. Raises `TrialStopped` if the trial must end.
+
+        Optuna's form `report(value, step)` gives the value of the objective. It raises `TrialStopped` only if
+        `should_prune` was true before.
+        """
+        if metrics is None or isinstance(metrics, Mapping):
+            if step is not None:
+                raise TypeError("A step belongs to a single value. Pass a checkpoint as checkpoint=…")
+            self._send("report", metrics or {}, more, checkpoint)
+            self._raise_if_stopped()
+            return
+        step = more.pop("step", None) if step is None else step
+        if step is None:
+            raise TypeError("Metrics need names, as in trial.report(accuracy=0.9), or a step, as in report(0.9, epoch)")
+        self._advance_to(step)
+        self._send("report", {self._objective: float(metrics)}, more, checkpoint)
+
+    def should_prune(self) -> bool:
+        """Whether the sweep has ended this trial at its last report. If so, raise `TrialPruned`."""
+        return self._stop_reason is not None
+
+    def set_user_attr(self, key: str, value: object) -> None:
+        """Adds a metric to all later reports, and to the result."""
+        self.user_attrs.update(plain_metrics({key: value}))
 
     def add_checkpoint(self, checkpoint: Any) -> None:
         """Saves the state of the last report. It also works after that report has raised `TrialStopped`."""
-        if (reason := ask("add_checkpoint", _saved(checkpoint))) is not None:
+        if self.rank == 0 and (reason := ask("add_checkpoint", _saved(checkpoint))) is not None:
             raise TrialStopped(reason)
+
+    def _send(self, kind: str, metrics: Mapping[str, object], more: Mapping[str, object], checkpoint: Any) -> None:
+        self._raise_if_stopped()
+        merged: dict[str, object] = {}
+        for part in (metrics, more, self.user_attrs):
+            for twice in merged.keys() & part.keys():
+                raise ValueError(f"The report has the metric {twice!r} twice")
+            merged.update(part)
+        state = [] if checkpoint is None or self.rank > 0 else [_saved(checkpoint)]
+        self._stop_reason = ask(kind, plain_metrics(merged), *state)
+        self._iteration += 1
+
+    def _raise_if_stopped(self) -> None:
+        if self._stop_reason is not None:
+            raise TrialStopped(self._stop_reason)
+
+    def _suggest(self, name: str, domain: Mapping[str, object]) -> Mapping[str, Any]:
+        answer: str | Mapping[str, Any] = ask("suggest", name, domain)
+        if isinstance(answer, str):
+            raise TrialStopped(answer)
+        return answer
+
+
+def copy_checkpoint(checkpoint: Mapping[str, Any], folder: str | os.PathLike[str]) -> Path:
+    """Copies a sweep's checkpoint that is a folder into a new or empty folder, and returns its path.
+
+    For the code of a step, and for the constructor of a deployment. A program calls `Run.copy_checkpoint`.
+    """
+    return Path(ask("copy_checkpoint", *_address_of(checkpoint), os.path.abspath(folder)))
+
+
+def _address_of(checkpoint: object) -> tuple[str, int, str]:
+    if not isinstance(checkpoint, Mapping) or checkpoint.keys() != {"sweep", "trial", "hash", "parts", "bytes"}:
+        raise TypeError(f"The checkpoint is no folder, but a {type(checkpoint).__name__}. Use it as it is")
+    return checkpoint["sweep"], checkpoint["trial"], checkpoint["hash"]
 
 
 def _saved(checkpoint: Any) -> Any:
-    if isinstance(checkpoint, os.PathLike):
-        raise TypeError("A checkpoint cannot be a path, because its files would not be saved. Pass the model or bytes")
-    return pickled(checkpoint)
+    if not isinstance(checkpoint, os.PathLike):
+        return pickled(checkpoint)
+    if not os.path.isdir(checkpoint):
+        raise TypeError(f"The checkpoint {checkpoint} is no folder. Pass the model, or a folder with its files")
+    return os.path.abspath(checkpoint)

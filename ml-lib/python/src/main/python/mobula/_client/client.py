@@ -137,10 +137,13 @@ class Client:
         self._api.get(path_of("runs", id))
         return Run(self._api, id, allow_pickle=allow_pickle)
 
-    def sweep(self, name: str, function: Code, /, *, retry_run: str | None = None, **options: object) -> Run[Any]:
+    def sweep(
+        self, name: str, function: Code | None = None, /, *, retry_run: str | None = None, **options: object
+    ) -> Run[Any]:
         """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`.
 
         Args:
+            function: without one, programs get the trials from `Run.ask`.
             retry_run: the id of an ended run of this sweep, which continues with this code and these options. With
                 `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
         """
@@ -188,7 +191,7 @@ class Client:
         return self._start(upload, name, **query)
 
     def _start_step(
-        self, verb: str, name: str, function: Code, options: Mapping[str, object], retried: str | None
+        self, verb: str, name: str, function: Code | None, options: Mapping[str, object], retried: str | None
     ) -> Run[Any]:
         step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
         upload = Upload(function, self._upload_folder)
@@ -196,7 +199,7 @@ class Client:
             keys, inputs, files = step_options(options)
         file = {
             "name": name,
-            "steps": {step: {verb: {"python": upload.target, **keys}}},
+            "steps": {step: {verb: keys if function is None else {"python": upload.target, **keys}}},
             "result": f"${{{{ steps.{step} }}}}",
         } | ({"inputs": inputs} if inputs else {})
         upload.files |= files | {_OWN_FILE: json_file(file)}

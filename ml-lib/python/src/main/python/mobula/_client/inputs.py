@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from mobula._client.api import json_bytes
-from mobula._flow import choices
+from mobula._flow import choices, samplers
 from mobula._flow.plain import for_python, to_json
 from mobula._worker import values
 from mobula._worker.errors import UnfitValue
@@ -65,6 +65,8 @@ def step_keys(options: Mapping[str, object]) -> tuple[dict[str, Any], Mapping[st
             keys[key] = {name: f"${{{{ input.{input} }}}}" for name, input in names.items()}
         elif key == "space" and isinstance(value, Mapping):
             keys[key] = _as_text({name: _domain(domain, f"space[{name!r}]") for name, domain in value.items()})
+        elif key == "sampler" and not isinstance(value, Mapping):
+            keys[key] = samplers.written(value)
         else:
             keys[key] = to_json(value, option, converts=True)
     return keys, arguments, names

@@ -8,6 +8,7 @@ from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
 from mobula._client import jupyter
 from mobula._client.api import WAIT_MILLIS, Api, path_of
+from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
 from mobula._flow.plain import to_json
@@ -35,7 +36,7 @@ class LogEntry(NamedTuple):
     text: str
 
 
-class Run(Generic[R]):
+class Run(SweepCalls, Generic[R]):
     """One execution of a workflow, a sweep or a training run. It continues without this program."""
 
     def __init__(self, api: Api, id: str, *, allow_pickle: bool) -> None:

@@ -55,6 +55,8 @@ class _Parent:
         for module in preload if self._forks else []:
             with contextlib.suppress(*[Exception] * module.startswith("?")):
                 importlib.import_module(module.removeprefix("?"))
+        if preload:  # next to those imports this one costs little, and each trial of a sweep would repeat it
+            importlib.import_module("mobula._worker.trial")
         gc.freeze()  # a collection in a worker would copy every page with an object
         os.set_blocking(self._woken, False)
         signal.set_wakeup_fd(self._woken, warn_on_full_buffer=False)

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import contextlib
 import inspect
-import os
 import sys
 import time
 from collections.abc import Collection, Mapping
-from typing import Any
+from typing import Any, SupportsFloat
 
 from mobula._flow import choices
-from mobula._worker import resolve
+from mobula._worker import ask, resolve
 from mobula._worker.errors import TargetError
-from mobula.tuning import Trial, TrialStopped
+from mobula.tuning import Trial, TrialPruned, TrialStopped
 
 
 def check(target: str, keywords: list[str]) -> float:
@@ -23,31 +22,55 @@ def check(target: str, keywords: list[str]) -> float:
     return time.process_time() - start
 
 
-def run(target: str, folder: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
-    os.chdir(folder)
+def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
+    """The configuration is empty if the sweep has no space, so that the function suggests its parameters."""
     function = resolve(target)
-    config, trial = choices.restored(config), Trial(**facts)
-    arguments = [config, trial] if _takes_trial(target, function, keywords) else [config]
+    has_space, trial = bool(config), Trial(**facts)
+    trial.params = choices.restored(config)
+    arguments: list[Any] = [dict(trial.params), trial]
+    if not _takes_trial(target, function, keywords):
+        arguments = arguments[:1] if has_space else [trial]
     try:
         with contextlib.suppress(TrialStopped):
-            result = function(*arguments, **keywords)
-            if isinstance(result, Mapping):
-                metrics = dict(result)
-                checkpoint = metrics.pop("checkpoint", None)
-                trial.report(metrics, checkpoint=checkpoint)
-            elif trial.iteration == 0:
-                raise TypeError(
-                    f"{target} has reported nothing, and has returned {type(result).__name__}."
-                    " Call trial.report(accuracy=…), or return a dict of metrics"
-                )
-            elif result is not None:
-                raise TypeError(
-                    f"{target} has returned {type(result).__name__}, which a sweep cannot use."
-                    " Return nothing, or a dict such as {'accuracy': score, 'checkpoint': model}"
-                )
+            _report_result(target, trial, function(*arguments, **keywords), has_space)
+    except Exception as error:
+        if not isinstance(error, (TrialPruned, getattr(sys.modules.get("optuna"), "TrialPruned", TrialPruned))):
+            if trial.size > 1:
+                _wait_for_cause(error)
+            raise
+        ask("prune")
     finally:
         if "mlflow" in sys.modules:  # this process ends without waiting for threads
             sys.modules["mlflow"].flush_async_logging()
+
+
+def _report_result(target: str, trial: Trial, result: Any, has_space: bool) -> None:
+    if not has_space and isinstance(result, SupportsFloat):
+        result = {trial._objective: result}
+    if isinstance(result, Mapping):
+        metrics = dict(result)
+        checkpoint = metrics.pop("checkpoint", None)
+        trial._send("report" if has_space else "complete", metrics, {}, checkpoint)
+    elif result is not None and not has_space:
+        raise TypeError(f"{target} has returned {type(result).__name__}. Return one number, or a dict of metrics")
+    elif trial.iteration == 0:
+        raise TypeError(
+            f"{target} has reported nothing, and has returned {type(result).__name__}."
+            " Call trial.report(accuracy=…), or return a dict of metrics"
+        )
+    elif result is not None:
+        raise TypeError(
+            f"{target} has returned {type(result).__name__}, which a sweep cannot use."
+            " Return nothing, or a dict such as {'accuracy': score, 'checkpoint': model}"
+        )
+
+
+def _wait_for_cause(error: Exception) -> None:
+    """Lets the worker that has broken a connection fail first, because the first failure counts as the cause."""
+    from mobula._worker import rank
+
+    if rank.is_broken_connection(error):
+        time.sleep(rank.PEER_WAIT_SECONDS)
 
 
 def _takes_trial(target: str, function: Any, keywords: Collection[str]) -> bool:

@@ -5,7 +5,9 @@ import io.mobula.python.flow.PythonFlow;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.train.PythonLoop;
 import io.mobula.python.tune.FunctionTrainable;
+import io.mobula.python.tune.OptunaSearch;
 import io.mobula.train.TrainLoop;
+import io.mobula.tune.Search;
 import io.mobula.workflow.Workflow;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
@@ -26,9 +28,19 @@ public record PythonProject(ProjectSource source) implements Serializable {
         return new PythonFunction(source, target, Map.of());
     }
 
-    /** The function {@code train(config, trial)} that {@code module:name} names, for a sweep. */
+    /** The function {@code train(config, trial)} or {@code objective(trial)} that {@code module:name} names, for a sweep. */
     public PythonTrainable trainable(String target) {
         return new PythonTrainable(new FunctionTrainable(function(target), Map.of(), Optional.empty()));
+    }
+
+    /**
+     * A sampler of Optuna as the search of an {@linkplain io.mobula.tune.SearchSpace#open open space}. The trainable may be written in Java.
+     *
+     * @param target its class, such as {@code optuna.samplers:TPESampler}, or a function that returns it
+     * @param arguments plain data, by name
+     */
+    public Search sampler(String target, Map<String, ?> arguments) {
+        return new OptunaSearch(new PythonFunction(source, target, new LinkedHashMap<>(arguments)));
     }
 
     /** Creates an actor from the class that {@code module:Name} names, with these arguments for its constructor. */

@@ -48,15 +48,16 @@ public final class PythonTrainable implements PreparedTrainable<Map<String, Obje
 
     /** Passes one more argument by name to each trial, such as the training data or a ref to it. */
     public PythonTrainable keyword(String name, @Nullable Object value) {
-        return new PythonTrainable(
-                new FunctionTrainable(code.function().keyword(name, value), code.secrets(), code.tracking()));
+        return new PythonTrainable(new FunctionTrainable(
+                code.function().keyword(name, value), code.secrets(), code.tracking(), code.reusesProcesses()));
     }
 
     /** Adds environment variables. Each key is the name of a variable, and each value that of a secret. */
     public PythonTrainable withSecrets(Map<String, String> variables) {
         var all = new TreeMap<>(code.secrets());
         all.putAll(variables);
-        return new PythonTrainable(new FunctionTrainable(code.function(), all, code.tracking()));
+        return new PythonTrainable(
+                new FunctionTrainable(code.function(), all, code.tracking(), code.reusesProcesses()));
     }
 
     /**
@@ -72,9 +73,18 @@ public final class PythonTrainable implements PreparedTrainable<Map<String, Obje
         return tracked(server, Optional.of(experiment));
     }
 
+    /**
+     * Lets a process run one trial after another, as it runs tasks, which is faster for very short trials. Trials then share their modules and their working folder.
+     * A trial still gets a new process if it has a GPU, several workers, {@link #withSecrets} or {@link #mlflow}.
+     */
+    public PythonTrainable reuseProcesses() {
+        return new PythonTrainable(new FunctionTrainable(code.function(), code.secrets(), code.tracking(), true));
+    }
+
     private PythonTrainable tracked(URI server, Optional<String> experiment) {
         var tracking = new TrialTracking(MlflowClient.address(server), experiment, Optional.empty());
-        return new PythonTrainable(new FunctionTrainable(code.function(), code.secrets(), Optional.of(tracking)));
+        return new PythonTrainable(
+                new FunctionTrainable(code.function(), code.secrets(), Optional.of(tracking), code.reusesProcesses()));
     }
 
     /** For Mobula's own modules. */

@@ -25,20 +25,32 @@ public final class SweepOperations implements Operations {
     private record Importances(int trials, int leastTrials, List<Importance> parameters) {}
 
     private final ProgressCache<SweepProgress> sweeps;
+    private final TrialRequests requests;
 
     public SweepOperations(Backend backend) {
         this.sweeps = new ProgressCache<>(backend, "sweep.", "sweep", SweepProgress::new);
+        this.requests = new TrialRequests(backend);
     }
 
     @Override
     public Map<String, Handler> handlers() {
         return Map.of(
-                "getSweep", request -> Reply.json(read(request, SweepView::sweep)),
-                "listTrials", this::trials,
-                "downloadTrials", this::csv,
-                "getTrialCurves", this::curves,
-                "getTrialCoordinates", request -> Reply.json(read(request, view -> Coordinates.of(view.progress()))),
-                "getParameterImportance", this::importance);
+                "getSweep",
+                request -> Reply.json(read(request, SweepView::sweep)),
+                "listTrials",
+                this::trials,
+                "sendSweepRequest",
+                requests::send,
+                "downloadCheckpointPart",
+                requests::checkpointPart,
+                "downloadTrials",
+                this::csv,
+                "getTrialCurves",
+                this::curves,
+                "getTrialCoordinates",
+                request -> Reply.json(read(request, view -> Coordinates.of(view.progress()))),
+                "getParameterImportance",
+                this::importance);
     }
 
     private <R> R read(ApiRequest request, Function<SweepView, R> view) {

@@ -122,6 +122,39 @@ paths:
         "200":
           description: The estimates, the highest first.
           content: { application/json: { schema: { $ref: "#/components/schemas/ParameterImportance" } } }
+  /api/v1/sweeps/{id}/requests:
+    post:
+      operationId: sendSweepRequest
+      tags: [sweeps]
+      summary: Add a trial, ask for one, or tell its result
+      description: >-
+        The sweep must be saved and running, and have a space and an objective of names. All actions but `add` need a
+        sweep without a function. The answer comes when the effect is on disk.
+      x-role: runner
+      parameters: [{ $ref: "#/components/parameters/RecordedRunId" }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: "#/components/schemas/SweepRequest" } } }
+      responses:
+        "200":
+          description: The trial after the request.
+          content: { application/json: { schema: { $ref: "#/components/schemas/SweepAnswer" } } }
+  /api/v1/sweeps/{id}/checkpoint:
+    get:
+      operationId: downloadCheckpointPart
+      tags: [sweeps]
+      summary: Download one part of a checkpoint that is a folder
+      description: The `checkpoint` in the result of a step `sweep` has the trial, the hash and the number of parts.
+      x-role: runner
+      parameters:
+        - $ref: "#/components/parameters/RecordedRunId"
+        - { name: trial, in: query, required: true, description: The number of the trial., schema: { type: integer, minimum: 0, maximum: 2147483647 } }
+        - { name: hash, in: query, required: true, description: The hash of the folder., schema: { type: string, maxLength: 64 } }
+        - { name: part, in: query, required: true, description: "The number of the part, from 0.", schema: { type: integer, minimum: 0, maximum: 2147483647 } }
+      responses:
+        "200":
+          description: About 16 MiB at most. All parts together are a ZIP archive.
+          content: { application/octet-stream: { schema: { type: string } } }
   /api/v1/training:
     get:
       operationId: listTrainingRuns
@@ -223,6 +256,30 @@ components:
       description: The most points of a curve. A longer one keeps its ends, and its extremes in each range of steps.
       schema: { type: integer, minimum: 4, maximum: 2000, default: 300 }
   schemas:
+    SweepRequest:
+      type: object
+      required: [action]
+      additionalProperties: false
+      properties:
+        action: { type: string, enum: [add, ask, suggest, report, tell, prune, fail] }
+        config: { type: object, additionalProperties: {}, description: For `add`. }
+        trial: { type: integer, minimum: 0, maximum: 2147483647, description: The number of a trial from `ask`. }
+        name: { type: string, minLength: 1, maxLength: 500, description: The parameter for `suggest`. }
+        domain: { type: object, additionalProperties: {}, description: "For `suggest`, with the keys of a domain in a workflow file." }
+        metrics: { description: "For `report` and `tell`: the value of the objective, or an object with all metrics." }
+        cause: { type: string, minLength: 1, maxLength: 2000, description: For `fail`. }
+    SweepAnswer:
+      type: object
+      properties:
+        trial:
+          type: object
+          description: Absent if `ask` has found no trial left.
+          required: [number, id, config, ended]
+          properties:
+            number: { type: integer }
+            id: { type: string }
+            config: { type: object, additionalProperties: {} }
+            ended: { type: boolean }
     NamedValues:
       type: object
       description: Numbers and texts by name. NaN and infinities are texts.

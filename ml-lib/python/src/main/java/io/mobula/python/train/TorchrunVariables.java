@@ -22,13 +22,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Computes the environment variables that torchrun would give a rank. */
-final class TorchrunVariables {
+public final class TorchrunVariables {
     private static final String GLOO_INTERFACE = "GLOO_SOCKET_IFNAME";
 
     private TorchrunVariables() {}
 
     /** All ranks must call this, because they agree on a port and tell each other their GPUs. */
-    static Map<String, String> of(Worker worker) throws IOException {
+    public static Map<String, String> of(Worker worker) throws IOException {
         RankLayout layout = worker.layout();
         Map<String, String> variables = of(layout, worker.rank());
         if (worker.resources().amount(Resources.GPU) > 0) variables.put(Gpus.VARIABLE, gpusOfNode(worker));

@@ -2,14 +2,15 @@ package io.mobula.python.tune;
 
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonFunction;
-import io.mobula.python.PythonTrainable;
+import io.mobula.python.train.TorchrunVariables;
 import io.mobula.python.worker.Keywords;
 import io.mobula.python.worker.PythonWorker;
-import io.mobula.run.host.ProcessGroup;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.mlflow.Experiment;
+import io.mobula.train.Worker;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.Trial;
 import io.mobula.tune.setup.PreparedTrainable;
@@ -21,21 +22,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs each trial in a new Python process. Detached sweeps store this record, so its name and components stay.
+ * Runs each trial in a Python process. Detached sweeps store this record, so its name and components stay.
  *
  * @param secrets the name of a secret for each variable
  */
-public record FunctionTrainable(PythonFunction function, Map<String, String> secrets, Optional<TrialTracking> tracking)
+public record FunctionTrainable(
+        PythonFunction function,
+        Map<String, String> secrets,
+        Optional<TrialTracking> tracking,
+        @AddedField boolean reusesProcesses)
         implements Trainable<Map<String, Object>, Map<String, Object>>, TrackedTrainable {
     private static final Duration END_WAIT = Duration.ofSeconds(30);
     private static final double SLOW_IMPORT_SECONDS = 1;
@@ -43,6 +46,10 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
 
     /** @param tracking has the run of the sweep */
     private record Checked(double importSeconds, Optional<TrialTracking> tracking) {}
+
+    public FunctionTrainable(PythonFunction function, Map<String, String> secrets, Optional<TrialTracking> tracking) {
+        this(function, secrets, tracking, false);
+    }
 
     /** Imports the function on a node, and finds or creates the run of the sweep in MLflow. */
     public FunctionTrainable prepare(String sweep, PreparedTrainable.Start start, TaskBuilder tasks) {
@@ -52,13 +59,13 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
             Checked checked = tasks.name(sweep + "/check")
                     .submit(() -> self.check(sweep, step, start))
                     .get();
-            if (checked.importSeconds >= SLOW_IMPORT_SECONDS)
+            if (!reusesProcesses && checked.importSeconds >= SLOW_IMPORT_SECONDS)
                 LOG.warn(
                         "Each trial of sweep {} imports {} anew, which took {} s. Name that module or its libraries in preload",
                         sweep,
                         function.target().replaceFirst(":.*", ""),
                         String.format(Locale.ROOT, "%.1f", checked.importSeconds));
-            return new FunctionTrainable(function, secrets, checked.tracking);
+            return new FunctionTrainable(function, secrets, checked.tracking, reusesProcesses);
         } catch (TaskFailedException failed) {
             if (failed.getCause() instanceof PythonException cause) throw cause;
             if (failed.getCause() instanceof IOException cause)
@@ -72,7 +79,7 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
         Map<String, String> variables = variables();
         double seconds = importSeconds(variables);
         // After the first import the node preloads the usual libraries, so only the second tells what a trial takes.
-        if (seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables);
+        if (!reusesProcesses && seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables);
         if (tracking.isEmpty()) return new Checked(seconds, tracking);
         return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
     }
@@ -98,7 +105,9 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
     }
 
     private double importSeconds(Map<String, String> variables) throws InterruptedException {
-        try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
+        try (PythonWorker worker = reusesProcesses && variables.isEmpty()
+                ? PythonWorker.shared(function.source())
+                : PythonWorker.start(function.source(), variables)) {
             return worker.call(
                     Double.class,
                     "mobula._worker.trial:check",
@@ -110,14 +119,16 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
     @Override
     public void run(Map<String, Object> config, Trial<Map<String, Object>> trial) throws Exception {
         Map<String, String> variables = variables();
-        if (tracking.isEmpty()) {
-            call(config, new TrialAsks(trial, (_, _) -> {}), variables);
+        Optional<Worker> rank = trial.worker();
+        if (rank.isPresent()) variables.putAll(TorchrunVariables.of(rank.get()));
+        if (tracking.isEmpty() || rank.filter(other -> other.rank() > 0).isPresent()) {
+            call(config, new TrialAsks(trial, Optional.empty()), variables);
             return;
         }
         try (var run = new TrackedTrial(tracking.get(), trial.id(), config, variables)) {
             variables.putAll(run.variables());
             try {
-                call(config, new TrialAsks(trial, run::reported), variables);
+                call(config, new TrialAsks(trial, Optional.of(run)), variables);
             } catch (Exception | Error end) {
                 run.endedBy(end);
                 throw end;
@@ -126,30 +137,27 @@ public record FunctionTrainable(PythonFunction function, Map<String, String> sec
     }
 
     private void call(Map<String, Object> config, TrialAsks asks, Map<String, String> variables) throws Exception {
-        try (var scratch = ProcessGroup.open()) { // its folder is deleted even if this JVM is killed
-            // In a shared folder, trials that save a file of one name would load each other's.
-            Path folder = scratch.folder().resolve("work");
-            function.source().copyTo(folder);
-            try (PythonWorker worker = PythonWorker.startIn(folder, function.source(), variables)) {
-                worker.call(
-                        asks,
-                        Void.class,
-                        "mobula._worker.trial:run",
-                        function.target(),
-                        folder.toString(),
-                        withNulls(config),
-                        asks.facts(),
-                        new Keywords(function.keywords()));
-            }
+        try (asks;
+                PythonWorker worker = worker(asks, variables)) {
+            worker.call(
+                    asks,
+                    Void.class,
+                    "mobula._worker.trial:run",
+                    function.target(),
+                    PlainParameters.config(config),
+                    asks.facts(),
+                    new Keywords(function.keywords()));
         }
         asks.throwIfStopped();
     }
 
-    /** The configuration as Python and JSON see it. */
-    public static Map<String, @Nullable Object> withNulls(Map<String, Object> config) {
-        var plain = new LinkedHashMap<String, @Nullable Object>();
-        config.forEach((name, value) -> plain.put(name, value == PythonTrainable.None.NONE ? null : value));
-        return plain;
+    private PythonWorker worker(TrialAsks asks, Map<String, String> variables)
+            throws IOException, InterruptedException {
+        if (reusesProcesses && variables.isEmpty()) return PythonWorker.shared(function.source());
+        // In a shared folder, trials that save a file of one name would load each other's.
+        Path folder = asks.scratchFolder().resolve("work");
+        function.source().copyTo(folder);
+        return PythonWorker.startIn(folder, function.source(), variables);
     }
 
     private Map<String, String> variables() {

@@ -30,6 +30,7 @@ final class TrackedTrial implements AutoCloseable {
     private final Experiment experiment;
     private final String run;
     private final List<Experiment.Point> unsent = new ArrayList<>();
+    private final Map<String, Object> suggested = new HashMap<>();
     private long dueNanos = System.nanoTime() + SEND_INTERVAL.toNanos();
     private Status status = Status.FINISHED;
     private String note = "";
@@ -72,6 +73,11 @@ final class TrackedTrial implements AutoCloseable {
         return Map.of("MLFLOW_TRACKING_URI", server, "MLFLOW_EXPERIMENT_ID", experiment.id(), "MLFLOW_RUN_ID", run);
     }
 
+    /** Notes a parameter, which is sent with the end of the task. */
+    void suggested(String name, Object value) {
+        suggested.putAll(PlainValues.parameters(Map.of("config." + name, value)));
+    }
+
     void reported(Map<String, Object> metrics, int iteration) {
         long nowMillis = System.currentTimeMillis();
         metrics.forEach((name, value) -> {
@@ -100,7 +106,7 @@ final class TrackedTrial implements AutoCloseable {
     public void close() {
         boolean wasInterrupted = Thread.interrupted();
         try (client) {
-            experiment.log(run, Map.of(), unsent);
+            experiment.log(run, suggested, unsent);
             experiment.tag(run, Map.of("mobula.note", note));
             experiment.setStatus(run, status, System.currentTimeMillis());
         } catch (IOException failure) {

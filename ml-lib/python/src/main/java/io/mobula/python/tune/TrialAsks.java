@@ -1,46 +1,80 @@
 package io.mobula.python.tune;
 
+import io.mobula.api.Mobula;
 import io.mobula.python.PythonValue;
 import io.mobula.python.worker.Asks;
 import io.mobula.python.worker.Received;
 import io.mobula.python.worker.Writable;
+import io.mobula.run.host.ProcessGroup;
+import io.mobula.train.Worker;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ObjIntConsumer;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the methods of Python's {@code mobula.Trial}. Only for the thread of the trial. */
-final class TrialAsks implements Asks {
-    private final Trial<Map<String, Object>> trial;
-    private final ObjIntConsumer<Map<String, Object>> listener;
-    private @Nullable TrialStopped stopped;
+final class TrialAsks implements Asks, AutoCloseable {
 
-    /** @param listener gets each report that has counted, with its iteration from 1 */
-    TrialAsks(Trial<Map<String, Object>> trial, ObjIntConsumer<Map<String, Object>> listener) {
+    private final Trial<Map<String, Object>> trial;
+    private final Optional<TrackedTrial> tracked;
+    private @Nullable TrialStopped stopped;
+    private @Nullable ProcessGroup scratch;
+
+    TrialAsks(Trial<Map<String, Object>> trial, Optional<TrackedTrial> tracked) {
         this.trial = trial;
-        this.listener = listener;
+        this.tracked = tracked;
     }
 
     Map<String, Object> facts() {
         return Map.of(
-                "id", trial.id(), "attempt", trial.attempt(), "repeat", trial.repeat(), "iteration", trial.iteration());
+                "id",
+                trial.id(),
+                "attempt",
+                trial.attempt(),
+                "repeat",
+                trial.repeat(),
+                "iteration",
+                trial.iteration(),
+                "number",
+                trial.number(),
+                "objective",
+                trial.objective(),
+                "rank",
+                trial.worker().map(Worker::rank).orElse(0),
+                "size",
+                trial.worker().map(Worker::size).orElse(1));
     }
 
-    /** The answer to a report is the reason for which the trial must end, or null. */
+    /** A private folder, which is deleted after the trial even if this JVM is killed. */
+    Path scratchFolder() throws IOException, InterruptedException {
+        if (scratch == null) scratch = ProcessGroup.open();
+        return scratch.folder();
+    }
+
+    /** If the trial must end, the answer is the reason as a text. Any other answer is a map or null. */
     @Override
-    public @Nullable Object answer(String kind, List<Received> values) {
+    public @Nullable Object answer(String kind, List<Received> values) throws IOException, InterruptedException {
         try {
             switch (kind) {
                 case "checkpoint" -> {
-                    return trial.checkpoint(PythonValue.class)
-                            .map(Writable::new)
-                            .orElse(null);
+                    return checkpoint();
                 }
-                case "report" -> report(values);
-                case "add_checkpoint" -> trial.addCheckpoint(values.getFirst().as(PythonValue.class));
+                case "suggest" -> {
+                    return suggest(
+                            values.getFirst().as(String.class), values.getLast().as(Map.class));
+                }
+                case "report" -> report(values, trial::report, trial::report);
+                case "complete" -> report(values, trial::complete, trial::complete);
+                case "prune" -> trial.prune();
+                case "add_checkpoint" -> trial.addCheckpoint(saved(values.getFirst()));
                 default -> throw new IllegalStateException("'" + kind + "' does not work in a trial of a sweep");
             }
             return null;
@@ -50,20 +84,52 @@ final class TrialAsks implements Asks {
         }
     }
 
-    private void report(List<Received> values) {
+    private Map<String, Object> checkpoint() throws IOException, InterruptedException {
+        Optional<Object> saved = trial.checkpoint(Object.class);
+        if (saved.isEmpty()) return Map.of();
+        if (!(saved.get() instanceof SavedFolder folder))
+            return Map.of("value", new Writable((PythonValue) saved.get()));
+        Path copy = scratchFolder().resolve("checkpoint");
+        folder.copyTo(Mobula.current(), copy);
+        return Map.of("folder", copy.toString());
+    }
+
+    /** Python sends a pickle, or the path of a folder. */
+    private static Object saved(Received checkpoint) throws IOException {
+        return checkpoint.value() instanceof String folder
+                ? SavedFolder.of(Mobula.current(), Path.of(folder))
+                : checkpoint.as(PythonValue.class);
+    }
+
+    private Object suggest(String name, Map<?, ?> domain) {
+        Object value = trial.suggest(name, PlainParameters.domain(domain));
+        tracked.ifPresent(run -> run.suggested(name, value));
+        return PlainParameters.config(Map.of(name, value));
+    }
+
+    private void report(
+            List<Received> values,
+            Consumer<Map<String, Object>> alone,
+            BiConsumer<Map<String, Object>, Object> withCheckpoint)
+            throws IOException {
         @SuppressWarnings("unchecked") // Python has checked the keys
         var metrics =
                 (Map<String, Object>) Objects.requireNonNull(values.getFirst().value());
         int before = trial.iteration();
         try {
-            if (values.size() == 1) trial.report(metrics);
-            else trial.report(metrics, values.getLast().as(PythonValue.class));
+            if (values.size() == 1) alone.accept(metrics);
+            else withCheckpoint.accept(metrics, saved(values.getLast()));
         } finally {
-            if (trial.iteration() > before) listener.accept(metrics, trial.iteration());
+            if (trial.iteration() > before) tracked.ifPresent(run -> run.reported(metrics, trial.iteration()));
         }
     }
 
     void throwIfStopped() {
         if (stopped != null) throw stopped;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (scratch != null) scratch.close();
     }
 }

@@ -142,7 +142,8 @@ final class WorkerProcess {
         try {
             List<Received> values =
                     ((List<?>) ask.get(2)).stream().map(Received::new).toList();
-            return ValueWriter.write(Arrays.asList("answer", asks.answer(kind, values)), "the answer to " + kind);
+            Object answer = kind.equals(FolderAddress.COPY) ? FolderAddress.copy(values) : asks.answer(kind, values);
+            return ValueWriter.write(Arrays.asList("answer", answer), "the answer to " + kind);
         } catch (InterruptedException cancelled) {
             throw cancelled;
         } catch (Exception failure) {

@@ -137,6 +137,35 @@ class SweepStepTest extends FileTests {
     }
 
     @Test
+    void anObjectiveWithASamplerGivesItsFolderToTheNextStep() {
+        write("model.py", """
+                import mobula, pathlib
+                def objective(trial):
+                    n = trial.suggest_int("n", 1, 2)
+                    pathlib.Path("out").mkdir()
+                    pathlib.Path("out/n").write_text(str(n))
+                    return {"n": n, "checkpoint": pathlib.Path("out")}
+                def read(model):
+                    return (mobula.copy_checkpoint(model, "best") / "n").read_text()
+                """);
+        var workflow = load("""
+                name: job
+                steps:
+                  search:
+                    sweep:
+                      python: model:objective
+                      sampler: {python: optuna.samplers:GridSampler, with: {search_space: {n: [1, 2]}}}
+                      maximize: n
+                      trials: 2
+                  read: {python: "model:read", with: {model: "${{ steps.search.checkpoint }}"}}
+                result: "${{ steps.read }} ${{ steps.search.config.n }}"
+                """);
+        try (Mobula mobula = connect()) {
+            assertEquals("2 2", Workflows.on(mobula).start(workflow, Map.of()).result());
+        }
+    }
+
+    @Test
     void aFailingImportFailsTheStepOnce() {
         write("model.py", "import not_installed\ndef train(config): pass\n");
         var workflow = load("{name: job, steps: {s: {sweep: {python: 'model:train', space: {a: 1}, minimize: loss}}}}");
@@ -167,6 +196,9 @@ class SweepStepTest extends FileTests {
             space: {a: 1}, search: tpee → Did you mean "tpe"?
             space: {a: 1}, minimize: b → exactly one of the keys maximize, minimize
             space: {a: 1}, trials: 0 → trials is 0
+            workers: 0 → workers is 0
+            sampler: {python: 'a:b'}, search: tpe → "search"
+            sampler: {python: 'a:b', with: {seed: "${{ input.n }}"}} → must be known before the run
             space: {a: 1}, trials: 2.5 → not a whole number
             space: {a: 1}, trails: 2 → Did you mean "trials"?
             space: {a: 1}, scheduler: asha → as in {asha: 9}

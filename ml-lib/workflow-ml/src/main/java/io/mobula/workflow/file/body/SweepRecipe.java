@@ -2,15 +2,21 @@ package io.mobula.workflow.file.body;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
+import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonProject;
 import io.mobula.python.PythonTrainable;
-import io.mobula.python.tune.FunctionTrainable;
+import io.mobula.python.tune.PlainParameters;
+import io.mobula.python.worker.FolderAddress;
+import io.mobula.tune.Display;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepException;
+import io.mobula.tune.progress.SweepProgress;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.library.NamedRun;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,19 +27,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * The step {@code sweep}: a saved sweep, which each attempt of the step continues.
  *
+ * @param code null for a sweep whose trials are asked for
  * @param computed the options that may be expressions, by their keys
  */
-public record SweepRecipe(String step, Code code, SweepSettings settings, Map<String, Expression> computed)
+public record SweepRecipe(String step, @Nullable Code code, SweepSettings settings, Map<String, Expression> computed)
         implements IfChangedRecipe.Resumable {
     private static final int MAX_NAME_CHARS = 90;
 
     /** @param secrets the name of a secret for each variable */
     public record Code(
-            PythonProject project, String target, Map<String, Expression> arguments, Map<String, String> secrets) {}
+            PythonProject project,
+            String target,
+            Map<String, Expression> arguments,
+            Map<String, String> secrets,
+            @AddedField boolean reusesProcesses) {
+        public Code(
+                PythonProject project, String target, Map<String, Expression> arguments, Map<String, String> secrets) {
+            this(project, target, arguments, secrets, false);
+        }
+    }
 
     @Override
     public List<Expression> expressions() {
-        return Stream.concat(code.arguments.values().stream(), computed.values().stream())
+        return Stream.concat(
+                        code == null ? Stream.<Expression>empty() : code.arguments.values().stream(),
+                        computed.values().stream())
                 .toList();
     }
 
@@ -53,7 +71,11 @@ public record SweepRecipe(String step, Code code, SweepSettings settings, Map<St
             // The name is valid only within the step, so it need not be unique.
             String name = step.substring(0, Math.min(step.length(), MAX_NAME_CHARS));
             try {
-                return result(tuner.fit(Mobula.current(), name, trainable(sources)));
+                return result(
+                        name,
+                        code == null
+                                ? tuner.start(Mobula.current(), name).watch(Display.LINES)
+                                : tuner.fit(Mobula.current(), name, trainable(code, sources)));
             } catch (SweepException failure) {
                 boolean canContinue = failure.code() == SweepException.Code.SWEEP_LOST
                         || failure.code() == SweepException.Code.SWEEP_BUSY;
@@ -62,8 +84,9 @@ public record SweepRecipe(String step, Code code, SweepSettings settings, Map<St
         };
     }
 
-    private PythonTrainable trainable(Sources sources) {
+    private PythonTrainable trainable(Code code, Sources sources) {
         PythonTrainable trainable = code.project.trainable(code.target).withSecrets(code.secrets);
+        if (code.reusesProcesses) trainable = trainable.reuseProcesses();
         for (var argument : PythonArguments.evaluate(code.arguments, sources).entrySet())
             trainable = trainable.keyword(argument.getKey(), argument.getValue());
         Expression server = computed.get("mlflow");
@@ -73,15 +96,29 @@ public record SweepRecipe(String step, Code code, SweepSettings settings, Map<St
         return experiment == null ? trainable.mlflow(address) : trainable.mlflow(address, experiment.text(sources));
     }
 
-    private static Map<String, @Nullable Object> result(Results<Map<String, Object>, Map<String, Object>> results) {
+    private static Map<String, @Nullable Object> result(
+            String name, Results<Map<String, Object>, Map<String, Object>> results) {
         Result<Map<String, Object>, Map<String, Object>> best = results.best();
         var result = new LinkedHashMap<String, @Nullable Object>();
         result.put("trial", best.id());
-        result.put("config", FunctionTrainable.withNulls(best.config()));
+        result.put("config", PlainParameters.config(best.config()));
         result.put("metrics", best.last());
         result.put("trials", results.all().size());
         result.put("failed", results.failures().size());
-        result.put("checkpoint", best.held().orElse(null));
+        Object checkpoint = best.held().orElse(null);
+        result.put(
+                "checkpoint",
+                checkpoint instanceof SavedFolder folder
+                        ? FolderAddress.of(runId(name), results.all().indexOf(best), folder)
+                        : checkpoint);
         return result;
+    }
+
+    private static String runId(String name) {
+        return NamedRun.shared(Mobula.current(), SweepProgress.KIND, name)
+                .inCurrentStep()
+                .find()
+                .orElseThrow()
+                .id();
     }
 }

@@ -27,14 +27,14 @@ public record SweepSettings(
         Limits limits) {
     /** The keys of the further options, which may be expressions. */
     public static final List<String> NUMBERS =
-            List.of("trials", "concurrency", "seed", "repeats", "goal", "patience", "retry");
+            List.of("trials", "concurrency", "seed", "repeats", "goal", "patience", "retry", "workers");
 
     public record Objective(String metric, boolean maximizes) {}
 
     public record Limits(Optional<Duration> budget, Optional<Duration> trialTimeout) {}
 
     public Tuner<Map<String, Object>, Map<String, Object>> tuner() {
-        var over = Tuner.over(SearchSpace.named(space));
+        var over = Tuner.over(space.isEmpty() ? SearchSpace.open() : SearchSpace.named(space));
         var tuner = (objective.maximizes ? over.maximize(objective.metric) : over.minimize(objective.metric))
                 .search(search)
                 .scheduler(scheduler)
@@ -58,6 +58,7 @@ public record SweepSettings(
                 case "repeats" -> tuner.repeats(number.intValueExact());
                 case "goal" -> tuner.goal(number.doubleValue());
                 case "patience" -> tuner.patience(number.intValueExact());
+                case "workers" -> tuner.workers(number.intValueExact());
                 default -> tuner.retry(Retry.times(number.intValueExact()));
             };
         } catch (ArithmeticException unfit) {

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the space, the search and the scheduler of a sweep. */
 record SweepRules(ValueReader values) {
@@ -45,7 +46,7 @@ record SweepRules(ValueReader values) {
 
     static final StepSetting SPACE = StepSetting.group(
                     "space",
-                    "A domain or a fixed value for each parameter.",
+                    "A domain or a fixed value for each parameter. Without it, the trials suggest their parameters.",
                     StepSetting.of("uniform", NUMBER, "The two ends.").list(),
                     StepSetting.of("log-uniform", NUMBER, "The two ends.").list(),
                     StepSetting.of("range", INTEGER, "The two ends.").list(),
@@ -55,10 +56,23 @@ record SweepRules(ValueReader values) {
                     count("step", "The distance between the values of a range. Default: 1."))
             .oneOf(DOMAINS.toArray(String[]::new))
             .or(SCALAR)
-            .map();
+            .map()
+            .optional();
 
     static final StepSetting SEARCH = StepSetting.choice("search", YamlNode.words(SearchName.class), "Default: random.")
             .optional();
+
+    static final StepSetting SAMPLER = StepSetting.group(
+                    "sampler",
+                    "A sampler of Optuna, for trials that suggest their parameters.",
+                    StepSetting.of(
+                                    "python",
+                                    StepSetting.Type.TEXT,
+                                    "Its class, or a function that returns it, as module:name.")
+                            .literal(),
+                    Keywords.setting("Its arguments."))
+            .example("{python: optuna.samplers:TPESampler}")
+            .insteadOf("search");
 
     static final StepSetting SCHEDULER = StepSetting.group(
                     "scheduler",
@@ -137,6 +151,16 @@ record SweepRules(ValueReader values) {
             case GAUSSIAN_PROCESS -> Search.gaussianProcess();
             case BOHB -> Search.bohb();
         };
+    }
+
+    Search sampler(YamlNode node, FileProject project) {
+        var arguments = new LinkedHashMap<String, @Nullable Object>();
+        Keywords.read(node, values).forEach((name, value) -> {
+            if (!ValueReader.isConstant(value))
+                throw node.get("with").mistake("the arguments of a sampler must be known before the run");
+            arguments.put(name, PythonArguments.plain(value.evaluate(Sources.NONE)));
+        });
+        return project.get(node).sampler(project.target(node.get("python")), arguments);
     }
 
     Scheduler scheduler(YamlNode node) {

@@ -25,6 +25,7 @@ import io.mobula.workflow.file.spi.StepSource;
 import io.mobula.workflow.file.spi.TaskPlan;
 import io.mobula.yaml.YamlNode;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,14 +38,19 @@ public final class SweepStep implements RecipeKind {
     private static final Retry RETRY = Retry.times(3).on(IllegalStateException.class);
 
     private static final StepSetting[] SETTINGS = WorkerResources.after(
-            StepSetting.of("python", TEXT, "The function train(config, trial), as module:name.")
-                    .literal(),
-            Keywords.setting("Its further arguments."),
-            Variables.SECRETS,
+            StepSetting.of(
+                            "python",
+                            TEXT,
+                            "The function train(config, trial) or objective(trial), as module:name. Without it, programs ask for trials.")
+                    .literal()
+                    .optional(),
+            Keywords.setting("Its further arguments.").needs("python"),
+            Variables.SECRETS.needs("python"),
             SweepRules.SPACE,
             StepSetting.of("maximize", TEXT, "The metric that should be high."),
             StepSetting.of("minimize", TEXT, "The metric that should be low."),
             SweepRules.SEARCH,
+            SweepRules.SAMPLER,
             SweepRules.SCHEDULER.insteadOf("repeats"),
             StepSetting.of("trials", INTEGER, "The number of trials.").optional(),
             StepSetting.of("concurrency", INTEGER, "How many trials run at a time.")
@@ -58,12 +64,20 @@ public final class SweepStep implements RecipeKind {
                     .optional(),
             StepSetting.of("retry", INTEGER, "How often a trial runs again after an exception.")
                     .optional(),
+            StepSetting.of("workers", INTEGER, "The number of workers of each trial. Default: 1.")
+                    .needs("python"),
+            StepSetting.of(
+                            "reuse-processes",
+                            StepSetting.Type.BOOLEAN,
+                            "Whether a process may run one trial after another. Default: false.")
+                    .literal()
+                    .needs("python"),
             StepSetting.of("budget", DURATION, "The limit for the whole sweep.").optional(),
             StepSetting.of("trial-timeout", DURATION, "The limit for each trial.")
                     .optional(),
             ChangeKey.SETTING,
             StepSetting.of("mlflow", TEXT, "The URL of an MLflow server, on which each trial gets a run.")
-                    .optional(),
+                    .needs("python"),
             StepSetting.of("experiment", TEXT, "It names an experiment on the server whose URL is in mlflow.")
                     .needs("mlflow"));
 
@@ -84,14 +98,17 @@ public final class SweepStep implements RecipeKind {
         Problems problems = step.problems();
         WorkerResources.refuseBeside(step, "trial");
         FileProject project = FileProject.of(step);
-        Optional<String> target = problems.attempt(() -> project.target(node.get("python")));
+        Optional<String> target = problems.read(node, "python", project::target);
         Optional<SweepSettings> settings =
                 problems.attempt(() -> settings(step)).flatMap(found -> found);
         Map<String, Expression> arguments = Keywords.read(node, step.values());
         Map<String, String> secrets = Variables.secrets(node, step.values());
         Map<String, Expression> computed = computed(node, step.values(), settings);
-        if (target.isEmpty() || settings.isEmpty()) return TaskPlan.BROKEN;
-        var code = new SweepRecipe.Code(project.get(node.get("python")), target.get(), arguments, secrets);
+        if (target.isPresent() != node.has("python") || settings.isEmpty()) return TaskPlan.BROKEN;
+        boolean reuses = problems.read(node, "reuse-processes", YamlNode::flag).orElse(false);
+        SweepRecipe.Code code = target.map(function ->
+                        new SweepRecipe.Code(project.get(node.get("python")), function, arguments, secrets, reuses))
+                .orElse(null);
         var recipe = new SweepRecipe(step.name(), code, settings.get(), computed);
         return new TaskPlan(ChangeKey.apply(node, recipe), shape(settings.get())).leadingWorkers(RETRY);
     }
@@ -102,12 +119,16 @@ public final class SweepStep implements RecipeKind {
         ValueReader values = step.values();
         Problems problems = values.problems();
         var rules = new SweepRules(values);
-        Search search = problems.read(node, "search", rules::search).orElse(Search.random());
+        Search search = problems.read(node, "search", rules::search)
+                .or(() -> problems.read(node, "sampler", sampler -> rules.sampler(sampler, FileProject.of(step))))
+                .orElse(Search.random());
         Scheduler scheduler = problems.read(node, "scheduler", rules::scheduler).orElse(Scheduler.fifo());
         int before = problems.count();
-        SequencedMap<String, Domain<?>> space = rules.space(node.get("space"), search);
+        SequencedMap<String, Domain<?>> space =
+                node.has("space") ? rules.space(node.get("space"), search) : new LinkedHashMap<>();
         if (problems.count() == before) {
-            var named = node.get("space").checked(() -> SearchSpace.named(space));
+            var named =
+                    node.has("space") ? node.get("space").checked(() -> SearchSpace.named(space)) : SearchSpace.open();
             var _ = problems.read(node, "scheduler", _ -> {
                 scheduler.check(named);
                 return scheduler;
@@ -159,7 +180,7 @@ public final class SweepStep implements RecipeKind {
                 "trial",
                 Shape.TEXT,
                 "config",
-                Shape.object(config),
+                config.isEmpty() ? Shape.mapOf(Shape.ANY) : Shape.object(config),
                 "metrics",
                 Shape.mapOf(Shape.ANY),
                 "trials",

@@ -1,0 +1,145 @@
+package io.mobula.python.tune;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.resource.Resources;
+import io.mobula.python.Python;
+import io.mobula.python.PythonException;
+import io.mobula.python.PythonProject;
+import io.mobula.python.PythonTrainable;
+import io.mobula.tune.Display;
+import io.mobula.tune.Domain;
+import io.mobula.tune.Result;
+import io.mobula.tune.SavedFolder;
+import io.mobula.tune.Scheduler;
+import io.mobula.tune.SearchSpace;
+import io.mobula.tune.TrialStatus;
+import io.mobula.tune.Tuner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Python functions in the style of Optuna, and Optuna's samplers. */
+@Timeout(180)
+class ObjectivesTest {
+
+    private static final PythonProject CODE =
+            Python.project(Path.of("src/test/resources/sweep"), "python3").preload("optuna");
+    private static final Tuner<Map<String, Object>, Map<String, Object>> TUNER =
+            Tuner.over(SearchSpace.open()).minimize("loss").concurrency(1).display(Display.NONE);
+
+    @TempDir
+    private static Path home;
+
+    private static Mobula mobula;
+
+    @BeforeAll
+    static void connect() {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+    }
+
+    @AfterAll
+    static void close() {
+        mobula.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TPE", "NSGAII", "Grid"})
+    void aSamplerChoosesAsInOptunaDespiteARestartAndACrash(String name) throws Exception {
+        var tuner = TUNER.search(CODE.sampler("objectives:sampler", Map.of("name", name)))
+                .resume();
+        var objective =
+                CODE.trainable("objectives:mixed").keyword("crashes", true).reuseProcesses();
+        tuner.trials(6).fit(mobula, name, objective);
+        var results = tuner.trials(20).fit(mobula, name, objective);
+
+        assertEquals(
+                CODE.function("objectives:in_optuna")
+                        .call(Object.class, name, 20)
+                        .toString(),
+                results.all().stream()
+                        .map(trial -> PlainParameters.config(trial.config()))
+                        .toList()
+                        .toString());
+        assertEquals(2, results.all().get(6).attempts());
+    }
+
+    @Test
+    void aSamplerServesJavaAndRefusesOnlyTheTrialWithOtherChoices() {
+        var tuner = TUNER.search(CODE.sampler("optuna.samplers:RandomSampler", Map.of("seed", 1)))
+                .trials(3);
+        var results = tuner.fit(
+                mobula,
+                "java",
+                (_, trial) -> trial.complete(Map.of(
+                        "loss", trial.suggest("n", trial.number() == 1 ? Domain.choice(3, 4) : Domain.choice(1, 2)))));
+
+        assertEquals(List.of(results.all().get(1)), results.failures());
+        assertTrue(results.all().get(1).cause().contains("Optuna cannot choose n"), results::table);
+    }
+
+    @Test
+    void aWrongSamplerFailsTheSweep() {
+        var tuner = TUNER.search(CODE.sampler("optuna.pruners:MedianPruner", Map.of()));
+        var failure = assertThrows(
+                PythonException.class, () -> tuner.fit(mobula, "wrong", CODE.trainable("objectives:mixed")));
+        assertTrue(failure.detail().contains("The sampler is a MedianPruner"), failure::detail);
+    }
+
+    @Test
+    void theSchedulerDecidesWhetherToPrune() {
+        var results = TUNER.trials(2)
+                .scheduler(Scheduler.medianStopping(2, 1))
+                .fit(mobula, "falls", CODE.trainable("objectives:falls"));
+
+        assertEquals(Map.of("loss", 7L, "layers", "(8, 8)"), results.best().last());
+        assertEquals(TrialStatus.STOPPED, results.all().getLast().status());
+        assertEquals(2, results.all().getLast().reports().size());
+    }
+
+    @Test
+    void workersContinueFromAFolderAfterOneHasDied(@TempDir Path copy) throws IOException {
+        var best = TUNER.trials(1)
+                .workers(2)
+                .resources(Resources.cpus(0.5))
+                .resume()
+                .fit(mobula, "pair", CODE.trainable("objectives:pair"))
+                .best();
+        best.checkpoint(SavedFolder.class).orElseThrow().copyTo(mobula, copy);
+
+        assertEquals(2, best.attempts());
+        assertEquals(Collections.nCopies(2, "2 " + best.config().get("n")), Files.readAllLines(copy.resolve("steps")));
+    }
+
+    @Test
+    void trialsShareProcessesOnlyIfAsked() {
+        var tuner = Tuner.over(SearchSpace.named(Map.of("n", Domain.choice(1))))
+                .minimize("pid")
+                .trials(3)
+                .concurrency(1)
+                .display(Display.NONE);
+        PythonTrainable code = CODE.trainable("objectives:process");
+        ToLongFunction<PythonTrainable> processes = trainable -> tuner.fit(mobula, "pids", trainable).all().stream()
+                .map(Result::value)
+                .distinct()
+                .count();
+
+        assertEquals(3, processes.applyAsLong(code));
+        assertTrue(processes.applyAsLong(code.reuseProcesses()) < 3);
+    }
+}
