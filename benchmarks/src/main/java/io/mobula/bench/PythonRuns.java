@@ -25,7 +25,9 @@ record PythonRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
             new Benchmark(OUT, Unit.MILLISECONDS, "task that fills and returns an array, which stays on the node"),
             new Benchmark(START, Unit.MILLISECONDS, "new actor that needs scikit-learn, until its first answer"),
             new Benchmark(
-                    LONG_SWEEP, Unit.SECONDS, "short scikit-learn trials; Ray reuses its processes (`reuse_actors`)"),
+                    LONG_SWEEP,
+                    Unit.SECONDS,
+                    "short scikit-learn trials; each system reuses its processes (`reuseProcesses`, `reuse_actors`)"),
             new Benchmark(
                     SHORT_SWEEP, Unit.SECONDS, "the same trials; a new process for each, as is the default of both"));
 
@@ -52,6 +54,23 @@ record PythonRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         })));
         if (!peers.isEmpty())
             columns.add(column(ray.name(), Role.PEER, results -> ray.measure(results, PREFIX, arguments)));
+        if (options.selection().has(LONG_SWEEP)) {
+            var pool = new PythonPeer(
+                    "process pool",
+                    "",
+                    ray.python(),
+                    folders.programs().resolve("pool_sweep.py").toAbsolutePath(),
+                    ray.errors());
+            String trials = options.timing().equals(Timing.QUICK) ? "10" : "100";
+            columns.add(column(
+                    pool.title(),
+                    Role.LIMIT,
+                    results -> pool.measure(
+                            results,
+                            LONG_SWEEP,
+                            trials,
+                            String.valueOf(options.timing().starts()))));
+        }
         return columns;
     }
 

@@ -7,6 +7,7 @@ import io.mobula.api.Task;
 import io.mobula.python.Python;
 import io.mobula.python.PythonActor;
 import io.mobula.python.PythonProject;
+import io.mobula.python.PythonTrainable;
 import io.mobula.python.PythonValue;
 import io.mobula.tune.Display;
 import io.mobula.tune.Domain;
@@ -53,8 +54,10 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
 
         repeat(PythonRuns.START, this::startActor, one -> one * 1_000);
         int divisor = timing.equals(Timing.QUICK) ? 10 : 1;
-        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.LONG_SWEEP, 100 / divisor);
-        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, 20 / divisor);
+        PythonTrainable train = code.trainable("digits:train");
+        for (int round = 0; round < timing.starts(); round++)
+            sweep(PythonRuns.LONG_SWEEP, 100 / divisor, train.reuseProcesses());
+        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, 20 / divisor, train);
     }
 
     private void awaitAndDrop(ObjectRef<PythonValue> array) {
@@ -68,14 +71,14 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
         model.kill();
     }
 
-    private void sweep(String name, int trials) {
+    private void sweep(String name, int trials, PythonTrainable train) {
         if (!selection.has(name)) return;
         long start = System.nanoTime();
         var results = Tuner.over(SearchSpace.named(Map.of("alpha", Domain.logUniform(1e-5, 1e-1))))
                 .maximize("accuracy")
                 .trials(trials)
                 .display(Display.NONE)
-                .fit(mobula, "digits", code.trainable("digits:train"));
+                .fit(mobula, "digits", train);
         double seconds = Timing.secondsSince(start);
         if (results.all().stream().filter(trial -> trial.reports().size() == 1).count() != trials)
             throw new IllegalStateException("Not every trial has reported");
