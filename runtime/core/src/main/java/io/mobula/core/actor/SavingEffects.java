@@ -14,7 +14,7 @@ public interface SavingEffects<C> {
 
     void answer(C call, Outcome outcome);
 
-    /** Drops the waiting answer, because the actor has ended for good and the call was never saved. */
+    /** Drops the waiting answer, because the actor has ended for good or its life is lost, and the call was never saved. */
     void lost(C call, Outcome held);
 
     /** Reports that the snapshot with this call cannot be saved. {@link SnapshotTracker#failed} must follow. */

@@ -51,7 +51,7 @@ public final class SnapshotTracker<C> {
     private boolean scheduled;
     /** True if the directory has replaced or ended this life. No snapshot is saved any more. */
     private boolean outdated;
-    /** True if the actor has ended for good. */
+    /** True if the actor has ended for good, or this life is lost. */
     private boolean over;
 
     public SnapshotTracker(Answering answering, SavingEffects<C> out) {
@@ -154,6 +154,12 @@ public final class SnapshotTracker<C> {
     public void outdated() {
         outdated = true;
         settled(taken);
+    }
+
+    /** Like {@link #outdated}, for a life whose host has not died. Its callers wait until that host gives their calls back. */
+    public void lifeLost() {
+        over = true;
+        outdated();
     }
 
     private void settled(long number) {

@@ -87,8 +87,10 @@ final class Actors {
 
     /** The directory restarts the actor as if its process had died, unless it was stopping. */
     void lost(HostedActor actor, String why) {
-        if (actor.state == State.ALIVE || (actor.state == State.EXITING && actor.moves))
+        if (actor.state == State.ALIVE || (actor.state == State.EXITING && actor.moves)) {
+            actor.isLost = true;
             end(actor, ActorEnd.NODE_DIED, why, Opaque.EMPTY);
+        }
     }
 
     private void makingEnded(HostedActor actor) {

@@ -88,6 +88,9 @@ public final class HostedActor implements LongTermHolder {
     /** True if the directory knows that this life is over. The entry is deleted with its last body. */
     volatile boolean withdrawn;
 
+    /** Whether this life has ended as if its process had died. Set before the directory hears of that; any thread reads it. */
+    public volatile boolean isLost;
+
     HostedActor(ActorSpec spec, int epoch, ResourcePool pool, @Nullable HostedBundle bundle) {
         this.spec = spec;
         this.epoch = epoch;

@@ -196,6 +196,16 @@ class SnapshotTrackerTest {
     }
 
     @Test
+    void aLostLifeGivesItsUnsavedCallsBack() {
+        run(call(ANN, 1));
+        take();
+        life.lifeLost();
+        run(call(ANN, 2));
+        take();
+        assertEquals(List.of("save 1", "lost 1", "lost 2"), ordered());
+    }
+
+    @Test
     void aCallBeingSavedWhenTheActorDiesIsAnsweredIfTheSaveSucceeds() {
         run(call(ANN, 1));
         take();

@@ -83,8 +83,10 @@ final class Snapshots {
 
         @Override
         public void lost(Call call, Outcome held) {
-            var failure = new Failure.ActorUnavailable(
-                    life.spec().id(), runtime.process().self());
+            ProcessId host = runtime.process().self();
+            Failure failure = life.hosted().isLost
+                    ? new Failure.MayHaveRun(host, "its life ended before the call was saved")
+                    : new Failure.ActorUnavailable(life.spec().id(), host);
             answerInstead(call, held, new Outcome.Failed(failure));
         }
 
@@ -254,7 +256,10 @@ final class Snapshots {
                             LOG.warn("The state of {} could not be saved: {}", ActorNames.full(life.spec()), why);
                             saved.refused(number, why);
                         }
-                        default -> saved.outdated();
+                        default -> {
+                            if (life.hosted().isLost) saved.lifeLost();
+                            else saved.outdated();
+                        }
                     }
                 }));
     }
