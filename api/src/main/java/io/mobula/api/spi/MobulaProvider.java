@@ -143,6 +143,11 @@ public interface MobulaProvider {
         return _ -> {};
     }
 
+    /** Takes a reason, and kills the actor. Unlike the handle, the runtime's result does not keep the actor alive. */
+    default Consumer<String> actorKiller(ActorHandle<?> actor) {
+        return _ -> actor.kill();
+    }
+
     /** The CPUs that the task or actor on this thread has reserved; 0 if none runs on it. */
     default double reservedCpus() {
         return 0;

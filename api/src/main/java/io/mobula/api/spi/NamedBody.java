@@ -1,6 +1,9 @@
 package io.mobula.api.spi;
 
-/** A record that is the body of many different tasks, and names them itself unless the caller does. */
+/**
+ * A record that is the body of many different tasks, and names them itself unless the caller does. As the factory of an
+ * actor, it names the class that users see, such as {@code shop.Cart} for a class in Python.
+ */
 public interface NamedBody {
     String taskName();
 }

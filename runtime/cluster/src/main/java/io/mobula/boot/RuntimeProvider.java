@@ -23,6 +23,7 @@ import io.mobula.config.MisspeltVariables;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
+import io.mobula.session.ActorRef;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
@@ -134,6 +135,11 @@ public final class RuntimeProvider implements MobulaProvider {
     public Consumer<String> actorLoss() {
         RunningTask running = RunningTask.current();
         return running == null ? _ -> {} : running.actorLoss();
+    }
+
+    @Override
+    public Consumer<String> actorKiller(ActorHandle<?> actor) {
+        return ((ActorRef<?>) actor).killer();
     }
 
     @Override

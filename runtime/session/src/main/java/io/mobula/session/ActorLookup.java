@@ -26,7 +26,11 @@ public record ActorLookup(MobulaSession session) {
         ActorSpec spec = found.spec();
         if (!isA(type, spec.type())) {
             throw new IllegalArgumentException("%s of namespace '%s' is a %s, not a %s"
-                    .formatted(ActorNames.full(spec), session.namespace(), spec.type(), type.getName()));
+                    .formatted(
+                            ActorNames.full(spec),
+                            session.namespace(),
+                            ActorNames.userClass(spec.type()),
+                            type.getName()));
         }
         session.runtime().process().actors().callsTo(spec.id());
         ActorHold actorHold = ActorHold.of(spec, session.runtime().process().refs());
@@ -37,8 +41,9 @@ public record ActorLookup(MobulaSession session) {
      * Whether the actor can be used as the given type. If this program lacks the actor's class, every interface is
      * accepted.
      */
-    public static boolean isA(Class<?> type, String actors) {
+    public static boolean isA(Class<?> type, String storedType) {
         if (type == Object.class) return true; // its loader has no class of a program
+        String actors = ActorNames.javaClass(storedType);
         if (actors.equals(type.getName()) || actors.equals(Object.class.getName())) return true;
         try {
             return type.isAssignableFrom(Class.forName(actors, false, type.getClassLoader()));

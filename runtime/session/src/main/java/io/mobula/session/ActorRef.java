@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -163,12 +164,14 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     @Override
     public void kill() {
         session.checkOpen();
-        session.runtime()
-                .process()
-                .tell(new DirectoryRequest.EndActor(
-                        spec.id(),
-                        ActorEnd.KILLED,
-                        "it was killed by " + session.here().describeCaller()));
+        killer().accept("it was killed by " + session.here().describeCaller());
+    }
+
+    /** Takes a reason, and kills the actor. It does not hold this handle. */
+    public Consumer<String> killer() {
+        var process = session.runtime().process();
+        var id = spec.id();
+        return why -> process.tell(new DirectoryRequest.EndActor(id, ActorEnd.KILLED, why));
     }
 
     @Override

@@ -55,7 +55,7 @@ final class ActorStart {
 
     /** Starts the actor. Waits for the directory only if the actor has a name, which may be taken, or if many starts are unanswered. */
     <A> ActorHandle<A> start() {
-        Entry entry = entry(factory.answerType().getName());
+        Entry entry = entry(factory.answerType());
         CompletableFuture<DirectoryReply> answer = entry.register();
         if (settings.name().isEmpty()) {
             // A failure reaches the user through the actor's calls, as it does without the wait.
@@ -71,7 +71,7 @@ final class ActorStart {
         var finding = new ActorLookup(session);
         Optional<ActorHandle<A>> found = finding.find(type, settings.name());
         if (found.isPresent()) return found.get();
-        Entry entry = entry(type.getName());
+        Entry entry = entry(type);
         return answered(entry.register(), entry.spec) instanceof DirectoryReply.NameTaken(ActorRecord by)
                 ? finding.handle(type, by) // another process has registered the name meanwhile
                 : entry.started();
@@ -91,13 +91,14 @@ final class ActorStart {
                                 spec.name(),
                                 ProjectNamespace.parse(spec.namespace()).name(),
                                 spec.id(),
-                                spec.type(),
+                                ActorNames.userClass(spec.type()),
                                 spec.job(),
                                 spec.owner()),
                 null);
     }
 
-    private Entry entry(String type) {
+    private Entry entry(Class<?> javaClass) {
+        String type = ActorNames.storedType(javaClass, factory);
         TaskId drawn = session.nextLife(factory.code().codeHash());
         var id = new ActorId(drawn.high(), drawn.low());
         Payloads.Creation creation = settings.policy().detached()
@@ -105,7 +106,8 @@ final class ActorStart {
                 : runtime.payloads().creation(factory, id.toString());
         // Request the actor's own process after all checks: a refused actor would leave the process running.
         RemoteSettings place = place();
-        Demand demand = place.inBundle("Actor " + (settings.name().isEmpty() ? type : settings.name()));
+        Demand demand =
+                place.inBundle("Actor " + (settings.name().isEmpty() ? ActorNames.userClass(type) : settings.name()));
         Optional<Cell> cell = settings.policy().detached()
                 ? Optional.empty()
                 : Optional.of(Cell.ofPut(runtime.self(), runtime.process().nextNumber(), "handles on " + id, drawn));

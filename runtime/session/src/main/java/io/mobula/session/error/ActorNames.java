@@ -1,5 +1,6 @@
 package io.mobula.session.error;
 
+import io.mobula.api.spi.Body;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.core.directory.ActorSpec;
 
@@ -9,6 +10,21 @@ public final class ActorNames {
     private static final int SHORT_ID = 14;
 
     private ActorNames() {}
+
+    /** The type that is stored with an actor: its Java class, and after a colon the class that its factory names. */
+    public static String storedType(Class<?> type, Body factory) {
+        boolean namesItself = !factory.taskName().equals(factory.code().taskName());
+        return namesItself ? type.getName() + ":" + factory.taskName() : type.getName();
+    }
+
+    public static String javaClass(String storedType) {
+        return storedType.split(":", 2)[0];
+    }
+
+    /** The class that the user has written, in any language. */
+    public static String userClass(String storedType) {
+        return storedType.substring(storedType.indexOf(':') + 1);
+    }
 
     /** The actor's name; without one, its class name without the package. */
     public static String shown(ActorSpec spec) {

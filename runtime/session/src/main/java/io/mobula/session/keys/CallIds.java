@@ -2,7 +2,7 @@ package io.mobula.session.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.Body;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -22,10 +22,11 @@ final class CallIds {
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     }
 
-    String next(GroupName group, String key, BodyCode code) {
+    String next(GroupName group, String key, Body body) {
         // The lambdas of one method share their task name. The compiler's name tells them apart, and survives most
         // edits.
-        String kind = String.join(" ", group.definitionStream(), code.taskName(), code.name(), key);
+        String kind = String.join(
+                " ", group.definitionStream(), body.taskName(), body.code().name(), key);
         return of(turnId + " " + counts.merge(kind, 1, Integer::sum) + " " + kind);
     }
 }

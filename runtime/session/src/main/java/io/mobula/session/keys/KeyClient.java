@@ -9,6 +9,7 @@ import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.Objects;
@@ -61,7 +62,7 @@ final class KeyClient {
         if (!ActorLookup.isA(type, defined))
             throw new IllegalArgumentException(
                     "The %s are of %s, not of %s. Give their class a file of its own, and use it in all programs"
-                            .formatted(group, defined, type.getName()));
+                            .formatted(group, ActorNames.userClass(defined), type.getName()));
         checkedType = type;
     }
 

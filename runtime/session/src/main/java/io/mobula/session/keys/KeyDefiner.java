@@ -13,6 +13,7 @@ import io.mobula.entries.proto.KeyDefinitionProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.error.ActorNames;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -60,7 +61,7 @@ final class KeyDefiner {
                     "Actors by key cannot be defined while some nodes run an earlier release. Upgrade all nodes");
         SavedValue saved = storage.save(factory, "the factory of the " + group);
         var wanted = KeyDefinitionProto.newBuilder()
-                .setType((type.isAssignableFrom(made) ? made : type).getName())
+                .setType(ActorNames.storedType(type.isAssignableFrom(made) ? made : type, Body.of(factory)))
                 .setProgram(storage.program())
                 .setSleepAfterMillis(TimeUnit.MILLISECONDS.convert(options.sleepAfter()))
                 .addAllSelectors(options.selectors());

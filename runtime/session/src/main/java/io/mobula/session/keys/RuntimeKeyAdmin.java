@@ -12,6 +12,7 @@ import io.mobula.entries.EntryStore;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.error.ActorNames;
 import io.mobula.session.state.StateStorage;
 import java.time.Duration;
 import java.util.Comparator;
@@ -65,7 +66,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         return new Summary(
                 group.namespace(),
                 group.name(),
-                definition.fields().getType(),
+                ActorNames.userClass(definition.fields().getType()),
                 state,
                 remark,
                 nodes.stream().distinct().sorted().toList(),

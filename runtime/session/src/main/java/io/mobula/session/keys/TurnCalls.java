@@ -87,7 +87,7 @@ final class TurnCalls {
     private OutboxCall describe(KeyCall<?> call) {
         ShardRequest.InTurn request = call.request();
         OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
-                .setId(ids.next(call.group(), request.key(), call.named().code()))
+                .setId(ids.next(call.group(), request.key(), call.named()))
                 .setFromKey(turn.key())
                 .setNamespace(call.group().namespace())
                 .setName(call.group().name())

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.mobula.api.ActorCall;
 import io.mobula.api.spi.Body;
-import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
@@ -40,8 +39,8 @@ class OutboxSimTest {
     private static final long MAX_LATE_MILLIS = OutboxEntries.RELEASE_DELAY_MILLIS / 3;
 
     /** Lambdas of one method: a read, an awaited change and a send. */
-    private static final List<BodyCode> CODE = Stream.<ActorCall<Object, ?>>of(_ -> 0, _ -> 1, _ -> 2)
-            .map(body -> Body.of(body).code())
+    private static final List<Body> CODE = Stream.<ActorCall<Object, ?>>of(_ -> 0, _ -> 1, _ -> 2)
+            .map(Body::of)
             .toList();
 
     private Random random;
