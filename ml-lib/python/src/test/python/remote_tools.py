@@ -75,3 +75,27 @@ class Keeper:
 
     def each(self):
         yield from self.items
+
+
+class Account(mobula.Restorable):
+    def __init__(self, key, balance=0):
+        self.key, self.balance = key, balance
+
+    def add(self, amount):
+        self.balance += amount
+        return self.balance
+
+    def do(self, function):
+        return function(self)
+
+    def count(self):
+        yield from range(self.balance)
+
+    def on_timer(self, name):
+        self.add(int(name))
+
+    def snapshot(self):
+        return self.balance
+
+    def restore(self, state):
+        self.balance = state

@@ -172,7 +172,7 @@ def test_names():
     first = named.remote(1)
     assert get(call.remote(lambda: get(mobula.get_actor(name).add.remote(2)))) == [1, 2]
     assert named.options(get_if_exists=True).remote() == first
-    with pytest.raises(exceptions.ActorAlreadyExistsError):
+    with pytest.raises(exceptions.ActorAlreadyExistsError, match=r"a remote_tools\.Keeper of .* get_if_exists=True"):
         named.remote()
     with pytest.raises(ValueError, match="no actor"):
         mobula.get_actor(name, "other")
@@ -212,7 +212,7 @@ def test_kill_ends_a_busy_actor(kind, tmp_path):
     busy = actor.call.remote(hang, tmp_path / "pid")
     (pid,) = until(lambda: noted(tmp_path / "pid"))
     mobula.kill(actor)
-    with pytest.raises(exceptions.ActorDiedError, match=r"\.call\b"):
+    with pytest.raises(exceptions.ActorDiedError, match=rf"^{kind.__name__}\.call\b"):
         get(busy)
     until(lambda: has_ended(pid))
 
@@ -225,6 +225,36 @@ def test_exit_actor_is_final(kind):
         with pytest.raises(exceptions.ActorDiedError):
             get(actor.call.remote(function))
     until(lambda: has_ended(pid))
+
+
+def test_the_remedies_after_a_crash_have_the_names_of_python():
+    with pytest.raises(exceptions.ActorUnavailableError, match=r"^Keeper\.call .* max_task_retries"):
+        get(Keeper.options(max_restarts=1).remote().call.remote(os._exit, 1))
+    for retries, remedy in enumerate(["max_retries=0", "Raise max_retries"]):
+        with pytest.raises(exceptions.WorkerCrashedError, match=remedy):
+            get(call.options(max_retries=retries).remote(os._exit, 1))
+
+
+@pytest.mark.parametrize("end", [mobula.kill, lambda actor: os.kill(pid_of(actor), 9)], ids=["kill", "crash"])
+def test_an_actor_ends_with_the_actor_that_has_started_it(end):
+    name = os.urandom(8).hex()
+    parent, reused = Keeper.remote(), Keeper.options(name=name).remote()
+    kinds = {}, {"name": name + "2", "lifetime": "detached"}, {"name": name, "get_if_exists": True}
+    child, detached, _ = get(parent.call.remote(lambda: [Keeper.options(**given).remote() for given in kinds]))
+    pid = pid_of(child)
+    end(parent)
+    until(lambda: has_ended(pid))
+    with pytest.raises(exceptions.ActorDiedError, match="worker that has started it"):
+        get(child.add.remote())
+    assert get([detached.add.remote(), reused.add.remote()]) == [[], []]
+    mobula.kill(detached)
+
+
+def test_an_actor_outlives_the_worker_of_a_task_that_has_returned():
+    pid, child = get(call.remote(lambda: (os.getpid(), Keeper.remote())))
+    os.kill(pid, 9)
+    until(lambda: has_ended(pid))
+    assert get(child.add.remote(echo.remote(1))) == [1]
 
 
 def test_mistakes_are_named():

@@ -128,6 +128,23 @@ def test_another_python_and_a_dead_jvm_are_reported(start):
     assert "JVM has ended" in death
 
 
+def test_keys_outlive_their_program(start):
+    text = """
+        class Points(int):
+            def __str__(self):
+                return f"{self:d} UNIT"
+
+        class Score(Account):
+            def win(self):
+                before, self.balance = self.balance, Points(self.balance + 1)
+                return str(before)
+
+        print(get(mobula.by_key("scores").define(Score).of("ada").win.remote()))
+    """
+    assert lines(start(text)) == ["0"]
+    assert lines(start(text.replace("UNIT", "point"))) == ["1 point"]
+
+
 @on_cluster
 def test_a_detached_actor_serves_and_restarts_after_its_program(start):
     first = start("""

@@ -27,12 +27,14 @@ if TYPE_CHECKING:
     from mobula._remote.context import nodes as nodes
     from mobula._remote.functions import remote as remote
     from mobula._remote.generators import ObjectRefGenerator as ObjectRefGenerator
+    from mobula._remote.keys import by_key as by_key
     from mobula._remote.program import init as init
     from mobula._remote.program import is_initialized as is_initialized
     from mobula._remote.program import shutdown as shutdown
     from mobula._remote.refs import ObjectRef as ObjectRef
     from mobula._remote.refs import get as get
     from mobula._remote.refs import put as put
+    from mobula._remote.state import Restorable as Restorable
     from mobula._remote.waiting import cancel as cancel
     from mobula._remote.waiting import wait as wait
     from mobula.tuning import Trial, TrialStopped
@@ -51,8 +53,10 @@ else:
         "_remote.context": ("cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),
         "_remote.functions": ("remote",),
         "_remote.generators": ("ObjectRefGenerator",),
+        "_remote.keys": ("by_key",),
         "_remote.program": ("init", "is_initialized", "shutdown"),
         "_remote.refs": ("ObjectRef", "get", "put"),
+        "_remote.state": ("Restorable",),
         "_remote.waiting": ("cancel", "wait"),
         "tuning": ("Trial", "TrialPruned", "TrialStopped", "copy_checkpoint"),
     }

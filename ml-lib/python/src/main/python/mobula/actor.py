@@ -2,5 +2,6 @@
 
 from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
 from mobula._remote.context import exit_actor
+from mobula._remote.keys import ActorsByKey, KeyHandle
 
-__all__ = ["ActorClass", "ActorHandle", "ActorMethod", "exit_actor"]
+__all__ = ["ActorClass", "ActorHandle", "ActorMethod", "ActorsByKey", "KeyHandle", "exit_actor"]

@@ -7,7 +7,7 @@ import pickle
 from collections.abc import Callable
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-from mobula._remote import calls, options, pickler
+from mobula._remote import calls, java, options, pickler, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.connection import Held, current
 from mobula._remote.messages import Incoming, Kind, Outgoing
@@ -29,6 +29,11 @@ class _Description(NamedTuple):
     is_concurrent: bool
     retries: int
     methods: dict[str, Given]
+    is_java: bool = False
+    """Whether Java has started it. Only a call tells which methods it has."""
+
+
+_OF_JAVA = _Description("from Java", False, 0, {}, is_java=True)
 
 
 def method(**given: Any) -> Callable[[F], F]:
@@ -40,6 +45,15 @@ def method(**given: Any) -> Callable[[F], F]:
         return function
 
     return decorate
+
+
+def options_of(function: Any) -> dict[str, Any]:
+    return getattr(function, _METHOD_OPTIONS, {})
+
+
+def type_of(kind: type) -> str:
+    """The name of an actor's class in lists and messages."""
+    return f"{kind.__module__}.{kind.__name__}"
 
 
 class ActorClass(Constant):
@@ -61,6 +75,9 @@ class ActorClass(Constant):
         description = self._describe(concurrency)
         connection = current()
         own = {
+            **self._saving(concurrency),
+            "type": type_of(kind),
+            "isConcurrent": description.is_concurrent,
             "description": base64.b64encode(pickler.dumps(tuple(description))).decode(),
             "namespace": given.get("namespace", connection.namespace),
             "restarts": given.get("max_restarts", 0),
@@ -77,9 +94,19 @@ class ActorClass(Constant):
         handle._mobula.description = None if own["mayExist"] else description
         return handle
 
+    def _saving(self, concurrency: int) -> Given:
+        if not issubclass(self._code.target, state.Restorable):
+            if "snapshot_every" in self._given:
+                raise ValueError(f"snapshot_every needs a saved actor. Let {self.__name__} extend mobula.Restorable")
+            return {}
+        state.check_complete(self._code.target)
+        if concurrency > 1:
+            raise ValueError(f"{self.__name__} is Restorable, so its calls cannot overlap. Set max_concurrency=1")
+        return {"isSaved": True, "snapshotNanos": options.nanos("snapshot_every", self._given.get("snapshot_every", 0))}
+
     def _describe(self, concurrency: int) -> _Description:
         methods: dict[str, Given] = {
-            name: ({"num_returns": "streaming"} if calls.is_generator(one) else {}) | getattr(one, _METHOD_OPTIONS, {})
+            name: ({"num_returns": "streaming"} if calls.is_generator(one) else {}) | options_of(one)
             for name, one in calls.methods(self._code.target).items()
         }
         retries = options.retries(self._given.get("max_task_retries", 0))
@@ -112,9 +139,10 @@ class _Actor:
         """For an actor that was found by its name, this waits for the constructor."""
         if self.description is None:
             connection = current()
+            question = connection.name(Outgoing(Kind.DESCRIBE), self.held)
             with connection.waiting():
-                text = connection.ask(connection.name(Outgoing(Kind.DESCRIBE), self.held), Incoming.text)
-            self.description = _Description(*pickle.loads(base64.b64decode(text)))
+                text = connection.ask(question, lambda answer: next(answer.blobs, None))
+            self.description = _OF_JAVA if text is None else _Description(*pickle.loads(base64.b64decode(text)))
         return self.description
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -129,10 +157,13 @@ class ActorHandle(Constant):
 
     def __getattr__(self, name: str) -> ActorMethod:
         description = self._mobula.describe()
-        if name not in description.methods or name in ("__getstate__", "__setstate__"):
+        if description.is_java:
+            if name.startswith("_"):  # notebooks and libraries probe for such names
+                raise AttributeError(f"'{name}' begins with an underscore, so Python cannot call it in a Java actor")
+        elif name not in description.methods or name in ("__getstate__", "__setstate__"):
             public = ", ".join(sorted(one for one in description.methods if not one.startswith("_")))
             raise AttributeError(f"The actor {description.name} has no method '{name}'. It has: {public}")
-        found = vars(self)[name] = ActorMethod(self._mobula, name, description.methods[name])
+        found = vars(self)[name] = ActorMethod(self._mobula, name, description.methods.get(name, {}))
         return found
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -161,10 +192,11 @@ class ActorMethod(Constant):
         """Calls the method, and returns its ref at once. The calls of one process start in their order."""
         connection = current()
         retried = self._given.get("retry_exceptions")
+        description = self._actor.describe()
         if self._options is None:
-            description = self._actor.describe()
             own = {
                 "method": self._name,
+                "isJava": description.is_java,
                 "results": self._results or 1,
                 "isConcurrent": description.is_concurrent,
                 "retries": description.retries,
@@ -172,11 +204,16 @@ class ActorMethod(Constant):
             }
             self._options = options.send(connection, own)
         order = connection.name(Outgoing(Kind.CALL), self._options, self._actor.held)
-        calls.Arguments(list(args), kwargs, retried).write(connection, order, self._name)
+        if description.is_java:
+            java.arguments(self._name, args, kwargs).write(connection, order).numbers.append(0)  # no refs follow
+        else:
+            calls.Arguments(list(args), kwargs, retried).write(connection, order, self._name)
         return calls.submit(connection, order, self._results)
 
     def options(self, **changes: Any) -> ActorMethod:
         """This method with other options."""
+        if changes and self._actor.describe().is_java:
+            raise ValueError(f"The calls of a Java actor have no options, but got: {', '.join(changes)}")
         return ActorMethod(self._actor, self._name, options.changed(self._given, changes, options.OF_METHOD, "methods"))
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -198,18 +235,19 @@ def ask_for_handle(question: Outgoing) -> ActorHandle | None:
 
 def own_handle() -> ActorHandle:
     if (handle := ask_for_handle(Outgoing(Kind.OWN_HANDLE))) is None:
-        raise RuntimeError("current_actor exists only inside an actor")
+        raise RuntimeError("current_actor exists only inside an actor. The handle of a key is by_key(name).of(key)")
     handle._mobula.description = _Description(*own_description)
     return handle
 
 
 def get_actor(name: str, namespace: str | None = None) -> ActorHandle:
-    """Finds an actor by its name. Raises ValueError if there is none."""
+    """Finds an actor by its name, also one that Java has started. Raises ValueError if there is none."""
     namespace = namespace or current().namespace
     if (handle := ask_for_handle(Outgoing(Kind.FIND).text(namespace, name))) is None:
         raise ValueError(
             f"The namespace {namespace!r} has no actor {name!r}. An actor ends with its last handle, unless it is"
-            " detached. Two programs share names only if both give init() the same namespace"
+            " detached. Two programs share names only if both give init() the same namespace."
+            " Java programs use the namespace 'default'"
         )
     return handle
 

@@ -115,6 +115,13 @@ def load(code: Received) -> Any:
     return target
 
 
+def sent_with(target: Any) -> list[Any]:
+    """The classes and functions whose code travels with the target, because workers cannot import them."""
+    by_value: list[Any] = []
+    Packed(target, target.__name__, functools.partial(_ListingPickler, by_value))
+    return by_value
+
+
 class _ListingPickler(Pickler):
     """Lists the functions and classes that it pickles with their code."""
 

@@ -100,7 +100,7 @@ class Connection:
     def ask_later(self, question: Outgoing, read: Callable[[Incoming], T], take: Callable[[Answer[T]], object]) -> int:
         """Both functions run on the reading thread, and must not block. Returns the question's number."""
         number = next(self._numbers)
-        question.numbers.insert(int(question.kind is Kind.YIELDED), number)
+        question.numbers.insert(int(question.kind in (Kind.YIELDED, Kind.IN_TURN)), number)
         self._asked[number] = read, take
         self.send(question)
         return number

@@ -5,7 +5,7 @@ import json
 import os
 from typing import Any, NoReturn
 
-from mobula._remote import options
+from mobula._remote import options, turns
 from mobula._remote.actors import ActorHandle, own_handle
 from mobula._remote.connection import current
 from mobula._remote.messages import Incoming, Kind, Outgoing
@@ -49,15 +49,38 @@ class RuntimeContext:
             raise RuntimeError("This program runs on none of the nodes. nodes() lists them")
         return str(names[0])
 
+    def set_timer(self, name: str, seconds: float) -> None:
+        """Lets this actor by key get the call `on_timer(name)` later. The timer is saved with the state."""
+        if not hasattr(kind := _class_of_key(), "on_timer"):
+            raise TypeError(f"{kind.__name__} sets a timer, but has no method on_timer(self, name)")
+        current().confirm(
+            Outgoing(Kind.SET_TIMER, options.nanos("The delay", seconds)).text(options.text("name", name))
+        )
+
+    def cancel_timer(self, name: str) -> None:
+        _class_of_key()
+        current().confirm(Outgoing(Kind.SET_TIMER, -1).text(options.text("name", name)))
+
+    def saved_map(self, name: str) -> NoReturn:
+        raise NotImplementedError("Only Java's actors have saved maps. Use a dict in the snapshot, or more keys")
+
+
+def _class_of_key() -> Any:
+    if (turn := turns.this_thread.turn) is None:
+        raise RuntimeError("Only actors by key have timers, on the thread of their call. See mobula.by_key")
+    return turn.keys.kind
+
 
 def get_runtime_context() -> RuntimeContext:
     return RuntimeContext()
 
 
 def exit_actor() -> NoReturn:
-    """Ends the actor whose method runs. It does not restart."""
+    """Ends the actor whose method runs. It does not restart. A key is deleted, and its call returns None."""
     if "actor" not in _ask(Kind.CONTEXT):
         raise TypeError("exit_actor() works only inside an actor")
+    if turns.this_thread.turn is not None:
+        current().confirm(Outgoing(Kind.EXIT_KEY))
     raise ActorExit
 
 

@@ -34,6 +34,18 @@ _CLASSES: dict[str, type[MobulaError]] = {
 
 _REMEDIES = {"OBJECT_STORE_FULL": " Without a cluster, init(object_store_memory=…) sets the size."}
 
+_PYTHON_WORDS = {
+    "maxRetries(…)": "max_task_retries",
+    "maxRetries(0)": "max_retries=0",
+    "Raise maxRetries": "Raise max_retries",
+    "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",
+    ", or persist(ref) the result": "",
+    ". Put it with replicas(2), or persist(ref) the others": "",
+    "results of submitMany": "results of a task with num_returns",
+    "start it with submit(…) rather than submitMany or stream": "give it num_returns=1",
+}
+"""The remedies in Java's messages, as a Python program can follow them."""
+
 
 def pack(error: BaseException) -> tuple[str, bytes]:
     """The summary of a worker's exception, and the pickle that `read` takes."""
@@ -54,11 +66,17 @@ def read(message: Incoming) -> Callable[[], BaseException]:
             return _task_error(*pickle.loads(raised))
         if code == "IllegalArgumentException":
             return ValueError(text)
-        error = _CLASSES.get(code, MobulaError)(code, text + _REMEDIES.get(code, ""))
+        error = _CLASSES.get(code, MobulaError)(code, _in_python_words(text) + _REMEDIES.get(code, ""))
         error.__cause__ = None if raised is None else _task_error(*pickle.loads(raised))
         return error
 
     return make
+
+
+def _in_python_words(text: str) -> str:
+    for java, python in _PYTHON_WORDS.items():
+        text = text.replace(java, python)
+    return text
 
 
 def _task_error(line: str, text: str, pickled: bytes) -> BaseException:

@@ -33,7 +33,7 @@ class Kind(enum.IntEnum):
     NEXT = enum.auto()  # stream -> perhaps a ref, and whether it is the stream's failure
     START = enum.auto()  # options, code, arguments, list of refs -> actor, id
     FIND = enum.auto()  # namespace, name -> perhaps actor, id
-    DESCRIBE = enum.auto()  # actor -> its description
+    DESCRIBE = enum.auto()  # actor -> its description, unless Java has started it
     KILL = enum.auto()  # actor, whether it may restart
     RESERVE = enum.auto()  # JSON, value -> group, ref
     UNRESERVE = enum.auto()  # group
@@ -42,11 +42,22 @@ class Kind(enum.IntEnum):
     OWN_HANDLE = enum.auto()  # -> perhaps actor, id
     SYNC = enum.auto()
 
+    # Questions about actors by key. "Actors" are a namespace and a name.
+    DEFINE_KEYS = enum.auto()  # actors, options, code, arguments, list of refs
+    LIST_KEYS = enum.auto()  # actors, prefix -> a listing
+    NEXT_KEYS = enum.auto()  # listing -> some keys; none at the end
+    REMOVE_KEYS = enum.auto()  # actors
+    CALL_KEY = enum.auto()  # actors, key, method, number of results, arguments, list of refs -> perhaps ref or stream
+    DELETE_KEY = enum.auto()  # actors, key
+    EXIT_KEY = enum.auto()
+    SET_TIMER = enum.auto()  # name, nanoseconds; -1 cancels it
+
     # From a worker. Each begins with the number of its call.
     PRINTED = enum.auto()  # whether an error, text. A program gets it without a call
     BLOCKED = enum.auto()
     RESUMED = enum.auto()
     YIELDED = enum.auto()  # question, value -> whether to go on
+    IN_TURN = enum.auto()  # question, its kind and its parts. The thread of the call answers it
     RETURNED = enum.auto()  # list of values
     RAISED = enum.auto()  # whether to retry, summary, pickle
     EXITED = enum.auto()
@@ -54,7 +65,7 @@ class Kind(enum.IntEnum):
     # From Java.
     ANSWER = enum.auto()  # question, and its answer
     FAILURE = enum.auto()  # question, code, text, perhaps a pickle
-    RUN = enum.auto()  # call, number of results, perhaps a method, perhaps code, list of values
+    RUN = enum.auto()  # call, number of results, perhaps each of method, key, form and code, list of values
     STOP = enum.auto()  # call
 
 

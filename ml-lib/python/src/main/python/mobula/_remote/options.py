@@ -12,6 +12,7 @@ from mobula._remote.messages import Kind, Outgoing
 STREAM = -1
 _UNLIMITED = 1_000_000_000
 _MAX_RESULTS = 100_000
+_MAX_SECONDS = 9_000_000_000
 _RESOURCES = {"num_cpus": "cpu", "num_gpus": "gpu", "memory": "memory"}
 RAY_NAMES = {"cpu": "CPU", "gpu": "GPU"}
 
@@ -95,6 +96,9 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "max_restarts": _whole(-1),
     "max_task_retries": _whole(-1),
     "max_concurrency": _whole(1),
+    "snapshot_every": _AMOUNT,
+    "sleep_after": _AMOUNT,
+    "where": _TEXT,
     "lifetime": (lambda value: value in ("detached", "non_detached"), '"detached" or "non_detached"'),
     "get_if_exists": (lambda value: isinstance(value, bool), "True or False"),
 }
@@ -102,7 +106,9 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
 _PLACED = (*_RESOURCES, "resources", "name", "runtime_env", "scheduling_strategy")
 OF_METHOD = ("num_returns", "retry_exceptions")
 OF_TASK = (*_PLACED, *OF_METHOD, "max_retries", "max_calls")
-OF_ACTOR = (*_PLACED, "max_restarts", "max_task_retries", "max_concurrency", "namespace", "lifetime", "get_if_exists")
+_OF_NAMED = ("namespace", "lifetime", "get_if_exists")
+OF_ACTOR = (*_PLACED, *_OF_NAMED, "max_restarts", "max_task_retries", "max_concurrency", "snapshot_every")
+OF_KEYS = ("sleep_after", "where", "runtime_env")
 
 
 def checked(given: Given, known: Iterable[str], owner: str, of_env: Iterable[str] = ("env_vars",)) -> dict[str, Any]:
@@ -141,6 +147,19 @@ def results(given: Given, is_generator: bool) -> int:
 
 def retries(count: int) -> int:
     return _UNLIMITED if count < 0 else count
+
+
+def nanos(name: str, seconds: Any) -> int:
+    if not _is_amount(seconds) or seconds > _MAX_SECONDS:
+        raise ValueError(f"{name} is {seconds!r}, but must be a number of seconds from 0 to {_MAX_SECONDS:,}")
+    return int(seconds * 1e9)
+
+
+def text(subject: str, value: Any) -> str:
+    """Checks a name that is stored. A message would escape half of a surrogate pair, and so make two names equal."""
+    if not isinstance(value, str):
+        raise TypeError(f"{subject} is {value!r}, but must be a str")
+    return value.encode().decode()
 
 
 def send(connection: Connection, own: Given, *named: Held) -> Held:

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from typing import Any
 
 from mobula._errors import MobulaError
-from mobula._remote import actors, calls, code, failures, options
+from mobula._remote import actors, calls, code, failures, java, options, state, turns
 from mobula._remote.connection import Connection
 from mobula._remote.context import ActorExit
 from mobula._remote.messages import Incoming, Kind, Outgoing
@@ -22,7 +22,8 @@ from mobula._remote.values import Packed, Received
 from mobula._worker import targets
 from mobula._worker.open_files import OpenFiles
 
-_CONSTRUCTOR = "__init__"
+_CONSTRUCTOR = "<init>"
+_STATE_METHODS: dict[str, Callable[..., Any]] = {"<snapshot>": state.snapshot, "<restore>": state.restore}
 
 
 class Call:
@@ -30,6 +31,9 @@ class Call:
         self.number = number
         self.results = results
         self.method = method
+        self.key: turns.Key | None = None
+        self.form: str | None = None
+        """How Java wants the result; None if Python has made the call."""
         self.code: Callable[[], Any] = lambda: None
         self.values: list[Received] = []
         self.retried: Any = None
@@ -52,6 +56,10 @@ class Runner:
     def read(self, message: Incoming) -> Call:
         call = Call(message.number(), message.number(), message.text() if message.number() else None)
         if message.number():
+            call.key = turns.Key(message.text(), message.number())
+        if message.number():
+            call.form = message.text()
+        if message.number():
             identity = message.number()
             if message.number():
                 load = functools.cache(functools.partial(code.load, Received.read(self._connection, message)))
@@ -69,10 +77,21 @@ class Runner:
             if call.task is not None:
                 self._loop.call_soon_threadsafe(call.task.cancel)
 
+    @functools.cached_property
+    def _keys(self) -> turns.AwakeKeys:
+        return turns.AwakeKeys()
+
+    def run_turn(self, call: Call, key: turns.Key) -> Any:
+        """Returns a future."""
+        return self._keys.submit(key, call.number, functools.partial(self._run_here, call))
+
     def _run_here(self, call: Call) -> None:
         try:
             if call.method == _CONSTRUCTOR:
-                self._construct(call.code(), calls.Arguments.load(call.values))
+                if call.key:
+                    self._keys.wake(call.key, call.code, calls.Arguments.load(call.values))
+                else:
+                    self._construct(call.code(), calls.Arguments.load(call.values))
                 end = Outgoing(Kind.RETURNED, call.number, 0)
             elif isinstance(result := self._begin(call), types.CoroutineType | types.AsyncGeneratorType):
                 import asyncio  # slow to import
@@ -97,6 +116,8 @@ class Runner:
     def _construct(self, kind: Any, arguments: calls.Arguments) -> None:
         concurrency, actors.own_description = arguments.setting
         options.inherited = arguments.inherited
+        if issubclass(kind, state.Restorable):
+            state.use_classes_of(kind)
         make = functools.partial(kind, *arguments.positional, **arguments.named)
         if calls.is_async(kind):
             import asyncio
@@ -125,12 +146,30 @@ class Runner:
             raise KeyboardInterrupt
         if call.method is None:
             targets.restore_folder()
-        function = call.code() if call.method is None else getattr(self._instance, call.method)
+        function = call.code() if call.method is None else self._method(call, call.method)
+        if call.form is not None:
+            return function(*call.values.pop().load())
         positional, named, call.retried, inherited = calls.Arguments.load(call.values)
         if call.method is None:
             options.inherited = inherited
         call.values = []
         return function(*positional, **named)
+
+    def _method(self, call: Call, name: str) -> Any:
+        if call.key and name == "<sleep>":
+            return functools.partial(self._keys.sleep, call.key)
+        instance = self._keys.objects[call.key] if call.key else self._instance
+        if name in _STATE_METHODS:
+            return functools.partial(_STATE_METHODS[name], instance)
+        method = (
+            targets.member(instance, name, f"The class {type(instance).__name__}")
+            if call.form
+            else getattr(instance, name)
+        )
+        if (call.form or call.key) and call.results != options.STREAM and calls.is_generator(method):
+            remedy = "Java cannot call it" if call.form else f"Call {name}.stream(…)"
+            raise TypeError(f"{name} is a generator. {remedy}")
+        return method
 
     def _finish(self, call: Call, result: Any) -> Outgoing:
         if call.results != options.STREAM:
@@ -154,6 +193,10 @@ class Runner:
 
     def _returned(self, call: Call, result: Any) -> Outgoing:
         message = Outgoing(Kind.RETURNED, call.number, call.results)
+        if call.form is not None:
+            return java.result(result, call.form, f"The result of {call.method}").write(self._connection, message)
+        if call.results == 0:
+            return message
         count = 0
         for value in result if call.results > 1 else (result,):
             if (count := count + 1) > call.results:
@@ -167,11 +210,15 @@ class Runner:
         return Packed(value, "The result").write(self._connection, message)
 
     def _failed(self, call: Call, error: BaseException) -> Outgoing:
-        if isinstance(error, SystemExit):
-            self._flush()
+        if isinstance(error, SystemExit) and not call.key:  # other keys share the process
+            self._flush(call)
             os._exit(error.code if isinstance(error.code, int) else int(error.code is not None))
-        if isinstance(error, ActorExit):
+        if isinstance(error, ActorExit) and not call.key:
             return Outgoing(Kind.EXITED, call.number)
+        if isinstance(error, ActorExit) and call.method != _CONSTRUCTOR:
+            return self._finish(call, () if call.results == options.STREAM else None)
+        if call.form is not None:
+            return java.failure(error).write(self._connection, Outgoing(Kind.RETURNED, call.number, 1))
         is_retried = isinstance(error, Exception if call.retried is True else tuple(call.retried or ()))
         summary, pickled = failures.pack(error)
         message = Outgoing(Kind.RAISED, call.number, is_retried).text(summary)
@@ -180,15 +227,15 @@ class Runner:
 
     def _end(self, call: Call, end: Outgoing) -> None:
         del self._open[call.number]
-        self._flush()
+        self._flush(call)
         try:
             self._connection.send(end)
         except MobulaError:
             os._exit(0)  # the JVM is gone, or this is a forked child that has returned from the function
 
-    def _flush(self) -> None:
+    def _flush(self, call: Call) -> None:
         with contextlib.suppress(Exception):  # user code may have closed or replaced these streams
             sys.stdout.flush()
             sys.stderr.flush()
-        if self._instance is None:
+        if call.method is None:
             self._files.flush()

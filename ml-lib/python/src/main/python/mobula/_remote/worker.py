@@ -7,13 +7,13 @@ import signal
 import socket
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from queue import SimpleQueue
 from typing import Any
 
 from mobula._errors import MobulaError
-from mobula._remote import connection
-from mobula._remote.connection import Connection
+from mobula._remote import connection, turns
+from mobula._remote.connection import Connection, T
 from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._remote.runner import Call, Runner
 
@@ -61,8 +61,8 @@ class _WorkerConnection(Connection):
                 self._reading.release()
         if (call := self._calls.get()) is None:
             return False
-        self.call = call.number
-        if future := self._runner.run(call):
+        self.call = 0 if call.key else call.number
+        if future := self._runner.run_turn(call, call.key) if call.key else self._runner.run(call):
             future.add_done_callback(lambda _: self.flush())  # the result is gone by then
         self.call = 0
         return True
@@ -76,6 +76,9 @@ class _WorkerConnection(Connection):
     def _ended(self) -> None:
         super()._ended()
         self._calls.put(None)
+
+    def ask(self, question: Outgoing, read: Callable[[Incoming], T]) -> T:
+        return super().ask(turns.addressed(question), read)
 
     def _post(self, message: Outgoing) -> None:
         self._outbox.append(message.encode())

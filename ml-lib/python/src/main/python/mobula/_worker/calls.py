@@ -90,7 +90,7 @@ class Calls:
         if (result is None and form != "pickle") or form in ("keep", "drop"):
             return Message(["result", None])
         encoder = values.Encoder()
-        wrapped = values.data(result) if form == "data" else values.pickled(result) if form == "pickle" else result
+        wrapped = values.in_form(result, form)
         return self._link.prepare(["result", encoder.encode(wrapped, f"The result of {target}")], encoder.blobs)
 
     def _function(self, target: str) -> Any:

@@ -23,6 +23,16 @@ class Closed(BaseException):
     """Java has closed the connection."""
 
 
+def decode(body: str, blobs: list[memory.Loan | bytearray]) -> Any:
+    """The values in a body from Java."""
+    if '"\\u0000"' not in body:
+        return _from_json(body)[0]
+    with sharing.Message() as parts:
+        return json.loads(
+            body, object_hook=lambda o: values.decode(o[values.TAG], blobs) if values.TAG in o else parts.linked(o)
+        )
+
+
 class Link:
     """Used by one thread at a time."""
 
@@ -36,12 +46,7 @@ class Link:
         head = self._exactly(head_size)
         body = self._exactly(body_size).decode()
         blobs = [self._blob(blob) for blob in json.loads(head)] if head else []
-        if '"\\u0000"' not in body:
-            return _from_json(body)[0]
-        with sharing.Message() as parts:
-            return json.loads(
-                body, object_hook=lambda o: values.decode(o[values.TAG], blobs) if values.TAG in o else parts.linked(o)
-            )
+        return decode(body, blobs)
 
     def _exactly(self, size: int) -> bytes:
         content = self._reader.read(size)

@@ -46,6 +46,11 @@ class data:
     value: Any
 
 
+def in_form(result: Any, form: str) -> Any:
+    """Marks a result for the Java type that takes it."""
+    return data(result) if form == "data" else pickled(result) if form == "pickle" else result
+
+
 class _NotPlain(Exception):
     """A list has an element that JSON would change, so the whole list is pickled."""
 

@@ -32,11 +32,22 @@ enum Kind {
     OWN_HANDLE,
     SYNC,
 
+    // From Python, about actors by key.
+    DEFINE_KEYS,
+    LIST_KEYS,
+    NEXT_KEYS,
+    REMOVE_KEYS,
+    CALL_KEY,
+    DELETE_KEY,
+    EXIT_KEY,
+    SET_TIMER,
+
     // From a worker, about one call. Java also sends PRINTED to a program.
     PRINTED,
     BLOCKED,
     RESUMED,
     YIELDED,
+    IN_TURN,
     RETURNED,
     RAISED,
     EXITED,

@@ -68,6 +68,15 @@ final class Message {
         return JsonMapper.shared().readTree(bytes());
     }
 
+    /** Reads a kind, and returns the rest as a message of that kind. */
+    @SuppressWarnings("EnumOrdinal") // as in MessageSocket
+    Message inner() {
+        var inner = new Message(Kind.values()[(int) number()]);
+        inner.numbers.addAll(numbers);
+        inner.blobs.addAll(blobs);
+        return inner;
+    }
+
     /** Reads a count, and then that many items. */
     <T> List<T> list(Supplier<T> item) {
         var items = new ArrayList<T>();

@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorStream;
 import io.mobula.api.Emitter;
@@ -9,11 +10,17 @@ import io.mobula.api.spi.NamedBody;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The body of a call of a Python actor. Its result is one value, or a list of them. */
-record MethodCall(String method, int results, Inputs inputs) implements ActorCall<RemoteActor, Object>, NamedBody {
+/** The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send. */
+record MethodCall(String method, int results, Inputs inputs)
+        implements ActorCall<MethodCall.Receiver, Object>, NamedBody {
+    /** An actor or a key. */
+    interface Receiver {
+        List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException;
+    }
+
     @Override
-    public Object on(RemoteActor actor) throws InterruptedException {
-        return result(actor.call(this, OpenCall.NO_STREAM));
+    public Object on(Receiver actor) throws InterruptedException {
+        return result(actor.run(this, OpenCall.NO_STREAM));
     }
 
     Object result(List<Pickled> values) {
@@ -38,15 +45,28 @@ record MethodCall(String method, int results, Inputs inputs) implements ActorCal
         }
     }
 
-    record Streamed(MethodCall call) implements ActorStream<RemoteActor, Pickled>, NamedBody {
+    record Streamed(MethodCall call) implements ActorStream<Receiver, Pickled>, NamedBody {
         @Override
         public String taskName() {
             return call.method;
         }
 
         @Override
-        public void on(RemoteActor actor, Emitter<? super Pickled> out) throws InterruptedException {
-            var _ = actor.call(call, out);
+        public void on(Receiver actor, Emitter<? super Pickled> out) throws InterruptedException {
+            var _ = actor.run(call, out);
+        }
+    }
+
+    /** A call whose result nobody reads. */
+    record Sent(MethodCall call) implements ActorAction<Receiver>, NamedBody {
+        @Override
+        public void on(Receiver actor) throws InterruptedException {
+            var _ = call.on(actor);
+        }
+
+        @Override
+        public String taskName() {
+            return call.method;
         }
     }
 

@@ -4,6 +4,7 @@ import io.mobula.api.ActorContext;
 import io.mobula.api.Emitter;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.spi.Providers;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * A call that a worker runs. The thread that waits for it also prints its output, emits its elements and lends its CPUs,
- * because all these belong to that thread's task.
+ * because all these belong to that thread's task. For the same reason it answers the questions of a key.
  *
  * <p>Thread safety: any thread.
  */
@@ -33,6 +34,8 @@ final class OpenCall {
     private record Waits(boolean isWaiting) implements Event {}
 
     private record Yielded(long question, Pickled value) implements Event {}
+
+    private record Asked(long number, Message question) implements Event {}
 
     private record Ended() implements Event {}
 
@@ -64,6 +67,7 @@ final class OpenCall {
                 case PRINTED -> add(new Printed(message.flag(), message.text()));
                 case BLOCKED, RESUMED -> add(new Waits(message.kind == Kind.BLOCKED));
                 case YIELDED -> yielded(message.number(), message);
+                case IN_TURN -> add(new Asked(message.number(), message.inner()));
                 case RETURNED -> end.complete(message.list(() -> peer.held.readValue(message)));
                 case RAISED ->
                     fail(
@@ -85,16 +89,22 @@ final class OpenCall {
         try {
             add(new Yielded(question, peer.held.readValue(message)));
         } catch (RuntimeException ofARefInside) {
-            Thread.startVirtualThread(() -> peer.send(Peer.answer(question, _ -> {
-                throw ofARefInside;
-            })));
+            refuse(question, ofARefInside);
         }
+    }
+
+    private void refuse(long question, RuntimeException failure) {
+        Thread.startVirtualThread(() -> peer.send(Peer.answer(question, _ -> {
+            throw failure;
+        })));
     }
 
     private synchronized void add(Event event) {
         if (isAwaited) events.add(event);
         else if (event instanceof Printed printed) printed.print();
         else if (event instanceof Yielded yielded) Thread.startVirtualThread(() -> answer(yielded, false));
+        else if (event instanceof Asked asked)
+            refuse(asked.number, new TaskCancelledException(ErrorCode.TASK_CANCELLED, "This call was cancelled", null));
     }
 
     private void answer(Yielded yielded, boolean goesOn) {
@@ -116,6 +126,7 @@ final class OpenCall {
                 switch (events.take()) {
                     case Printed printed -> printed.print();
                     case Yielded yielded -> emit(yielded, stream);
+                    case Asked asked -> peer.answerInTurn(asked.number, asked.question);
                     case Waits(boolean isWaiting) -> {
                         resume.run();
                         resume = isWaiting ? Providers.get().lendCpus() : () -> {};

@@ -1,6 +1,7 @@
 package io.mobula.python.remote;
 
 import io.mobula.api.ActorBuilder;
+import io.mobula.api.KeyOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.RemoteOptions;
@@ -56,6 +57,10 @@ record Options(
         return json.path(name).asBoolean(false);
     }
 
+    private Optional<Duration> duration(String name) {
+        return json.optional(name).map(nanos -> Duration.ofNanos(nanos.asLong()));
+    }
+
     int results() {
         return number("results");
     }
@@ -79,9 +84,20 @@ record Options(
     }
 
     ActorBuilder actor(Mobula session) {
-        ActorBuilder actor =
-                placed(session.actor()).maxRestarts(number("restarts")).maxRetries(number("retries"));
+        ActorBuilder actor = placed(session.actor())
+                .maxRestarts(number("restarts"))
+                .maxRetries(number("retries"))
+                .concurrencyGroup(RemoteActor.SIDE_GROUP, RemoteActor.MAX_GROUP_CALLS);
+        actor = duration("snapshotNanos").map(actor::snapshotEvery).orElse(actor);
+        if (flag("isConcurrent"))
+            actor = actor.concurrencyGroup(RemoteActor.CONCURRENT_GROUP, RemoteActor.MAX_GROUP_CALLS);
         return flag("isDetached") ? actor.detached() : actor;
+    }
+
+    KeyOptions keys() {
+        KeyOptions keys =
+                duration("sleepNanos").map(KeyOptions.DEFAULT::sleepAfter).orElse(KeyOptions.DEFAULT);
+        return text("where").map(keys::where).orElse(keys);
     }
 
     private <B extends RemoteOptions<B>> B placed(B plain) {

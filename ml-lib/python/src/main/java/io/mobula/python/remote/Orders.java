@@ -41,11 +41,13 @@ record Orders(Peer peer) {
     }
 
     private List<?> call(Options options, ActorHandle<RemoteActor> handle, Inputs inputs) {
-        var call = new MethodCall(options.text("method").orElseThrow(), options.results(), inputs);
+        String method = options.text("method").orElseThrow();
+        if (options.flag("isJava")) return List.of(handle.callAsync(new JavaCall(method, inputs)));
+        var call = new MethodCall(method, options.results(), inputs);
         ActorHandle<RemoteActor> actor = options.flag("retriesExceptions") ? handle.withRetry(options.retry()) : handle;
         boolean isConcurrent = options.flag("isConcurrent");
         if (call.results() == Options.STREAM)
-            return List.of((isConcurrent ? actor.withGroup(RemoteActor.SIDE_GROUP) : actor)
+            return List.of((isConcurrent ? actor.withGroup(RemoteActor.CONCURRENT_GROUP) : actor)
                     .stream(Options.buffer(), new MethodCall.Streamed(call)));
         ObjectRef<Object> whole = isConcurrent ? actor.callAsync(new MethodCall.Started(call)) : actor.call(call);
         if (call.results() == 1) return List.of(whole);

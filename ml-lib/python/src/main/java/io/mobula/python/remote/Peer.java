@@ -9,10 +9,8 @@ import io.mobula.api.spi.Providers;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,6 +29,7 @@ final class Peer {
     }
 
     final HeldObjects held;
+    final StartedActors started = new StartedActors();
     volatile Scope scope;
 
     private final MessageSocket socket;
@@ -63,7 +62,7 @@ final class Peer {
             case OPTIONS, CODE, SUBMIT, CALL ->
                 held.make(message.list(message::number), () -> orders.carryOut(message));
             case ABANDON -> answering.interrupt(message.number());
-            case PRINTED, BLOCKED, RESUMED, YIELDED, RETURNED, RAISED, EXITED -> aboutCall.accept(message);
+            case PRINTED, BLOCKED, RESUMED, YIELDED, IN_TURN, RETURNED, RAISED, EXITED -> aboutCall.accept(message);
             default -> answerLater(message.number(), message);
         }
     }
@@ -76,12 +75,21 @@ final class Peer {
     /** Runs on the reading thread, because the next message may drop the objects that the question names. */
     private Answer readQuestion(Message question) {
         try {
-            return questions.read(question);
+            return questions.read(question, scope);
         } catch (RuntimeException failure) {
             return _ -> {
                 throw failure;
             };
         }
+    }
+
+    /** Answers on this thread, which runs the call of a key. Python waits meanwhile, and keeps the named objects. */
+    void answerInTurn(long number, Message question) {
+        send(answer(
+                number,
+                answer -> questions
+                        .read(question, Scope.ofThisThread(scope.program, Optional.of(ActorContext.current())))
+                        .writeTo(answer)));
     }
 
     static Message answer(long question, Answer answer) {

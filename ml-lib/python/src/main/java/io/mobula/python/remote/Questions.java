@@ -1,8 +1,5 @@
 package io.mobula.python.remote;
 
-import io.mobula.api.spi.SharedMemory;
-import io.mobula.api.ActorBuilder;
-import io.mobula.api.ActorHandle;
 import io.mobula.api.GroupBuilder;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
@@ -14,13 +11,13 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.api.spi.SharedMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,15 +25,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the messages for whose answers Python waits. An answer is written later, on a thread of its own. */
 record Questions(Peer peer) {
     /** A wait without a limit may run its task on the waiting thread, which Ctrl-C interrupts. */
-    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+    static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     private static final Duration FAILURE_CHECK_PAUSE = Duration.ofMillis(200);
     private static final int REFS_PER_PAUSE = 10_000;
     private static final int REFS_PER_WAKE_UP = 64;
 
-    Peer.Answer read(Message question) {
+    Peer.Answer read(Message question, Peer.Scope scope) {
         HeldObjects held = peer.held;
-        Peer.Scope scope = peer.scope;
         return switch (question.kind) {
             case ROOM -> answer -> held.writeRoom(question.number(), answer);
             case PUT -> put(held.readValue(question), scope.session());
@@ -50,18 +46,13 @@ record Questions(Peer peer) {
                         question.flag(),
                         question.list(() -> held.peek(question.number())));
             case NEXT -> next(held.read(question));
-            case START -> start(scope, held.read(question), held.read(question), Orders.inputs(question, held));
-            case FIND ->
-                answer -> write(
-                        scope.session().withNamespace(question.text()).find(RemoteActor.class, question.text()),
-                        answer);
-            case DESCRIBE -> describe(held.read(question));
-            case KILL -> kill(held.read(question), question.flag());
+            case START, FIND, DESCRIBE, KILL, OWN_HANDLE -> new ActorQuestions(peer, scope).read(question);
+            case DEFINE_KEYS, LIST_KEYS, NEXT_KEYS, REMOVE_KEYS, CALL_KEY, DELETE_KEY, EXIT_KEY, SET_TIMER ->
+                new KeyQuestions(held, scope).read(question);
             case RESERVE -> reserve(question.json(), held.readValue(question), scope.session());
             case UNRESERVE -> unreserve(held.read(question));
             case NODES -> answer -> answer.add(nodes(scope.session()));
             case CONTEXT -> answer -> answer.add(context(scope));
-            case OWN_HANDLE -> answer -> write(scope.actor().map(actor -> actor.self(RemoteActor.class)), answer);
             case SYNC -> _ -> {};
             default -> throw new IllegalStateException(question.kind + " is no question");
         };
@@ -138,43 +129,6 @@ record Questions(Peer peer) {
                 if (refs.hasNext()) answer.add(peer.held.add(refs.next())).add(false);
             } catch (MobulaException failure) {
                 answer.add(peer.held.add(failure)).add(true);
-            }
-        };
-    }
-
-    private Peer.Answer start(Peer.Scope scope, Options options, Code code, Inputs inputs) {
-        var factory = new RemoteActor.Factory(
-                scope.program().with(options.variables()),
-                code,
-                options.text("description").orElseThrow(),
-                inputs);
-        ActorBuilder actor = options.actor(
-                        scope.session().withNamespace(options.text("namespace").orElseThrow()))
-                .concurrencyGroup(RemoteActor.SIDE_GROUP, RemoteActor.MAX_SIDE_CALLS);
-        return answer -> write(
-                Optional.of(
-                        options.flag("mayExist") ? actor.getOrStart(RemoteActor.class, factory) : actor.start(factory)),
-                answer);
-    }
-
-    private void write(Optional<ActorHandle<RemoteActor>> actor, Message answer) {
-        actor.ifPresent(handle -> answer.add(peer.held.add(handle)).add(handle.id()));
-    }
-
-    private static Peer.Answer describe(ActorHandle<RemoteActor> actor) {
-        return answer -> answer.add(actor.withGroup(RemoteActor.SIDE_GROUP)
-                .call(RemoteActor::description)
-                .get(FOR_EVER));
-    }
-
-    private static Peer.Answer kill(ActorHandle<RemoteActor> actor, boolean mayRestart) {
-        return _ -> {
-            if (mayRestart) {
-                var _ = actor.withGroup(RemoteActor.SIDE_GROUP)
-                        .run(RemoteActor::crash)
-                        .outcome();
-            } else {
-                actor.kill();
             }
         };
     }

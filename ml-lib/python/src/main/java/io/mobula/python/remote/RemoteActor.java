@@ -3,7 +3,10 @@ package io.mobula.python.remote;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.Emitter;
+import io.mobula.api.TaskContext;
+import io.mobula.api.spi.NamedBody;
 import io.mobula.api.spi.Providers;
+import io.mobula.python.PythonActor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,34 +14,50 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The object of an actor of a Python program. Its worker has the instance. Thread safety: any thread. */
-final class RemoteActor implements AutoCloseable {
+sealed class RemoteActor extends PythonActor implements MethodCall.Receiver permits SavedActor {
     /** The concurrency group of the calls that must not wait behind the methods, nor hold them up. */
-    static final String SIDE_GROUP = "side";
+    static final String SIDE_GROUP = "mobula.python";
 
-    static final int MAX_SIDE_CALLS = 1_000;
+    /** The concurrency group of an async or threaded actor for calls that keep a thread: streams, and Java's calls. */
+    static final String CONCURRENT_GROUP = "concurrent";
 
-    private final Worker worker;
+    static final int MAX_GROUP_CALLS = 1_000;
+
+    final Instance instance;
     private final String description;
 
-    private RemoteActor(Worker worker, String description) {
-        this.worker = worker;
+    RemoteActor(Instance instance, String description) {
+        super(instance);
+        this.instance = instance;
         this.description = description;
-        worker.whenLost(Providers.get().actorLoss());
     }
 
-    /** @param description the methods and their options, for a program that finds the actor by its name */
-    record Factory(Program program, Code code, String description, Inputs inputs) implements ActorFactory<RemoteActor> {
+    /**
+     * @param type the Python class with its module
+     * @param description the methods and their options, for a program that finds the actor by its name
+     */
+    record Factory(Program program, Code code, String type, boolean isSaved, String description, Inputs inputs)
+            implements ActorFactory<RemoteActor>, NamedBody {
         @Override
         public RemoteActor create() throws IOException, InterruptedException {
             List<Pickled> values = inputs.call();
             var worker = Worker.start(Peer.Scope.ofThisThread(program, Optional.of(ActorContext.current())));
             try {
-                var _ = worker.run(Worker.Target.constructor(code), 0, values).await(OpenCall.NO_STREAM);
-                return new RemoteActor(worker, description);
+                var instance = new Instance(worker, Optional.empty());
+                instance.construct(code, values);
+                RemoteActor actor =
+                        isSaved ? new SavedActor(instance, description) : new RemoteActor(instance, description);
+                worker.whenLost(Providers.get().actorLoss());
+                return actor;
             } catch (InterruptedException | RuntimeException | Error failure) {
                 worker.close();
                 throw failure;
             }
+        }
+
+        @Override
+        public String taskName() {
+            return type;
         }
     }
 
@@ -46,30 +65,17 @@ final class RemoteActor implements AutoCloseable {
         return description;
     }
 
-    List<Pickled> call(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
-        OpenCall call = worker.run(
-                Worker.Target.method(method.method()),
-                method.results(),
-                method.inputs().call());
-        try {
-            return call.await(stream);
-        } catch (InterruptedException interrupt) {
-            // A loss interrupts the calls, and only those that end with the loss itself are retried.
-            throw worker.loss().orElseThrow(() -> interrupt);
-        } finally {
-            call.stop();
-        }
+    @Override
+    public List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
+        return instance.call(method, stream);
     }
 
     CompletionStage<Object> start(MethodCall method) {
-        OpenCall call = worker.run(
-                Worker.Target.method(method.method()),
-                method.results(),
-                method.inputs().call());
+        OpenCall call = instance.start(method);
         var result = new CompletableFuture<Object>() {
             @Override
             public boolean cancel(boolean interrupts) {
-                worker.loss().ifPresentOrElse(this::completeExceptionally, call::stop);
+                instance.worker().loss().ifPresentOrElse(this::completeExceptionally, call::stop);
                 return super.cancel(interrupts);
             }
         };
@@ -82,13 +88,8 @@ final class RemoteActor implements AutoCloseable {
         return result;
     }
 
-    /** Ends this life, as the death of its process would. */
+    /** Ends this life, as the death of its process would. A saved actor repeats this call, because it cannot save the answer. */
     void crash() {
-        worker.crash("it was killed with no_restart=False");
-    }
-
-    @Override
-    public void close() {
-        worker.close();
+        if (TaskContext.current().attempt() == 1) instance.worker().crash("it was killed with no_restart=False");
     }
 }

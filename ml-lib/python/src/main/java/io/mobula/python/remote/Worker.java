@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A Python process that runs remote functions one after another, or one actor. Thread safety: any thread. */
+/** A Python process that runs remote functions one after another, or one actor, or many keys. Thread safety: any thread. */
 final class Worker {
     /** The time for {@code finally} blocks after a cancel, and for the end of an idle worker. */
     private static final Duration MAX_ENDING = Duration.ofSeconds(1);
@@ -24,18 +24,22 @@ final class Worker {
     /** Both ends forget all code when it has this many versions. */
     private static final int MAX_CODES = 64;
 
-    /** A function, the constructor of a class, or a method of the instance. */
-    record Target(Optional<Code> code, Optional<String> method) {
+    /**
+     * A function, the constructor of a class, or a method of an instance.
+     *
+     * @param form present if the call has Java's values. It tells Python how to send the result
+     */
+    record Target(Optional<Code> code, Optional<String> method, Optional<Instance.Key> key, Optional<String> form) {
         static Target function(Code code) {
-            return new Target(Optional.of(code), Optional.empty());
+            return new Target(Optional.of(code), Optional.empty(), Optional.empty(), Optional.empty());
         }
 
-        static Target constructor(Code code) {
-            return new Target(Optional.of(code), Optional.of("__init__"));
+        static Target constructor(Code code, Optional<Instance.Key> key) {
+            return new Target(Optional.of(code), Optional.of("<init>"), key, Optional.empty());
         }
 
-        static Target method(String name) {
-            return new Target(Optional.empty(), Optional.of(name));
+        static Target method(String name, Optional<Instance.Key> key, Optional<String> form) {
+            return new Target(Optional.empty(), Optional.of(name), key, form);
         }
     }
 
@@ -98,6 +102,7 @@ final class Worker {
             gone.complete(null);
             WorkerLostException why = end.join();
             if (!isClosed) loss.complete(why);
+            if (loss.isDone() || peer.scope.actor().isPresent()) peer.started.killAll();
             calls.values().forEach(call -> call.fail(why));
             peer.held.dropAll();
         }
@@ -117,6 +122,7 @@ final class Worker {
 
     /** The context of a task would keep its arguments alive. */
     void forgetTask() {
+        peer.started.forget();
         workFor(new Peer.Scope(peer.scope.session(), peer.scope.program(), Optional.empty(), Optional.empty()));
     }
 
@@ -124,6 +130,9 @@ final class Worker {
         long number = lastCall.incrementAndGet();
         Message message = new Message(Kind.RUN).add(number).add(results);
         target.method.ifPresentOrElse(name -> message.add(true).add(name), () -> message.add(false));
+        target.key.ifPresentOrElse(
+                key -> message.add(true).add(key.text()).add(key.number()), () -> message.add(false));
+        target.form.ifPresentOrElse(form -> message.add(true).add(form), () -> message.add(false));
         target.code.ifPresentOrElse(code -> write(code, message.add(true)), () -> message.add(false));
         message.add(inputs.size());
         inputs.forEach(value -> peer.held.writeValue(value, message));
@@ -175,7 +184,7 @@ final class Worker {
         kill();
     }
 
-    private static void awaitBriefly(CompletableFuture<?> event) {
+    static void awaitBriefly(CompletableFuture<?> event) {
         var _ = event.handle((_, _) -> true)
                 .completeOnTimeout(false, MAX_ENDING.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

@@ -3,7 +3,8 @@
  * its tasks and refs, and knows them by numbers. For a program that JVM is {@code ProgramMain}, and for a worker it is the
  * executor that has started it. Both use one {@code Peer}, whose other end is {@code mobula._remote.connection}.
  *
- * <p>A task is a {@code FunctionCall}, and an actor is a {@code RemoteActor}. Each hands its work to a {@code Worker}.
+ * <p>A task is a {@code FunctionCall}, an actor is a {@code RemoteActor}, and a key is a {@code KeyActor}. Each
+ * hands its work to a {@code Worker}.
  */
 @NullMarked
 package io.mobula.python.remote;

@@ -218,7 +218,7 @@ public final class PythonWorker implements AutoCloseable {
     private interface Kept {}
 
     /** Tells Python how to send the result. */
-    private static String form(Class<?> result) {
+    public static String form(Class<?> result) {
         if (result == Kept.class) return "keep";
         if (result == Void.class || result == void.class) return "drop";
         if (result == PythonValue.class) return "pickle";

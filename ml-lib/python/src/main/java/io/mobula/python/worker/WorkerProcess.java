@@ -90,9 +90,15 @@ final class WorkerProcess {
             calling.unlock();
             if (!isAlive()) sockets.close();
         }
+        if (last.getFirst().equals("rethrow"))
+            throw javaException(last.get(1), thrown).orElseThrow();
+        return result(last, thrown);
+    }
+
+    /** Returns the value in the last message of a call, or throws its exception. */
+    static @Nullable Object result(List<?> last, List<Exception> thrown) {
         return switch ((String) last.getFirst()) {
             case "result" -> last.get(1);
-            case "rethrow" -> throw javaException(last.get(1), thrown).orElseThrow();
             default ->
                 throw new PythonException(
                         PythonException.Code.valueOf((String) last.get(1)),

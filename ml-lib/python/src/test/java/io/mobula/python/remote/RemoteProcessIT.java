@@ -20,8 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 class RemoteProcessIT {
     /** The last test kills a node. */
-    private static final List<String> FILES =
-            List.of("test_remote_tasks.py", "test_remote_actors.py", "test_remote_programs.py");
+    private static final List<String> FILES = List.of(
+            "test_remote_tasks.py",
+            "test_remote_actors.py",
+            "test_remote_state.py",
+            "test_remote_java.py",
+            "test_remote_programs.py");
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)

@@ -1,0 +1,90 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.Emitter;
+import io.mobula.api.Fn;
+import io.mobula.api.Mobula;
+import io.mobula.api.Restorable;
+import io.mobula.api.TimerListener;
+import io.mobula.api.spi.NamedBody;
+import io.mobula.python.PythonActor;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The object of an awake key whose class is written in Python. If its worker has died, a call ends with a {@code
+ * LostProcess}. The shard then restarts and repeats its calls, as after the death of a node.
+ */
+final class KeyActor extends PythonActor implements MethodCall.Receiver, Restorable<byte[]>, TimerListener {
+    private static final AtomicLong LAST_NUMBER = new AtomicLong();
+
+    private final KeyWorker shared;
+    private final Instance instance;
+
+    private KeyActor(KeyWorker shared, Instance instance) {
+        super(instance);
+        this.shared = shared;
+        this.instance = instance;
+    }
+
+    /**
+     * Definitions store it.
+     *
+     * @param session becomes that of a shard, which no single call can cancel
+     * @param definition keeps the workers of two names or versions apart
+     * @param type the Python class with its module
+     */
+    record Factory(Mobula session, String definition, Program program, Code code, String type, Inputs inputs)
+            implements Fn<String, KeyActor>, NamedBody {
+        @Override
+        public KeyActor apply(String key) throws IOException, InterruptedException {
+            List<Pickled> values = inputs.call();
+            KeyWorker shared = KeyWorker.join(definition, key);
+            Runnable undo = shared::leave;
+            try {
+                Worker worker = shared.worker(new Peer.Scope(session, program, Optional.empty(), Optional.empty()));
+                var actor = new KeyActor(
+                        shared,
+                        new Instance(worker, Optional.of(new Instance.Key(key, LAST_NUMBER.incrementAndGet()))));
+                undo = actor::close;
+                actor.instance.construct(code, values);
+                return actor;
+            } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+                undo.run();
+                throw failure;
+            }
+        }
+
+        @Override
+        public String taskName() {
+            return type;
+        }
+    }
+
+    @Override
+    public List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
+        return instance.call(method, stream);
+    }
+
+    @Override
+    public void onTimer(String name) throws InterruptedException {
+        call(Void.class, "on_timer", name);
+    }
+
+    @Override
+    public byte[] snapshot() {
+        return instance.snapshot();
+    }
+
+    @Override
+    public void restore(byte[] state) {
+        instance.restore(state);
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        shared.leave();
+    }
+}

@@ -1,0 +1,142 @@
+"""Actors by key. Their handles are plain values, and saved states name these classes."""
+
+from __future__ import annotations
+
+import dataclasses
+import inspect
+from collections.abc import Iterator
+from typing import Any, NoReturn
+
+from mobula._remote import actors, calls, options, state
+from mobula._remote.code import Code, Constant
+from mobula._remote.connection import Held, current
+from mobula._remote.generators import ObjectRefGenerator
+from mobula._remote.messages import Kind, Outgoing
+from mobula._remote.options import Given
+from mobula._remote.refs import ObjectRef
+
+
+def by_key(name: str, namespace: str | None = None) -> ActorsByKey:
+    """The actors by key with this name, whether they are defined yet or not.
+
+    Their namespace is the one that `init` has got, or else `default`, because later programs must find them.
+    """
+    if namespace is None:
+        connection = current()
+        namespace = "default" if connection.namespace == connection.program else connection.namespace
+    return ActorsByKey(options.text("The name", name), options.text("The namespace", namespace))
+
+
+@dataclasses.dataclass(frozen=True)
+class ActorsByKey(Constant):
+    """An actor for each key. It wakes at its first call, and sleeps when it is idle."""
+
+    name: str
+    namespace: str
+    _given: Given = dataclasses.field(default_factory=dict, repr=False, compare=False)
+
+    def define(self, kind: type[state.Restorable], /, *args: Any, **kwargs: Any) -> ActorsByKey:
+        """Makes a new version, which takes over the saved state. A key wakes as `kind(key, *args, **kwargs)`."""
+        _check_class(kind, args, kwargs)
+        connection, given = current(), self._given
+        own = {"type": actors.type_of(kind), "variables": options.variables(given)}
+        where = {"where": given["where"]} if "where" in given else {}
+        sleep = {"sleepNanos": options.nanos("sleep_after", given["sleep_after"])} if "sleep_after" in given else {}
+        named = options.send(connection, {**own, **where, **sleep}), Code(kind, kind.__name__).held(connection)
+        question = connection.name(self._question(Kind.DEFINE_KEYS), *named)
+        with connection.waiting():
+            connection.confirm(calls.Arguments(list(args), kwargs, None).write(connection, question, kind.__name__))
+        return self
+
+    def options(self, **changes: Any) -> ActorsByKey:
+        """These actors with options for `define`: `sleep_after`, `where` and `runtime_env`."""
+        return dataclasses.replace(self, _given=options.changed(self._given, changes, options.OF_KEYS, "actors by key"))
+
+    def of(self, key: str) -> KeyHandle:
+        """The actor of a key. This sends no message."""
+        return KeyHandle(self, options.text("The key", key))
+
+    def keys(self, prefix: str = "") -> Iterator[str]:
+        """The keys that have a state, in their order. They are read in pages."""
+        connection = current()
+        (listing,) = _ask_for_objects(self._question(Kind.LIST_KEYS).text(options.text("The prefix", prefix)))
+        while page := connection.ask(connection.name(Outgoing(Kind.NEXT_KEYS), listing), lambda got: list(got.blobs)):
+            yield from (key.decode() for key in page)
+
+    def delete(self, key: str) -> None:
+        """Waits for the key's earlier calls, and deletes its state and timers."""
+        with current().waiting():
+            current().confirm(self._question(Kind.DELETE_KEY).text(options.text("The key", key)))
+
+    def remove(self) -> None:
+        """Deletes the definition and all keys."""
+        current().confirm(self._question(Kind.REMOVE_KEYS))
+
+    def _question(self, kind: Kind) -> Outgoing:
+        return Outgoing(kind).text(self.namespace, self.name)
+
+
+def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
+    if not isinstance(kind, type) or not issubclass(kind, state.Restorable):
+        raise TypeError("define() takes a class that extends mobula.Restorable, without @mobula.remote")
+    state.check_complete(kind)
+    if inspect.iscoroutinefunction(kind.__init__):
+        raise TypeError(f"The constructor of {kind.__name__} must not be async")
+    if any(map(actors.options_of, calls.methods(kind).values())):
+        raise ValueError("Mobula does not have the options of @mobula.method for actors by key")
+    try:
+        inspect.signature(kind).bind("key", *args, **kwargs)
+    except TypeError as error:
+        raise TypeError(f"{kind.__name__}() must take the key, and then the arguments of define(): {error}") from None
+
+
+@dataclasses.dataclass(frozen=True)
+class KeyHandle(Constant):
+    """Its attributes are the methods of one key's actor."""
+
+    _actors: ActorsByKey
+    _key: str
+
+    def __getattr__(self, name: str) -> KeyMethod:
+        if name.startswith("_"):
+            raise AttributeError(f"'{name}' begins with an underscore, so the handle of a key cannot call it")
+        return KeyMethod(self._actors, self._key, name)
+
+    def __repr__(self) -> str:
+        return f"KeyHandle({self._actors.name!r}, {self._key!r})"
+
+
+@dataclasses.dataclass(frozen=True)
+class KeyMethod(Constant):
+    _actors: ActorsByKey
+    _key: str
+    _name: str
+
+    def remote(self, /, *args: Any, **kwargs: Any) -> ObjectRef[Any]:
+        """Calls the method. The ref gets its value when the key's state is saved."""
+        (held,) = self._call(1, args, kwargs)
+        return ObjectRef(held, None, held)
+
+    def send(self, /, *args: Any, **kwargs: Any) -> None:
+        """Calls the method, and only logs a failure. A key sends the call when its own state is saved."""
+        self._call(0, args, kwargs)
+
+    def stream(self, /, *args: Any, **kwargs: Any) -> ObjectRefGenerator:
+        """Calls a generator."""
+        return ObjectRefGenerator(*self._call(options.STREAM, args, kwargs))
+
+    def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[Held]:
+        question = self._actors._question(Kind.CALL_KEY).text(self._key, self._name)
+        question.numbers.append(results)
+        return _ask_for_objects(calls.Arguments(list(args), kwargs, None).write(current(), question, self._name))
+
+    def options(self, **changes: Any) -> NoReturn:
+        raise ValueError(f"The calls of keys have no options, but got: {', '.join(changes)}")
+
+    def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
+        raise TypeError(f"{self._name} is a method of an actor. Call {self._name}.remote(…), and get() its result")
+
+
+def _ask_for_objects(question: Outgoing) -> list[Held]:
+    connection = current()
+    return connection.ask(question, lambda answer: [Held(connection, number) for number in answer.numbers])

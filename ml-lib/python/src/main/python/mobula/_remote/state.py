@@ -1,0 +1,85 @@
+"""The saved state of actors. It is a pickle that has no code, so it gets the classes of the version that reads it."""
+
+import abc
+import inspect
+import io
+import pickle
+import types
+from typing import Any
+
+from mobula._remote import code
+from mobula._worker.errors import UnfitValue, summary
+
+_sent: dict[tuple[str, str], set[Any]] = {}
+"""The classes and functions that have come with the actor class of this worker, by module and name."""
+
+
+class Restorable(abc.ABC):
+    """The base class of an actor whose state is saved after each call, and of actors by key."""
+
+    __slots__ = ()
+
+    @abc.abstractmethod
+    def snapshot(self) -> Any:
+        """Returns the state to save. It must not contain refs or the handles of started actors."""
+
+    @abc.abstractmethod
+    def restore(self, state: Any, /) -> None:
+        """Puts the saved state into a new object, before its first call."""
+
+
+def check_complete(kind: Any) -> None:
+    if inspect.isabstract(kind):
+        raise TypeError(f"{kind.__name__} must define {' and '.join(sorted(kind.__abstractmethods__))}")
+    if inspect.iscoroutinefunction(kind.snapshot) or inspect.iscoroutinefunction(kind.restore):
+        raise TypeError(f"snapshot and restore of {kind.__name__} must not be async")
+
+
+def use_classes_of(kind: type) -> None:
+    """Runs before the first constructor, which may put a lock or a model into a global."""
+    for part in code.sent_with(kind):
+        _sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
+
+
+def snapshot(actor: Restorable) -> bytes:
+    state, stream = actor.snapshot(), io.BytesIO()
+    try:
+        _StatePickler(stream, 5).dump(state)
+    except Exception as error:
+        raise UnfitValue(f"The snapshot of {type(actor).__name__} cannot be saved: {error}") from None
+    return stream.getvalue()
+
+
+def restore(actor: Restorable, saved: bytes) -> None:
+    try:
+        state = pickle.loads(saved)
+    except Exception as error:
+        raise UnfitValue(
+            f"This version of {type(actor).__name__} cannot read the saved state, which is kept. {summary(error)}"
+        ) from None
+    actor.restore(state)
+
+
+class _StatePickler(pickle.Pickler):
+    def reducer_override(self, part: Any) -> Any:
+        if not isinstance(part, type | types.FunctionType):
+            return NotImplemented
+        if part.__name__ == "<lambda>":
+            raise pickle.PicklingError("it contains a lambda. Use a named function, or a dict for a defaultdict")
+        name = part.__module__, part.__qualname__
+        if name not in _sent and part.__module__ != "__main__":
+            return NotImplemented
+        # A class of that name may be the copy of a caller. Another function of that name has other variables.
+        if _named(*name) is not part and getattr(part, "__closure__", None):
+            raise pickle.PicklingError(f"it contains the closure {part.__qualname__}")
+        return _named, name
+
+
+def _named(module: str, name: str) -> Any:
+    """Saved states name this function."""
+    found = _sent.get((module, name), set())
+    if not found:
+        raise LookupError(f"The actor's class does not use {name}. Give it an attribute such as `uses = [{name}]`")
+    if len(found) > 1:
+        raise LookupError(f"The actor's class uses two versions of {name}. Run the cells that use {name} again")
+    return next(iter(found))
