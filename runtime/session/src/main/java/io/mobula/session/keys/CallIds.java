@@ -23,8 +23,7 @@ final class CallIds {
     }
 
     String next(GroupName group, String key, Body body) {
-        // The lambdas of one method share their task name. The compiler's name tells them apart, and survives most
-        // edits.
+        // The lambdas of one method share their task name. The compiler's name differs, and survives most edits.
         String kind = String.join(
                 " ", group.definitionStream(), body.taskName(), body.code().name(), key);
         return of(turnId + " " + counts.merge(kind, 1, Integer::sum) + " " + kind);
