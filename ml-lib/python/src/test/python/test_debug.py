@@ -12,7 +12,7 @@ from mobula._launcher import launcher
 pytestmark = pytest.mark.usefixtures("time_limit")
 
 FLOWS = """
-    import pathlib, time
+    import os, pathlib, time
     import mobula
 
     def price(text, factor):
@@ -23,7 +23,7 @@ FLOWS = """
     async def wait(seconds):
         try:
             for _ in range(seconds * 10):
-                print("waiting")
+                os.write(1, b"waiting")  # pdb cannot print while it interrupts a print
                 time.sleep(0.1)
         except Exception:
             print("swallowed")
@@ -31,7 +31,7 @@ FLOWS = """
     @mobula.workflow
     def prices(w):
         w.task("wait", wait, 0)
-        return w.options(retry=0).map("all", ["1", "12,50"], price, factor=3)
+        return w.options(retry=0, concurrency=1).map("all", ["1", "12,50"], price, factor=3)
 """
 
 
@@ -39,7 +39,10 @@ class Terminal:
     def __init__(self, *words):
         self._screen, device = pty.openpty()
         command = [*launcher(), "runs", "debug", *words]
+        # A job in the background ignores SIGINT, and the command would inherit that.
+        before = signal.signal(signal.SIGINT, signal.default_int_handler)
         self.process = subprocess.Popen(command, stdin=device, stdout=device, stderr=device)
+        signal.signal(signal.SIGINT, before)
         os.close(device)
 
     def __enter__(self):

@@ -209,7 +209,7 @@ class DefinitionsProcessIT {
     @Test
     void thePythonProgramOfThePagePrintsWhatThePageShows(@TempDir Path folder) throws Exception {
         String page = Files.readString(ROOT.resolve("docs/python-client.md"));
-        String program = page.split("```python\n|```\n", -1)[3];
+        String program = page.split("```python\n", 2)[1].split("```\n", 2)[0];
 
         assertTrue(page.contains("$ python letters.py\n" + python(folder, "letters.py", program) + "```"));
     }
