@@ -154,7 +154,7 @@ paths:
       responses:
         "200":
           description: About 16 MiB at most. All parts together are a ZIP archive.
-          content: { application/octet-stream: { schema: { type: string } } }
+          content: { application/octet-stream: { schema: { type: string, format: binary } } }
   /api/v1/training:
     get:
       operationId: listTrainingRuns

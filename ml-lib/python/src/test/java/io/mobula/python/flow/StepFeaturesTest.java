@@ -69,6 +69,7 @@ class StepFeaturesTest {
     void aCancelEndsStartedSteps() throws Exception {
         Run<Object> run = start("held");
         awaitFile("slow");
+        awaitFile("ready"); // no step may write into the folder while JUnit deletes it
         run.cancel();
         assertEquals(WorkflowException.Code.RUN_CANCELLED, failure(run).code());
     }
