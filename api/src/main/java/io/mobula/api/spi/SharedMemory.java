@@ -1,7 +1,7 @@
 package io.mobula.api.spi;
 
-import io.mobula.api.ObjectRef;
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.BodyCode;
 import io.mobula.run.RunClient;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.exec.RunHooks;
@@ -179,7 +180,7 @@ class RolloutRunTest extends ServeFixture {
         var _ = Workflows.on(mobula);
         var _ = RunClient.takeControl(mobula, InstantSource.system(), new RunHooks() {
             @Override
-            public StepBody body(String path, StepBody original) {
+            public StepBody body(String path, BodyCode method, StepBody original) {
                 return path.equals(broken) ? new MissingClass() : original;
             }
         });

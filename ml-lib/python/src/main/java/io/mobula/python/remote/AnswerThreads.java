@@ -1,12 +1,12 @@
 package io.mobula.python.remote;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Runs the answers to the questions of one Python process, each on a thread of its own. Thread safety: any thread. */
 final class AnswerThreads {
@@ -14,8 +14,16 @@ final class AnswerThreads {
 
     /** A virtual thread that waits costs three times the thread switches, so it is the second choice. */
     private static final Executor THREADS = new ThreadPoolExecutor(
-            0, MAX_PLATFORM_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(),
-            Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name("mobula-python-answer").factory(),
+            0,
+            MAX_PLATFORM_THREADS,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            Thread.ofPlatform()
+                    .daemon()
+                    .inheritInheritableThreadLocals(false)
+                    .name("mobula-python-answer")
+                    .factory(),
             (answer, _) -> Thread.startVirtualThread(answer));
 
     /** The questions that are still wanted. A thread is empty until its answer has begun. */
@@ -24,7 +32,8 @@ final class AnswerThreads {
     void start(long question, Runnable answer) {
         open.put(question, Optional.empty());
         THREADS.execute(() -> {
-            if (open.replace(question, Optional.of(Thread.currentThread())) == null) Thread.currentThread().interrupt();
+            if (open.replace(question, Optional.of(Thread.currentThread())) == null)
+                Thread.currentThread().interrupt();
             try {
                 answer.run();
             } finally {

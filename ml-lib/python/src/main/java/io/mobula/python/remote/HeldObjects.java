@@ -95,9 +95,11 @@ final class HeldObjects {
     /** Like {@link #writeRoom}, but the place lies within a new object. */
     void writeOpenObject(long sizeBytes, Mobula session, Message message) {
         Collector.beforeReserving(sizeBytes);
-        Optional<SharedMemory.OpenObject> object = store.reserveObject(session, Pickled.withoutRefs(MemorySegment.NULL), sizeBytes);
+        Optional<SharedMemory.OpenObject> object =
+                store.reserveObject(session, Pickled.withoutRefs(MemorySegment.NULL), sizeBytes);
         if (object.isEmpty()) message.add(false);
-        else if (!lend(object.get().place(), object.get(), message)) object.get().close();
+        else if (!lend(object.get().place(), object.get(), message))
+            object.get().close();
     }
 
     /** @param owner keeps the place while Python holds it */
@@ -105,7 +107,8 @@ final class HeldObjects {
     private boolean lend(MemorySegment bytes, Object owner, Message message) {
         Optional<SharedMemory.Place> place = store.placeOf(bytes);
         message.add(place.isPresent());
-        place.ifPresent(at -> message.add(add(owner)).add(at.file()).add(at.offset()).add(bytes.byteSize()));
+        place.ifPresent(
+                at -> message.add(add(owner)).add(at.file()).add(at.offset()).add(bytes.byteSize()));
         return place.isPresent();
     }
 }

@@ -1,15 +1,14 @@
 package io.mobula.session.value;
 
-import java.util.List;
-import io.mobula.session.MobulaSession;
-import io.mobula.api.ObjectRef;
 import io.mobula.api.Mobula;
-import io.mobula.session.CellRef;
-import io.mobula.core.message.Outcome;
+import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.CopyKey;
+import io.mobula.core.message.Outcome;
+import io.mobula.session.CellRef;
+import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.store.CopyKind;
 import io.mobula.store.NewObject;
@@ -18,6 +17,7 @@ import io.mobula.store.Pin;
 import io.mobula.store.Reservation;
 import io.mobula.wire.value.Layout;
 import java.lang.foreign.MemorySegment;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
