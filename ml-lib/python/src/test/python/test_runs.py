@@ -147,7 +147,7 @@ def test_watch_prints_each_state_of_the_progress_once(server, run, monkeypatch, 
         "(fit) two",
         "a fit: 2 running",
         'sweep.b-1: 3 of 9 trials, {"loss": 0.5}',
-        "train.c-1: step 0, {}",
+        "train.c-1: step 0",
         "a fit: 1 succeeded, 1 cached",
     ]
 
@@ -217,3 +217,29 @@ def test_a_failure_recommends_only_a_retry_that_the_run_allows(server, state, ru
         mobula.connect().run("a").result()
     assert advice in str(caught.value)
     assert ("retry()" in str(caught.value)) == ("retry" in actions)
+
+
+@pytest.mark.parametrize(
+    "retry",
+    [
+        lambda client, run: run.retry() or run,
+        lambda client, run: client.retry(run, "a.yaml"),
+        lambda client, run: client.sweep("a", "digits:train", retry_run=run),
+    ],
+)
+def test_watch_begins_at_the_retry_and_prints_a_repeated_traceback_once(server, run, project, capsys, retry):
+    project({"a.yaml": ""})
+    text = "KeyError\n  line 3\n\tSuppressed: io.mobula.python.flow.PickledException: a copy"
+    failures = log(ended=True) | {"entries": [{"step": "fit", "kind": "failure", "text": text}] * 2}
+    server.answers |= {
+        "/definitions": {"state": "succeeded", "run": "a", "output": []},
+        "/runs/a/logs": [log("old", offset=2, more=True), log("old", offset=5, ended=True), failures],
+        "/runs/a/progress": {"names": []},
+        "/sweeps": {"items": []},
+        "/training": {"items": []},
+    }
+
+    retry(mobula.connect(), run).watch()
+
+    assert [request.query["offset"] for request in server.to("/runs/a/logs")] == ["0", "2", "5"]
+    assert capsys.readouterr().err == "(fit) KeyError\n(fit)   line 3\n(fit) KeyError (traceback as above)\n"

@@ -13,7 +13,7 @@ from mobula._client.api import Api, json_bytes, path_of
 from mobula._client.deployment import Deployment
 from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, step_options
 from mobula._client.program import Program
-from mobula._client.run import Run
+from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake
 from mobula._flow.plain import to_json
@@ -94,7 +94,7 @@ class Client:
 
     def retry(
         self,
-        id: str,
+        id: str | Run[Any],
         workflow: Workflow[..., Any] | File,
         *,
         from_step: str | None = None,
@@ -104,7 +104,7 @@ class Client:
         and those after it. `if_changed` chooses for the saved work of a sweep or training run that has changed."""
         upload, name = self._locate(workflow)
         upload.add_classes()
-        return self._start(upload, name, **{"retry": id, "from": from_step, "ifChanged": if_changed})
+        return self._start(upload, name, **{"retry": _id_of(id), "from": from_step, "ifChanged": if_changed})
 
     def register(self, workflow: Workflow[..., Any] | File) -> None:
         """Stores a workflow under its name, with the triggers of its file, so that anybody can start it."""
@@ -138,16 +138,16 @@ class Client:
         return Run(self._api, id, allow_pickle=allow_pickle)
 
     def sweep(
-        self, name: str, function: Code | None = None, /, *, retry_run: str | None = None, **options: object
+        self, name: str, function: Code | None = None, /, *, retry_run: str | Run[Any] | None = None, **options: object
     ) -> Run[Any]:
         """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`.
 
         Args:
             function: without one, programs get the trials from `Run.ask`.
-            retry_run: the id of an ended run of this sweep, which continues with this code and these options. With
+            retry_run: an ended run of this sweep, or its id. It continues with this code and these options. With
                 `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
         """
-        return self._start_step("sweep", name, function, options, retry_run)
+        return self._start_step("sweep", name, function, options, _id_of(retry_run))
 
     def train(self, name: str, function: Code, /, **options: object) -> Run[Any]:
         """Starts a training run. The options are the keys of the step `train`, with `_` for `-`."""
@@ -182,7 +182,9 @@ class Client:
         return Deployment(self._api, name, allow_pickle=allow_pickle)
 
     def _start(self, upload: Upload, file: str, **query: str | None) -> Run[Any]:
-        return Run(self._api, self._upload("start", upload, file, **query)["run"], allow_pickle=True)
+        offset = end_of_log(self._api, retried) if (retried := query.get("retry")) else 0
+        id = self._upload("start", upload, file, **query)["run"]
+        return Run(self._api, id, allow_pickle=True, watch_offset=offset)
 
     def _start_function(self, workflow: Workflow[..., Any], input: Mapping[str, object], **query: str) -> Run[Any]:
         upload, name = self._locate(workflow)
@@ -243,6 +245,10 @@ class Client:
         for line in outcome.get("notes", outcome["output"]):
             print(f"mobula: {line}", file=sys.stderr)
         return outcome
+
+
+def _id_of(run: str | Run[Any] | None) -> str | None:
+    return run.id if isinstance(run, Run) else run
 
 
 def _model_key(model: object, upload: Upload) -> object:

@@ -1,5 +1,6 @@
 """A run on the cluster."""
 
+import contextlib
 import json
 import sys
 import time
@@ -20,6 +21,7 @@ State = Literal["running", "paused", "cancelling", "succeeded", "failed", "cance
 _ENDED = ("succeeded", "failed", "cancelled")
 _DONE = ("succeeded", "cached", "skipped")
 _WATCH_MILLIS = 1_000
+_JAVA_LINES = ("\tat ", "\t... ", "\tSuppressed: io.mobula.python.flow.PickledException")
 _CODES = {
     "timedOut": "STEP_TIMED_OUT",
     "lost": "STEP_LOST",
@@ -39,11 +41,12 @@ class LogEntry(NamedTuple):
 class Run(SweepCalls, Generic[R]):
     """One execution of a workflow, a sweep or a training run. It continues without this program."""
 
-    def __init__(self, api: Api, id: str, *, allow_pickle: bool) -> None:
+    def __init__(self, api: Api, id: str, *, allow_pickle: bool, watch_offset: int = 0) -> None:
         self.id = id
         self._api = api
         self._path = path_of("runs", id)
         self._allow_pickle = allow_pickle
+        self._watch_offset = watch_offset
 
     def __repr__(self) -> str:
         return f"Run({self.id!r})"
@@ -91,15 +94,24 @@ class Run(SweepCalls, Generic[R]):
             yield from entries
 
     def watch(self) -> R:
-        """Like `result`, and meanwhile shows the progress and the output of the steps. A notebook gets bars."""
+        """Like `result`, and meanwhile shows the progress and the output of the steps. A notebook gets bars.
+
+        After a retry, it leaves out the earlier output. `logs` has all of it.
+        """
         output = jupyter.new_output()
         shown: set[str] = set()
         shown_at = 0.0
-        for entries in self._log_parts(None, _WATCH_MILLIS):
+        last_failure = None
+        for entries in self._log_parts(None, _WATCH_MILLIS, self._watch_offset):
             for entry in entries:
-                for line in entry.text.splitlines():
-                    if entry.kind != "failure" or not line.startswith(("\tat ", "\t... ")):  # frames of Java
-                        print(f"({entry.step or self.id}) {line}", file=sys.stderr)
+                lines = entry.text.splitlines()
+                if entry.kind == "failure":
+                    failure = [line for line in lines if not line.startswith(_JAVA_LINES)]
+                    is_repeated = len(failure) > 1 and failure == last_failure
+                    lines = [f"{failure[0]} (traceback as above)"] if is_repeated else failure
+                    last_failure = failure
+                for line in lines:
+                    print(f"({entry.step or self.id}) {line}", file=sys.stderr)
             if time.monotonic() - shown_at >= _WATCH_MILLIS / 1000:
                 shown, shown_at = self._show_progress(shown, output), time.monotonic()
         self._show_progress(shown, output)
@@ -118,7 +130,9 @@ class Run(SweepCalls, Generic[R]):
 
     def retry(self, *, from_step: str | None = None) -> None:
         """Continues an ended run with its own code. `Client.retry` continues a workflow with changed code."""
+        offset = end_of_log(self._api, self.id)
         self._api.change("POST", f"{self._path}/retry", None, **{"from": from_step})
+        self._watch_offset = offset
 
     def trials(self) -> list[dict[str, Any]]:
         """The trials of the run's newest sweep, the best first, each with `config`, `metrics` and `status`."""
@@ -137,8 +151,7 @@ class Run(SweepCalls, Generic[R]):
             return path_of(kind, child["run"]["id"])
         raise MobulaError("NOT_FOUND", f"No step of run {self.id} has started {kind}. steps() shows how far it is")
 
-    def _log_parts(self, step: str | None, wait_millis: int) -> Iterator[list[LogEntry]]:
-        offset = 0
+    def _log_parts(self, step: str | None, wait_millis: int, offset: int = 0) -> Iterator[list[LogEntry]]:
         while True:
             part = self._api.get(f"{self._path}/logs", step=step, offset=offset, waitMillis=wait_millis)
             yield [LogEntry(entry["step"], entry["kind"], entry["text"]) for entry in part["entries"]]
@@ -167,7 +180,7 @@ class Run(SweepCalls, Generic[R]):
             for child in self._api.get(path_of(kind), parent=self.id)["items"]:
                 done, total = child.get("done", 0), child.get("size") if kind == "sweeps" else None
                 text = f"{done} of {total or '?'} trials" if kind == "sweeps" else f"step {done}"
-                text += f", {json.dumps(child['metrics'])}"
+                text += f", {json.dumps(child['metrics'])}" if child["metrics"] else ""
                 parts.append(jupyter.Progress(child["run"]["id"], text, done, total))
         return parts
 
@@ -185,6 +198,16 @@ class Run(SweepCalls, Generic[R]):
             remedy = f"Restore the code, or run the step again with from_step={step!r} in Client.retry()"
         cause = failure.get("message", details["run"].get("note", ""))
         return RunFailed(code, f"Run {self.id} has failed{f' in step {step}' if step else ''}: {cause}\n{remedy}", step)
+
+
+def end_of_log(api: Api, id: str) -> int:
+    """The offset at which the output of a retry will begin."""
+    offset, has_more = 0, True
+    with contextlib.suppress(MobulaError):  # the retry itself reports a wrong id, with its own remedy
+        while has_more:
+            part = api.get(path_of("runs", id, "logs"), offset=offset)
+            offset, has_more = part.get("nextOffset", offset), part.get("more", False)
+    return offset
 
 
 def _retry_advice(details: dict[str, Any]) -> str:
