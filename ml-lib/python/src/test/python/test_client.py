@@ -317,3 +317,8 @@ def test_a_space_takes_tuples_and_arrays_and_has_no_expressions(server, flows):
     }
     with pytest.raises(TypeError, match=r"^space\['a']\['choice']\[1] is <class .* Choose among names"):
         mobula.connect().sweep("a", flows.loop, space={"a": {"choice": [1, flows.Model]}})
+
+
+def test_a_sweep_names_its_own_keyword_for_each_one_of_optuna(flows):
+    with pytest.raises(TypeError, match=r"of direction, use maximize=.* of pruner, use a scheduler"):
+        mobula.connect().sweep("a", flows.loop, direction="maximize", pruner=object())

@@ -156,3 +156,15 @@ def test_a_metric_that_is_not_one_value_with_one_name_is_refused(metrics, messag
 def test_a_metric_in_the_dict_and_in_a_keyword_is_refused():
     with pytest.raises(ValueError, match="has the metric 'a' twice"):
         Trial("trial-00", 1, 0, 0).report({"a": 1}, a=2)
+
+
+def test_a_user_attribute_with_several_values_is_reported_as_json(run):
+    code = """
+import numpy as np
+def train(trial):
+    trial.set_user_attr("folds", np.array([0.5, 1]))
+    trial.set_user_attr("net", {"layers": (np.int64(8), 4), "rate": np.float32(0.5)})
+    return trial.user_attrs["folds"].mean()
+    """
+    [(_, metrics)] = run(code, has_space=False)
+    assert metrics == {"value": 0.75, "folds": "[0.5, 1.0]", "net.layers": "[8, 4]", "net.rate": 0.5}

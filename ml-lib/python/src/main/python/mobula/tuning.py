@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import json
 import os
 from collections.abc import Mapping
 from pathlib import Path
@@ -51,6 +52,7 @@ class Trial(Suggestions):
         self.params = {}
         self.user_attrs: dict[str, object] = {}
         """The values of `set_user_attr`."""
+        self._attr_metrics: dict[str, object] = {}
         self._iteration = iteration
         self._objective = objective
         self._stop_reason: str | None = None
@@ -97,8 +99,9 @@ class Trial(Suggestions):
         return self._stop_reason is not None
 
     def set_user_attr(self, key: str, value: object) -> None:
-        """Adds a metric to all later reports, and to the result."""
-        self.user_attrs.update(plain_metrics({key: value}))
+        """Adds a metric to all later reports, and to the result. A list or an array is reported as JSON text."""
+        self._attr_metrics.update(plain_metrics({key: _with_lists_as_text(value)}))
+        self.user_attrs[key] = value
 
     def add_checkpoint(self, checkpoint: Any) -> None:
         """Saves the state of the last report. It also works after that report has raised `TrialStopped`."""
@@ -108,7 +111,7 @@ class Trial(Suggestions):
     def _send(self, kind: str, metrics: Mapping[str, object], more: Mapping[str, object], checkpoint: Any) -> None:
         self._raise_if_stopped()
         merged: dict[str, object] = {}
-        for part in (metrics, more, self.user_attrs):
+        for part in (metrics, more, self._attr_metrics):
             for twice in merged.keys() & part.keys():
                 raise ValueError(f"The report has the metric {twice!r} twice")
             merged.update(part)
@@ -139,6 +142,20 @@ def _address_of(checkpoint: object) -> tuple[str, int, str]:
     if not isinstance(checkpoint, Mapping) or checkpoint.keys() != {"sweep", "trial", "hash", "parts", "bytes"}:
         raise TypeError(f"The checkpoint is no folder, but a {type(checkpoint).__name__}. Use it as it is")
     return checkpoint["sweep"], checkpoint["trial"], checkpoint["hash"]
+
+
+def _with_lists_as_text(value: Any) -> object:
+    if isinstance(value, Mapping):
+        return {key: _with_lists_as_text(item) for key, item in value.items()}
+    if isinstance(value, list | tuple) or getattr(value, "ndim", 0) > 0:
+        return json.dumps(value, ensure_ascii=False, default=_array_as_list)
+    return value
+
+
+def _array_as_list(value: Any) -> object:
+    if not hasattr(value, "tolist") or getattr(getattr(value, "dtype", None), "kind", "") in ("m", "M"):
+        raise TypeError(f"set_user_attr cannot write this {type(value).__name__} as JSON. Pass numbers or texts")
+    return value.tolist()
 
 
 def _saved(checkpoint: Any) -> Any:

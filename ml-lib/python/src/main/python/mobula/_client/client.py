@@ -11,7 +11,7 @@ from typing import Any, Literal, ParamSpec, TypeVar
 from mobula._client import cluster, jupyter, preview
 from mobula._client.api import Api, json_bytes, path_of
 from mobula._client.deployment import Deployment
-from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, step_options
+from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, refuse_keywords_of_optuna, step_options
 from mobula._client.program import Program
 from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
@@ -147,6 +147,7 @@ class Client:
             retry_run: an ended run of this sweep, or its id. It continues with this code and these options. With
                 `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
         """
+        refuse_keywords_of_optuna(options)
         return self._start_step("sweep", name, function, options, _id_of(retry_run))
 
     def train(self, name: str, function: Code, /, **options: object) -> Run[Any]:

@@ -15,6 +15,19 @@ INPUT_FILE = ".mobula-input.json"
 _PICKLES = ".pickles"
 """The key of the input that lists the pickles. JSON never holds their bytes, because strangers may write JSON."""
 
+_OF_OPTUNA = {
+    "direction": 'maximize="accuracy" or minimize="loss"',
+    "pruner": 'a scheduler, such as scheduler={"median-stopping": 3}',
+    "n_trials": "trials",
+    "n_jobs": "concurrency",
+    "timeout": 'budget, such as budget="10m"',
+}
+
+
+def refuse_keywords_of_optuna(options: Mapping[str, object]) -> None:
+    if remedies := [f"In place of {name}, use {_OF_OPTUNA[name]}" for name in options if name in _OF_OPTUNA]:
+        raise TypeError(". ".join(["A sweep has other keywords than Optuna", *remedies]))
+
 
 def json_file(value: object) -> bytes:
     """Has a line for each value, so that a mistake can be quoted."""

@@ -63,6 +63,7 @@ class Requests(NamedTuple):
         return Request(kind, name, {"call": call, "options": options.for_java(chosen, f"{kind} {name}")}, values)
 
     def sweep(self, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
+        inputs.refuse_keywords_of_optuna(keywords)
         request = self._step_of_file("sweep", name, function, keywords)
         return request._replace(restore=lambda best: best | {"config": choices.restored(best["config"])})
 
