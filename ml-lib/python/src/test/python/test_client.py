@@ -322,3 +322,8 @@ def test_a_space_takes_tuples_and_arrays_and_has_no_expressions(server, flows):
 def test_a_sweep_names_its_own_keyword_for_each_one_of_optuna(flows):
     with pytest.raises(TypeError, match=r"of direction, use maximize=.* of pruner, use a scheduler"):
         mobula.connect().sweep("a", flows.loop, direction="maximize", pruner=object())
+
+
+def test_start_asks_for_the_decorator(flows):
+    with pytest.raises(TypeError, match=r"Put @mobula\.workflow before"):
+        mobula.connect().start(flows.loop)

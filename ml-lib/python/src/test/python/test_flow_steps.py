@@ -284,3 +284,19 @@ def test_a_task_refuses_a_global_that_its_workflow_has_changed(java, project, to
 
     with pytest.raises(Failure, match=r"reads shop\.RATE, which has another value in the workflow"):
         java.call("mobula._worker.flow:task", "shop:rate", Blob("pickle", stored(java.asks[0][2].value)))
+
+
+@pytest.mark.parametrize(
+    ("body", "remedy"),
+    [
+        ("w.task(add, 1)", "a name before its function"),
+        ("w.map('all', add, [1])", "the items and then the function"),
+        ("w.options(timeout='2h')", "Give seconds or a timedelta"),
+        ("w.sweep('search', add, n_jobs=2)", "use concurrency"),
+        ("inner(1)", "inner is a workflow"),
+        ("inner(x=1)", "inner is a workflow"),
+    ],
+)
+def test_a_call_in_the_style_of_another_library_gets_the_right_form(run, body, remedy):
+    with pytest.raises(Failure, match=remedy):
+        run(body)

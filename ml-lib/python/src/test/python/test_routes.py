@@ -210,3 +210,8 @@ def test_two_keys_with_one_text_are_refused(key):
     assert json.loads(write_result([{key: 1}, {text: 2}])[1]) == [{text: 1}, {text: 2}]
     with pytest.raises(TypeError, match="two keys of a dict"):
         write_result([Score("a", {key: 1, text: 2})])
+
+
+def test_the_refusal_of_a_data_frame_names_a_conversion():
+    with pytest.raises(TypeError, match=r"a DataFrame.* to_dict"):
+        write_result(type("DataFrame", (), {"__module__": "pandas"})())

@@ -17,7 +17,7 @@ from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake
 from mobula._flow.plain import to_json
-from mobula._flow.workflow import Workflow
+from mobula._flow.workflow import Workflow, require_workflow
 from mobula._worker import models, pickles
 
 P = ParamSpec("P")
@@ -79,10 +79,12 @@ class Client:
 
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Uploads the code and starts a new run. Returns when the run is on disk."""
+        require_workflow(workflow)
         return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
 
     def start_once(self, key: str, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Like `start`, but returns the workflow's run with this key if there is one."""
+        require_workflow(workflow)
         return self._start_function(workflow, workflow.input(*args, **kwargs), key=key)
 
     def start_file(self, file: File, input: Mapping[str, object] | None = None, *, key: str | None = None) -> Run[Any]:

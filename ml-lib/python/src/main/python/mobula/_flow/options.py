@@ -30,6 +30,8 @@ OF_ENTRY = ("retry", "retry_delay", "timeout", "cache", "cache_keys", "cache_fil
 def millis(time: Seconds | None) -> int | None:
     if time is None:
         return None
+    if isinstance(time, str):
+        raise TypeError(f"The time {time!r:.100} is a text. Give seconds or a timedelta, such as timedelta(hours=2)")
     return -(-(time if isinstance(time, timedelta) else timedelta(seconds=time)) // timedelta(milliseconds=1))
 
 

@@ -35,10 +35,14 @@ class Requests(NamedTuple):
     changed: WorkflowGlobals | None
 
     def task(self, name: str, function: object, arguments: Arguments) -> Request:
+        if callable(name):
+            raise TypeError('A task takes a name before its function, as in w.task("fit", fit, day)')
         options.refuse(self.given, options.OF_MAP_ONLY, f"task {name}", "which only a map can use")
         return self._call("task", name, function, arguments, [])
 
     def map(self, name: str, items: Iterable[object], function: object, arguments: Arguments) -> Request:
+        if callable(name) or (callable(items) and not callable(function)):
+            raise TypeError('A map takes a name, the items and then the function, as in w.map("fit", days, fit)')
         if isinstance(items, set | frozenset):
             raise TypeError(f"The items of the map {name} are a set, whose order differs between processes. Sort them")
         return self._call("map", name, function, arguments, list(items))

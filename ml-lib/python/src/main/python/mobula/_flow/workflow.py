@@ -13,6 +13,10 @@ if TYPE_CHECKING:
 P = ParamSpec("P")
 R = TypeVar("R")
 
+_NO_STEPS: Any = object()
+_INPUT_TYPES: tuple[type, ...] = (str, int, float, bool, list, dict)
+"""In the place of `w`, these are a mistake. Any other object may be the stand-in of a test."""
+
 
 class Workflow(Generic[P, R]):
     """A function whose progress is on disk. `Client.start` starts it, and another workflow can call it with its `w`."""
@@ -32,12 +36,23 @@ class Workflow(Generic[P, R]):
         self.signature = inspect.Signature(parameters[1:])
         functools.update_wrapper(self, function)
 
-    def __call__(self, w: Steps, /, *args: P.args, **kwargs: P.kwargs) -> R:
+    def __call__(self, w: Steps = _NO_STEPS, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        if w is _NO_STEPS or type(w) in _INPUT_TYPES:
+            name = self._function.__name__
+            raise TypeError(
+                f"{name} is a workflow. Start it with mobula.connect().start({name}, …),"
+                f" or call {name}(w, …) in another workflow"
+            )
         return self._function(w, *args, **kwargs)
 
     def input(self, *args: P.args, **kwargs: P.kwargs) -> dict[str, Any]:
         """The arguments by the names of their parameters."""
         return dict(self.signature.bind(*args, **kwargs).arguments)
+
+
+def require_workflow(value: object) -> None:
+    if not isinstance(value, Workflow):
+        raise TypeError(f"{value!r:.100} is not a workflow. Put @mobula.workflow before its definition")
 
 
 def workflow(function: Callable[Concatenate[Steps, P], R]) -> Workflow[P, R]:

@@ -223,6 +223,8 @@ def _plain(value: Any) -> Any:
         return value.model_dump(mode="json", by_alias=True)
     if isinstance(value, enum.Enum):
         return value.value
+    if type(value).__name__ == "DataFrame" and type(value).__module__.startswith("pandas"):
+        raise TypeError('it contains a DataFrame. Convert it, for example with to_dict("records")')
     raise TypeError(f"it contains an object of type {type(value).__name__}")
 
 

@@ -17,7 +17,7 @@ from mobula._client.upload import Upload
 from mobula._errors import RunFailed
 from mobula._flow.options import Seconds, millis
 from mobula._flow.plain import for_python, to_json
-from mobula._flow.workflow import Workflow
+from mobula._flow.workflow import Workflow, require_workflow
 from mobula._names import folder_of, has_name
 from mobula._worker import data
 from mobula.testing._jvm import Jvm
@@ -168,8 +168,7 @@ class TestKit:
 
     def _load(self, workflow: Workflow[..., Any]) -> None:
         """Gives Java the files that a client would upload."""
-        if not isinstance(workflow, Workflow):
-            raise TypeError(f"{workflow!r:.100} is not a workflow. Put @mobula.workflow before its definition")
+        require_workflow(workflow)
         upload = Upload(workflow, self._folder or _folder_of(workflow))
         with tempfile.TemporaryDirectory() as copy:
             with upload.packed(self._program) as file, zipfile.ZipFile(file) as archive:
