@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Kind, Outgoing
-from mobula._remote.pickler import Pickler
+from mobula._remote.pickler import CodeClasses, Pickler
 from mobula._remote.values import Packed, Received
 from mobula._worker import libraries, processes
 
@@ -105,14 +105,26 @@ def _log_level() -> int:
     return sys.modules["logging"].root.level if "logging" in sys.modules else _DEFAULT_LOG_LEVEL
 
 
-def load(code: Received) -> Any:
-    """Runs in a worker."""
-    with libraries.watching():
-        target, sources, log_level = code.load()
-    linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
-    if log_level < _DEFAULT_LOG_LEVEL:
-        processes.set_log_level(max(1, log_level))
-    return target
+class ReceivedCode:
+    """A function or class in a worker. Its first use loads it."""
+
+    def __init__(self, received: Received) -> None:
+        self._received = received
+        self._classes = CodeClasses()
+
+    def use(self) -> Any:
+        """Returns the function or class."""
+        self._classes.use()
+        return self._target
+
+    @functools.cached_property
+    def _target(self) -> Any:
+        with libraries.watching():
+            target, sources, log_level = self._classes.load(self._received.load)
+        linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
+        if log_level < _DEFAULT_LOG_LEVEL:
+            processes.set_log_level(max(1, log_level))
+        return target
 
 
 def sent_with(target: Any) -> list[Any]:

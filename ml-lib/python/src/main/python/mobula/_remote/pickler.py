@@ -1,5 +1,6 @@
-"""Cloudpickle, with two corrections. The factories of detached actors name the functions of this module."""
+"""Cloudpickle, with some corrections. The factories of detached actors name the functions of this module."""
 
+import contextvars
 import functools
 import io
 import types
@@ -10,6 +11,40 @@ from typing import Any
 import cloudpickle
 
 _is_defined_here: "weakref.WeakKeyDictionary[type, bool]" = weakref.WeakKeyDictionary()
+_filled_by: "weakref.WeakKeyDictionary[type, object]" = weakref.WeakKeyDictionary()
+"""For each class, the token of the `CodeClasses` whose attributes it has now. None if a value has brought them."""
+
+
+class CodeClasses:
+    """The attributes of the classes that have come with one function or actor class.
+
+    All copies of a class are one object in a worker, and cloudpickle sets its attributes from each pickle that has it.
+    So an old value would give its old methods, with their old globals, to new code.
+    """
+
+    in_use: "CodeClasses | None" = None
+
+    def __init__(self) -> None:
+        self.token = object()
+        self.fills: dict[type, Callable[[], object]] = {}
+
+    def load(self, read: Callable[[], Any]) -> Any:
+        before = _loading.set(self)
+        try:
+            return read()
+        finally:
+            _loading.reset(before)
+
+    def use(self) -> None:
+        """Gives the classes these attributes, and keeps values from changing them until other code runs."""
+        CodeClasses.in_use = self
+        for kind, fill in self.fills.items():
+            if _filled_by.get(kind) is not self.token:
+                fill()
+                _filled_by[kind] = self.token
+
+
+_loading: contextvars.ContextVar[CodeClasses | None] = contextvars.ContextVar("loading", default=None)
 
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
@@ -36,5 +71,11 @@ def _in_file(file: str, make: Callable[..., types.CodeType], arguments: tuple[An
 
 def _fill_class(fill: Callable[[type, Any], object], kind: type, state: Any) -> None:
     """A class that comes back keeps its own methods. Their copies would read old copies of the globals."""
-    if not _is_defined_here.setdefault(kind, False):
-        fill(kind, state)
+    if _is_defined_here.setdefault(kind, False):
+        return
+    if code := _loading.get():
+        code.fills[kind] = functools.partial(fill, kind, state)
+    elif CodeClasses.in_use and kind in CodeClasses.in_use.fills:
+        return
+    fill(kind, state)
+    _filled_by[kind] = code.token if code else None

@@ -62,7 +62,7 @@ class Runner:
         if message.number():
             identity = message.number()
             if message.number():
-                load = functools.cache(functools.partial(code.load, Received.read(self._connection, message)))
+                load = code.ReceivedCode(Received.read(self._connection, message)).use
                 if message.number():
                     self._codes.clear()
                 self._codes[identity] = load

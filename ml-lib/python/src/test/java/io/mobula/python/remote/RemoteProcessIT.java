@@ -23,6 +23,7 @@ class RemoteProcessIT {
     private static final List<String> FILES = List.of(
             "test_remote_tasks.py",
             "test_remote_actors.py",
+            "test_remote_code.py",
             "test_remote_state.py",
             "test_remote_java.py",
             "test_remote_programs.py");

@@ -1,0 +1,35 @@
+"""Which version of its code and variables a task or an actor gets."""
+
+import pytest
+
+from mobula import get, put, remote
+
+pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
+
+
+def test_neither_an_old_value_nor_another_function_changes_the_classes_of_a_task():
+    class Settings:
+        rate = 1
+
+    old = put(Settings())
+    one, other = remote(lambda *_: Settings.rate), remote(lambda: Settings.rate)
+    Settings.rate = 2
+    assert [get(one.remote(old)), get(one.remote())] == [2, 2]
+    Settings.rate = 3
+    assert get(other.remote()) == 3
+    Settings.rate = 2
+    assert get(one.remote()) == 2
+
+
+def test_an_argument_does_not_reset_the_classes_of_an_actor():
+    class Item:
+        count = 0
+
+    @remote
+    class Shop:
+        def add(self, item):
+            Item.count += 1
+            return item.count
+
+    shop = Shop.remote()
+    assert get([shop.add.remote(Item()) for _ in range(3)]) == [1, 2, 3]
