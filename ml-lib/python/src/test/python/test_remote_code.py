@@ -1,6 +1,9 @@
 """Which version of its code and variables a task or an actor gets."""
 
+from random import random
+
 import pytest
+from numpy.random import rand
 
 from mobula import get, put, remote
 
@@ -33,3 +36,8 @@ def test_an_argument_does_not_reset_the_classes_of_an_actor():
 
     shop = Shop.remote()
     assert get([shop.add.remote(Item()) for _ in range(3)]) == [1, 2, 3]
+
+
+def test_workers_draw_their_own_numbers_from_imported_functions():
+    draw = remote(lambda: {random(), rand()}, max_calls=1)
+    assert get(draw.remote()).isdisjoint(get(draw.remote()))

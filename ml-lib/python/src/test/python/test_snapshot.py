@@ -281,3 +281,10 @@ def test_the_variables_of_a_closure_count_as_arguments_and_its_source_as_code():
 
     low, high = (step_code(functools.partial(max, n), ()) for n in (1, 2))
     assert low.hash == high.hash and low.captured != high.captured
+
+
+def test_the_generator_of_the_module_random_stays_behind(notebook):
+    notebook.run("from random import random, uniform\ndef fit(): return {random(), uniform(0, 1)}")
+    folder, later = notebook.upload(), notebook.upload("fit(); client.sweep('a', fit)")
+    assert in_worker(folder).isdisjoint(in_worker(folder))
+    assert reader.versions_in(folder) == reader.versions_in(later)

@@ -1,5 +1,6 @@
 """The names under which workers find functions and classes. Code without such a name travels by value (ADR 125)."""
 
+import importlib
 import inspect
 import sys
 from pathlib import Path
@@ -8,6 +9,8 @@ from typing import Any
 
 MAIN = "__main__"
 """The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the upload."""
+
+_RANDOM_MODULES = {"Random": "random", "RandomState": "numpy.random"}
 
 
 def has_name(code: object) -> bool:
@@ -67,3 +70,17 @@ def is_interactive(module: ModuleType) -> bool:
     file = Path(vars(module).get("__file__") or "")
     is_script = file.suffix == ".py" and file.parent.name != "_pyrepl" and "_ih" not in vars(module)  # IPython's inputs
     return module.__name__ == MAIN and not is_script
+
+
+def random_module_of(value: object) -> str | None:
+    """The module whose functions draw from this random generator; None for any other value.
+
+    After `from random import randint`, a function holds that generator. With copies, all workers would draw alike.
+    """
+    module = _RANDOM_MODULES.get(type(value).__name__)
+    return module if module and module in sys.modules and value is generator_of(module) else None
+
+
+def generator_of(module: str) -> object:
+    """Stored pickles name this function."""
+    return getattr(importlib.import_module(module).random, "__self__", None)

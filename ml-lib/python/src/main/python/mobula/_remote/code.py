@@ -143,7 +143,8 @@ class _ListingPickler(Pickler):
 
     def reducer_override(self, part: Any) -> Any:
         reduced = super().reducer_override(part)
-        if reduced is not NotImplemented and getattr(part, "__module__", "builtins") != "builtins":
+        is_code = isinstance(part, type | types.FunctionType) and part.__module__ != "builtins"
+        if is_code and reduced is not NotImplemented:
             self._by_value.append(part)
         return reduced
 

@@ -10,6 +10,8 @@ from typing import Any
 
 import cloudpickle
 
+from mobula._names import generator_of, random_module_of
+
 _is_defined_here: "weakref.WeakKeyDictionary[type, bool]" = weakref.WeakKeyDictionary()
 _filled_by: "weakref.WeakKeyDictionary[type, object]" = weakref.WeakKeyDictionary()
 """For each class, the token of the `CodeClasses` whose attributes it has now. None if a value has brought them."""
@@ -51,6 +53,8 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
     def reducer_override(self, part: Any) -> Any:
         if type(part) is types.CodeType:  # cloudpickle drops the name of the file, which tracebacks need
             return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
+        if module := random_module_of(part):
+            return generator_of, (module,)
         reduced = super().reducer_override(part)
         match reduced:
             case (make, arguments, state, None, None, fill) if isinstance(part, type):

@@ -7,7 +7,7 @@ from typing import Any
 
 import cloudpickle
 
-from mobula._names import has_name
+from mobula._names import generator_of, has_name, random_module_of
 from mobula._snapshot import reader
 
 
@@ -17,6 +17,8 @@ class FunctionPickler(cloudpickle.Pickler):  # type: ignore[misc]
     def reducer_override(self, part: Any) -> Any:
         if isinstance(part, CodeType):  # cloudpickle would drop the name of the file, which tracebacks need
             return reader.load_code, (reader.PYTHON, marshal.dumps(part))
+        if module := random_module_of(part):
+            return generator_of, (module,)
         if isinstance(part, type):
             return super().reducer_override(part) if part.__module__ == "builtins" else NotImplemented
         if not (callable(part) and has_name(part)):

@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 import cloudpickle
 
 from mobula._flow.digest import digest_with
-from mobula._names import MAIN, has_name
+from mobula._names import MAIN, has_name, random_module_of
 from mobula._snapshot import Version
 
 CACHED_FUNCTION = type(functools.cache(len))
@@ -130,6 +130,8 @@ def _target(value: Any) -> str | None:
     """Of `__main__`, only the functions and classes at its top level count by their names."""
     if isinstance(value, ModuleType):
         return f"{value.__name__}:*"
+    if module := random_module_of(value):
+        return f"{module}:*"
     is_builtin_type = isinstance(value, type) and value.__module__ == "builtins"
     if not (is_builtin_type or (callable(value) and has_name(value))):
         return None
