@@ -1,11 +1,15 @@
 """Which version of its code and variables a task or an actor gets."""
 
+import importlib
+import os
 from random import random
 
 import pytest
 from numpy.random import rand
 
 from mobula import get, put, remote
+from mobula._remote.code import Code
+from mobula._remote.connection import current
 
 pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
 
@@ -41,3 +45,15 @@ def test_an_argument_does_not_reset_the_classes_of_an_actor():
 def test_workers_draw_their_own_numbers_from_imported_functions():
     draw = remote(lambda: {random(), rand()}, max_calls=1)
     assert get(draw.remote()).isdisjoint(get(draw.remote()))
+
+
+def test_a_call_warns_after_a_reload_of_an_edited_module(tmp_path, monkeypatch):
+    (tmp_path / "edited_later.py").touch()
+    monkeypatch.syspath_prepend(tmp_path)
+    module = importlib.import_module("edited_later")
+    code = Code(lambda: module.rate, "rate")
+    code.held(current())
+    os.utime(module.__file__, (1, 1))
+    importlib.reload(module)
+    with pytest.warns(match="edited_later.py has changed"):
+        code.held(current())

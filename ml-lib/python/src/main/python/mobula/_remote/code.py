@@ -11,6 +11,7 @@ import warnings
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
+from mobula._remote import modules
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.pickler import CodeClasses, Pickler
@@ -76,6 +77,11 @@ class Code:
         if can_change and packed.size > _MAX_QUIET_BYTES:
             message = f"Each call of {self.name} pickles the {packed.size >> 20} MiB that it reads. {_REMEDY}"
             warnings.warn(message, stacklevel=3)
+        used = modules.of([self.target, *(variable.value for variable in variables)])
+        modules.warn_of_edits(connection, used)
+        for module in used:  # a reload gives it a new spec
+            spec = functools.partial(vars(module).get, "__spec__")
+            variables.append(_Variable(module.__name__, spec, spec()))
         content = b"".join(packed.pieces), packed.inside
         if sent and sent.content == content:
             held = sent.held
