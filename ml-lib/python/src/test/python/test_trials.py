@@ -119,6 +119,7 @@ def test_an_objective_that_ignores_should_prune_ends_at_its_next_report(java, ru
     ("body", "message"),
     [
         ("return 1, 2", "has returned tuple. Return one number"),
+        ("trial.report(1, 0)", "has returned NoneType. Return one number"),
         ("trial.report(1, 3); trial.report(1, 3)", "Steps must grow"),
         ("trial.report({'a': 1}, 3)", "A step belongs to a single value"),
         ("trial.suggest_float('a', 1, 2, step=0.5, log=True)", "cannot be combined with log=True"),

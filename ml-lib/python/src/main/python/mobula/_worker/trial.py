@@ -51,7 +51,8 @@ def _report_result(target: str, trial: Trial, result: Any, has_space: bool) -> N
         metrics = dict(result)
         checkpoint = metrics.pop("checkpoint", None)
         trial._send("report" if has_space else "complete", metrics, {}, checkpoint)
-    elif result is not None and not has_space:
+    elif not has_space and (result is not None or (trial._last_step >= 0 and not trial.should_prune())):
+        # A report with a step is only an intermediate value, which must not compete with the results of other trials.
         raise TypeError(f"{target} has returned {type(result).__name__}. Return one number, or a dict of metrics")
     elif trial.iteration == 0:
         raise TypeError(

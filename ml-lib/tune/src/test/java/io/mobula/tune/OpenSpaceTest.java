@@ -85,6 +85,27 @@ class OpenSpaceTest {
     }
 
     @Test
+    void theResultAfterTheLastIterationOfASchedulerCounts() {
+        var asha = Scheduler.asha(3, 1, 3);
+        for (var scheduler : List.of(asha, asha.eager(), asha.asynchronous(), Scheduler.hyperBand(3))) {
+            var tuner = TUNER.trials(5).scheduler(scheduler);
+            var best = tuner.fit(mobula, "whole-loop", (_, trial) -> {
+                        for (int i = 0; i < 3; i++) trial.report(Map.of("loss", trial.number()));
+                        trial.complete(Map.of("loss", 100 + trial.number()), "model");
+                    })
+                    .best();
+            var cut = tuner.fit(mobula, "longer-loop", (_, trial) -> {
+                        for (int i = 0; i < 9; i++) trial.report(Map.of("loss", trial.number()));
+                    })
+                    .best();
+
+            assertEquals(100.0, best.value().orElseThrow());
+            assertEquals(Optional.of("model"), best.held());
+            assertEquals(4, cut.reports().size());
+        }
+    }
+
+    @Test
     void aPrunedTrialIsNoFailureAndNeverTheBest(@TempDir Path folder) throws IOException {
         var results = TUNER.trials(3).fit(mobula, "pruned", (_, trial) -> {
             if (trial.number() > 0) trial.report(Map.of("loss", trial.number()), trial.id());
