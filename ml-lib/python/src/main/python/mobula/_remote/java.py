@@ -8,11 +8,6 @@ from mobula._remote.values import Packed
 from mobula._worker import errors, link, values
 
 
-def load(body: memoryview, *blobs: memoryview) -> Any:
-    """Java's pickles name this function."""
-    return link.decode(bytes(body).decode(), [bytearray(blob) for blob in blobs])
-
-
 def arguments(method: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Packed:
     if kwargs:
         raise TypeError(f"{method} is a method of a Java actor. Pass {', '.join(kwargs)} by position")

@@ -101,3 +101,8 @@ class Message:
         self.body = _to_json(body).encode()
         self.blobs: list[int | list[int]] = []
         self.pieces: list[memoryview] = []
+
+
+def load(body: memoryview, *blobs: memoryview) -> Any:
+    """The pickles of Java's `DataPickles` name this function, and deployments store some of them."""
+    return decode(bytes(body).decode(), [bytearray(blob) for blob in blobs])

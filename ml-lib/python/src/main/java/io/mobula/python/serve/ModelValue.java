@@ -1,6 +1,7 @@
 package io.mobula.python.serve;
 
 import io.mobula.python.PythonValue;
+import io.mobula.python.worker.DataPickles;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -16,8 +17,9 @@ public final class ModelValue {
 
     private ModelValue() {}
 
-    public static void write(PythonValue model, Path folder) throws IOException {
-        MemorySegment bytes = model.bytes();
+    /** @param model a {@link PythonValue}, or plain data */
+    public static void write(Object model, Path folder) throws IOException {
+        MemorySegment bytes = model instanceof PythonValue pickle ? pickle.bytes() : DataPickles.write(model, "The model");
         try (var out = Files.newOutputStream(folder.resolve(FILE))) {
             for (long at = 0; at < bytes.byteSize(); at += MAX_WRITE_BYTES)
                 out.write(bytes.asSlice(at, Math.min(bytes.byteSize() - at, MAX_WRITE_BYTES))

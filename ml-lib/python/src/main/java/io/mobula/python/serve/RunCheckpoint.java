@@ -2,7 +2,6 @@ package io.mobula.python.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonModel;
-import io.mobula.python.PythonValue;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.Handle;
 import io.mobula.workflow.Workflows;
@@ -16,13 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The key {@code model: {run: ID}}: the {@code checkpoint} in the result of a run, such as the best one of a sweep. */
 record RunCheckpoint(String run) {
-    /** The name by which {@code mobula._worker.models} knows a checkpoint that is plain data. */
-    private static final String JSON_FILE = "model.mobula-json";
-
     static RunCheckpoint read(YamlNode model) {
         model.allow(List.of("run"));
         return new RunCheckpoint(model.get("run").text());
@@ -34,10 +29,10 @@ record RunCheckpoint(String run) {
         try {
             Path folder = Files.createTempDirectory("mobula-model-");
             try {
-                Path file = write(checkpoint, folder);
-                Optional<String> name = Optional.of(file.getFileName().toString());
+                ModelValue.write(checkpoint, folder);
+                Optional<String> name = Optional.of(ModelValue.FILE);
                 return new ReplicaPlan(plan.source(), plan.target(), plan.arguments(), name, plan.routes())
-                        .deploy(deployment.file(file));
+                        .deploy(deployment.file(folder.resolve(ModelValue.FILE)));
             } finally {
                 LocalFiles.delete(folder);
             }
@@ -57,12 +52,5 @@ record RunCheckpoint(String run) {
             throw new IllegalArgumentException(
                     "The result of run " + run + " has no checkpoint. Let the trials or the ranks report one");
         return checkpoint;
-    }
-
-    private static Path write(Object checkpoint, Path folder) throws IOException {
-        if (!(checkpoint instanceof PythonValue pickle))
-            return Files.write(folder.resolve(JSON_FILE), JsonMapper.shared().writeValueAsBytes(checkpoint));
-        ModelValue.write(pickle, folder);
-        return folder.resolve(ModelValue.FILE);
     }
 }

@@ -46,10 +46,10 @@ public final class DataPickles {
         return bytes.asReadOnly();
     }
 
-    /** The pickle of {@code mobula._remote.java.load(*arrays)}. */
+    /** The pickle of {@code mobula._worker.link.load(*arrays)}. */
     private static MemorySegment loader(int arrays) {
         var pickle = new ByteArrayOutputStream();
-        pickle.writeBytes("cmobula._remote.java\nload\n(".getBytes(US_ASCII)); // GLOBAL, MARK
+        pickle.writeBytes("cmobula._worker.link\nload\n(".getBytes(US_ASCII)); // GLOBAL, MARK
         for (int i = 0; i < arrays; i++) pickle.write(NEXT_BUFFER);
         pickle.writeBytes("tR.".getBytes(US_ASCII)); // TUPLE, REDUCE, STOP
         return MemorySegment.ofArray(pickle.toByteArray());
