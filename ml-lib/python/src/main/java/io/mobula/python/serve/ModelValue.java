@@ -19,7 +19,8 @@ public final class ModelValue {
 
     /** @param model a {@link PythonValue}, or plain data */
     public static void write(Object model, Path folder) throws IOException {
-        MemorySegment bytes = model instanceof PythonValue pickle ? pickle.bytes() : DataPickles.write(model, "The model");
+        MemorySegment bytes =
+                model instanceof PythonValue pickle ? pickle.bytes() : DataPickles.write(model, "The model");
         try (var out = Files.newOutputStream(folder.resolve(FILE))) {
             for (long at = 0; at < bytes.byteSize(); at += MAX_WRITE_BYTES)
                 out.write(bytes.asSlice(at, Math.min(bytes.byteSize() - at, MAX_WRITE_BYTES))

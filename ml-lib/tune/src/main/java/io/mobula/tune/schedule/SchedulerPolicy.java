@@ -33,14 +33,16 @@ public record SchedulerPolicy<C>(
             case CONTINUE -> Verdict.CONTINUE;
             case WAIT -> Verdict.WAIT;
             case STOP -> Verdict.STOP;
-            case COMPLETE -> awaitsResult(state.trials().get(trial).scores().size()) ? Verdict.CONTINUE : Verdict.COMPLETE;
+            case COMPLETE ->
+                awaitsResult(state.trials().get(trial).scores().size()) ? Verdict.CONTINUE : Verdict.COMPLETE;
         };
     }
 
     /** The result of a trial in an open space is one more report, after the scheduler's last iteration. */
     private boolean awaitsResult(int iterations) {
         if (!space.isOpen()) return false;
-        if (scheduler instanceof Scheduler.Asha asha) return iterations == asha.rule().maxIterations();
+        if (scheduler instanceof Scheduler.Asha asha)
+            return iterations == asha.rule().maxIterations();
         return scheduler instanceof HyperBand band && iterations == band.maxIterations();
     }
 
