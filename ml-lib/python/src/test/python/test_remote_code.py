@@ -1,5 +1,6 @@
 """Which version of its code and variables a task or an actor gets."""
 
+import functools
 import importlib
 import os
 from random import random
@@ -47,7 +48,7 @@ def test_workers_draw_their_own_numbers_from_imported_functions():
     assert get(draw.remote()).isdisjoint(get(draw.remote()))
 
 
-def test_a_call_warns_after_a_reload_of_an_edited_module(tmp_path, monkeypatch):
+def test_a_call_is_refused_after_a_reload_of_an_edited_module(tmp_path, monkeypatch):
     (tmp_path / "edited_later.py").touch()
     monkeypatch.syspath_prepend(tmp_path)
     module = importlib.import_module("edited_later")
@@ -55,5 +56,13 @@ def test_a_call_warns_after_a_reload_of_an_edited_module(tmp_path, monkeypatch):
     code.held(current())
     os.utime(module.__file__, (1, 1))
     importlib.reload(module)
-    with pytest.warns(match="edited_later.py has changed"):
+    with pytest.raises(RuntimeError, match=r"edited_later\.py has changed"):
         code.held(current())
+
+
+def test_a_cached_function_travels_without_a_module():
+    @functools.cache
+    def fibonacci(number):
+        return number if number < 2 else fibonacci(number - 1) + fibonacci(number - 2)
+
+    assert get(remote(lambda: fibonacci(80)).remote()) == 23416728348467685

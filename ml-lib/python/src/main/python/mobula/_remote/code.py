@@ -78,7 +78,7 @@ class Code:
             message = f"Each call of {self.name} pickles the {packed.size >> 20} MiB that it reads. {_REMEDY}"
             warnings.warn(message, stacklevel=3)
         used = modules.of([self.target, *(variable.value for variable in variables)])
-        modules.warn_of_edits(connection, used)
+        modules.check_unchanged(connection, used)
         for module in used:  # a reload gives it a new spec
             spec = functools.partial(vars(module).get, "__spec__")
             variables.append(_Variable(module.__name__, spec, spec()))

@@ -1,4 +1,4 @@
-"""Warns of a module that has changed since a call used it, because workers import a module only once."""
+"""Finds a module that has changed since a call used it, because workers import a module only once."""
 
 import contextlib
 import os
@@ -11,7 +11,8 @@ from collections.abc import Iterable
 from mobula._names import MAIN
 from mobula._remote.connection import Connection
 
-_file_times: "weakref.WeakKeyDictionary[Connection, dict[str, int]]" = weakref.WeakKeyDictionary()
+_first_uses: "weakref.WeakKeyDictionary[Connection, dict[str, tuple[int, object]]]" = weakref.WeakKeyDictionary()
+"""For each file, its time and the spec of its module. A reload gives the module a new spec."""
 
 
 def of(values: Iterable[object]) -> set[types.ModuleType]:
@@ -20,12 +21,17 @@ def of(values: Iterable[object]) -> set[types.ModuleType]:
     return {one for one in found if isinstance(one, types.ModuleType) and one.__name__ != MAIN}
 
 
-def warn_of_edits(connection: Connection, modules: Iterable[types.ModuleType]) -> None:
-    known = _file_times.setdefault(connection, {})
-    for file in filter(None, (vars(module).get("__file__") for module in modules)):
+def check_unchanged(connection: Connection, modules: Iterable[types.ModuleType]) -> None:
+    """An edit without a reload only warns: it may be meant for the next program, and must not end a long one."""
+    known = _first_uses.setdefault(connection, {})
+    for module in modules:
         with contextlib.suppress(OSError):
+            file, spec = vars(module).get("__file__") or "", vars(module).get("__spec__")
             time = os.stat(file).st_mtime_ns
-            before, known[file] = known.get(file, time), time
-            if before != time:
-                message = f"{file} has changed, but workers may still run its old code. Call shutdown() and init()"
-                warnings.warn(message, stacklevel=4)
+            first_time, first_spec = known.setdefault(file, (time, spec))
+            if time == first_time:
+                continue
+            message = f"{file} has changed, but workers may still run its old code. Call shutdown() and init()"
+            if spec is not first_spec:
+                raise RuntimeError(message)
+            warnings.warn(message, stacklevel=4)

@@ -10,7 +10,8 @@ from typing import Any
 
 import cloudpickle
 
-from mobula._names import generator_of, random_module_of
+from mobula._names import MAIN, generator_of, has_name, random_module_of
+from mobula._snapshot.reader import CACHED_FUNCTION, cached
 
 _is_defined_here: "weakref.WeakKeyDictionary[type, bool]" = weakref.WeakKeyDictionary()
 _filled_by: "weakref.WeakKeyDictionary[type, object]" = weakref.WeakKeyDictionary()
@@ -55,6 +56,8 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
         if module := random_module_of(part):
             return generator_of, (module,)
+        if type(part) is CACHED_FUNCTION and (part.__module__ == MAIN or not has_name(part)):
+            return cached, (part.__wrapped__, part.cache_parameters())
         reduced = super().reducer_override(part)
         match reduced:
             case (make, arguments, state, None, None, fill) if isinstance(part, type):

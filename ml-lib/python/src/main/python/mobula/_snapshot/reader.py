@@ -14,6 +14,7 @@ from typing import Any
 from mobula._names import MAIN
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version
 
+CACHED_FUNCTION = type(functools.cache(len))
 PYTHON = "{}.{}".format(*sys.version_info)
 
 

@@ -17,8 +17,7 @@ import cloudpickle
 from mobula._flow.digest import digest_with
 from mobula._names import MAIN, has_name, random_module_of
 from mobula._snapshot import Version
-
-CACHED_FUNCTION = type(functools.cache(len))
+from mobula._snapshot.reader import CACHED_FUNCTION
 
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes, tuple, list, dict))
 _REDUCERS = dict(cloudpickle.Pickler.dispatch_table)

@@ -17,7 +17,7 @@ from mobula._client.api import Api
 from mobula._names import MAIN, has_name, label_of
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, reader
 from mobula._snapshot.pickler import FunctionPickler
-from mobula._snapshot.versions import CACHED_FUNCTION, Describer
+from mobula._snapshot.versions import Describer
 from mobula._worker.errors import summary
 
 _MAX_BYTES = 32 << 20
@@ -136,7 +136,7 @@ class _Pickler(FunctionPickler):
             return type(part), (part.func,), {"attrname": part.attrname}
         if not callable(part) or (has_name(part) and part.__module__ != MAIN):
             return super().reducer_override(part)
-        if isinstance(part, CACHED_FUNCTION):
+        if isinstance(part, reader.CACHED_FUNCTION):
             return reader.cached, (part.__wrapped__, part.cache_parameters())
         if not isinstance(part, type | FunctionType):
             return NotImplemented
