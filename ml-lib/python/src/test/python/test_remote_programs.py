@@ -191,3 +191,17 @@ def test_tasks_actors_and_values_survive_a_killed_node(start):
         print(get(task), len(get(value)), get(actor.add.remote(3)))
     """)
     assert lines(program) == ["1 5000000 [1, 3]"]
+
+
+def test_a_cell_ends_after_the_lines_of_its_tasks(start):
+    program = start("""
+        from unittest.mock import Mock
+        sys.modules["IPython"] = Mock()
+        register = sys.modules["IPython"].get_ipython().events.register
+        for _ in range(3):
+            get(call.remote(print, "line"))
+            for (_, after_cell), _ in register.call_args_list:
+                after_cell(None)
+            print("end")
+        """)
+    assert [line.split()[-1] for line in program.stdout] == ["line", "end"] * 3

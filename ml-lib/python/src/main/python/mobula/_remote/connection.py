@@ -148,12 +148,17 @@ class Connection:
             self._socket.sendall(b"".join([*batch, drops.encode()] if drops else batch))
 
     def _start_reader(self) -> threading.Thread:
-        def read_all() -> None:
-            self._reading.acquire()
-            while self._read():
-                pass
+        connection = self
 
-        reader = threading.Thread(target=read_all, name="mobula-reader", daemon=True)
+        class Reader(threading.Thread):
+            """ipykernel 6 changes the inherited `run`, to show all output in the cell that has started the thread."""
+
+            def run(self) -> None:
+                connection._reading.acquire()
+                while connection._read():
+                    pass
+
+        reader = Reader(name="mobula-reader", daemon=True)
         reader.start()
         return reader
 

@@ -41,6 +41,7 @@ class Kind(enum.IntEnum):
     CONTEXT = enum.auto()  # -> JSON
     OWN_HANDLE = enum.auto()  # -> perhaps actor, id
     SYNC = enum.auto()
+    AWAIT_OUTPUT = enum.auto()
 
     # Questions about actors by key. "Actors" are a namespace and a name.
     DEFINE_KEYS = enum.auto()  # actors, options, code, arguments, list of refs

@@ -15,6 +15,7 @@ from typing import Any
 
 from mobula._child_jvm import MAX_EXIT_SECONDS, ChildJvm
 from mobula._client.variables import refuse_misspelt
+from mobula._errors import MobulaError
 from mobula._flow import attempt
 from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
@@ -28,6 +29,7 @@ _MAX_UNSENT_BYTES = 16 << 20
 _MAX_UNCUT_BYTES = 2048
 """A local socket takes a message of this size whole or not at all."""
 _MAX_DROP_DELAY_SECONDS = 0.05
+_MAX_OUTPUT_WAIT_SECONDS = 5
 _MAIN = ("-XX:TieredStopAtLevel=1", "io.mobula.python.remote.ProgramMain")
 """This JVM only passes messages on. Its optimizing compiler would take more time from the workers than it saves."""
 
@@ -131,9 +133,24 @@ def init(
                 opened.close()
                 raise
             connection.active = opened
+            if "address" in settings and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
+                shell.events.register("post_run_cell", _await_output)
         elif not ignore_reinit_error:
             raise RuntimeError("Mobula is running already. Call shutdown() first, or pass ignore_reinit_error=True")
     return _Session(connection.current().namespace)
+
+
+def _await_output(_cell: object) -> None:
+    """Keeps a cell open until its lines have come. On a cluster they arrive after the results of their tasks."""
+
+    def ask() -> None:
+        with contextlib.suppress(MobulaError):  # the next call reports the end of the connection
+            if opened := connection.active:
+                opened.confirm(Outgoing(Kind.AWAIT_OUTPUT))
+
+    asker = threading.Thread(target=ask, name="mobula-output", daemon=True)  # a JVM with too many tasks reads nothing
+    asker.start()
+    asker.join(_MAX_OUTPUT_WAIT_SECONDS)
 
 
 def _in_worker(address: str | None, given: options.Given) -> Connection:

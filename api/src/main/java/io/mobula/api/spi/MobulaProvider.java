@@ -143,6 +143,9 @@ public interface MobulaProvider {
         return _ -> {};
     }
 
+    /** Returns when this program has shown the lines that its tasks have printed so far, or after a few seconds. */
+    default void awaitOutput(Mobula session) {}
+
     /** Takes a reason, and kills the actor. Unlike the handle, the runtime's result does not keep the actor alive. */
     default Consumer<String> actorKiller(ActorHandle<?> actor) {
         return _ -> actor.kill();

@@ -138,6 +138,11 @@ public final class RuntimeProvider implements MobulaProvider {
     }
 
     @Override
+    public void awaitOutput(Mobula session) {
+        JobRuntime.of(session).awaitOutput();
+    }
+
+    @Override
     public Consumer<String> actorKiller(ActorHandle<?> actor) {
         return ((ActorRef<?>) actor).killer();
     }

@@ -175,6 +175,7 @@ public final class ClusterDriver implements AutoCloseable {
         JobRuntime.of(session.mobula())
                 .setRunStorage((runtime, project) -> new ClusterRunStorage(
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
+        JobRuntime.of(session.mobula()).setOutputWait(output::flush);
         links.serve(session.process());
         links.onNewHost(bulk::greet); // the host may fetch arguments and code from here
         var listened = attachment.listen(listening, new Relayed());

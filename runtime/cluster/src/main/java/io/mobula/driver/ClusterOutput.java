@@ -19,10 +19,10 @@ import org.slf4j.Logger;
  * <p>Delivery: at most once, in order for each process. Lines that are on their way when a connection breaks, or that
  * are printed faster than they can be shown, are only in the node's files.
  *
- * <p>Thread safety: any thread. Only {@link #close} waits for nodes, for a short time.
+ * <p>Thread safety: any thread. Only {@link #flush} and {@link #close} wait for nodes, for a short time.
  */
 final class ClusterOutput implements AutoCloseable {
-    /** The time that {@code close} waits for the last lines. */
+    /** The longest wait for the last lines. */
     private static final Duration LAST_LIMIT = Duration.ofSeconds(3);
 
     private static final Logger LOG = LazyLogger.of(ClusterOutput.class);
@@ -45,9 +45,21 @@ final class ClusterOutput implements AutoCloseable {
     }
 
     /** Shows the lines printed so far, as far as the nodes answer in time. */
+    void flush() {
+        if (lines.isEmpty() || closed.get()) return;
+        collect();
+        lines.get().flush();
+    }
+
+    /** Shows the last lines, like {@link #flush}. */
     @Override
     public void close() {
         if (lines.isEmpty() || !closed.compareAndSet(false, true)) return;
+        collect();
+        lines.get().close();
+    }
+
+    private void collect() {
         try {
             attachment.collectPrinted().get(LAST_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -55,6 +67,5 @@ final class ClusterOutput implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("Some nodes did not send their last output: {}", e.toString());
         }
-        lines.get().close();
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -49,7 +50,7 @@ final class TaskLines implements AutoCloseable {
         }
     }
 
-    private record Batch(String node, List<Printed> lines, boolean last) {}
+    private record Batch(String node, List<Printed> lines, boolean last, Runnable afterwards) {}
 
     private final String job;
     private final Styling styling;
@@ -66,7 +67,18 @@ final class TaskLines implements AutoCloseable {
     }
 
     void printed(String node, List<Printed> lines) {
-        if (!batches.offer(new Batch(node, lines, false))) leftOut.addAndGet(lines.size());
+        if (!batches.offer(new Batch(node, lines, false, () -> {}))) leftOut.addAndGet(lines.size());
+    }
+
+    /** Waits a short time until the lines that have arrived are printed, with the counts of their repetitions. */
+    void flush() {
+        var shown = new CompletableFuture<Boolean>()
+                .completeOnTimeout(false, LAST_LINES_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        Runnable finish = () -> {
+            filter.end().forEach(this::show);
+            shown.complete(true);
+        };
+        if (batches.offer(new Batch("", List.of(), false, finish))) shown.join();
     }
 
     private void print() {
@@ -77,6 +89,7 @@ final class TaskLines implements AutoCloseable {
                 if (batch == null) continue;
                 batch.lines().forEach(line -> print(batch.node(), line));
                 missing(leftOut.getAndSet(0));
+                batch.afterwards().run();
                 if (batch.last()) return;
             }
         } catch (InterruptedException closed) {
@@ -119,7 +132,7 @@ final class TaskLines implements AutoCloseable {
     public void close() {
         try {
             boolean told =
-                    batches.offer(new Batch("", List.of(), true), LAST_LINES_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                    batches.offer(new Batch("", List.of(), true, () -> {}), LAST_LINES_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
             if (!told || !printer.join(LAST_LINES_LIMIT)) printer.interrupt();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

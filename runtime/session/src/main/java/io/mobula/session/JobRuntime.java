@@ -45,6 +45,7 @@ public final class JobRuntime {
     private @Nullable BiFunction<JobRuntime, ProjectName, RunStorage> runStorageFactory;
     private final Map<ProjectName, RunStorage> runStorages = new ConcurrentHashMap<>();
     private volatile boolean hasDashboard;
+    private volatile Runnable outputWait = () -> {};
 
     /** Where tasks print; null if they print as the process does. */
     private volatile @Nullable TaskOutputs outputs;
@@ -230,6 +231,15 @@ public final class JobRuntime {
             return runStorages.computeIfAbsent(
                     project, _ -> Objects.requireNonNull(runStorageFactory).apply(this, project));
         }
+    }
+
+    /** For the driver on a cluster, where printed lines may arrive after the results of their tasks. */
+    public void setOutputWait(Runnable wait) {
+        outputWait = wait;
+    }
+
+    public void awaitOutput() {
+        outputWait.run();
     }
 
     /** Notes that this embedded session serves a dashboard. */

@@ -31,6 +31,7 @@ enum Kind {
     CONTEXT,
     OWN_HANDLE,
     SYNC,
+    AWAIT_OUTPUT,
 
     // From Python, about actors by key.
     DEFINE_KEYS,

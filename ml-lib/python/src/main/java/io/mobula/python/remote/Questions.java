@@ -11,6 +11,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SharedMemory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ record Questions(Peer peer) {
             case UNRESERVE -> unreserve(held.read(question));
             case NODES -> answer -> answer.add(nodes(scope.session()));
             case CONTEXT -> answer -> answer.add(context(scope));
+            case AWAIT_OUTPUT -> _ -> Providers.get().awaitOutput(scope.session());
             case SYNC -> _ -> {};
             default -> throw new IllegalStateException(question.kind + " is no question");
         };
