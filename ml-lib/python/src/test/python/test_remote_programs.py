@@ -146,6 +146,13 @@ def test_keys_outlive_their_program(start):
 
 
 @on_cluster
+def test_requirements_need_not_name_cloudpickle(start, tmp_path):
+    (tmp_path / "project/requirements.txt").write_text("--no-index")
+    program = start("print(get(call.remote(lambda: sys.modules['cloudpickle'].__file__)))")
+    assert ".mobula-cloudpickle.zip" in program.stdout.read()
+
+
+@on_cluster
 def test_a_detached_actor_serves_and_restarts_after_its_program(start):
     first = start("""
         mobula.init(namespace="shared")

@@ -10,7 +10,7 @@ from typing import IO, TYPE_CHECKING, Any
 from mobula._client.archive import pack
 from mobula._client.program import Program
 from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, target_of
-from mobula._snapshot import reader
+from mobula._snapshot import environment, reader
 from mobula._worker import pickles
 
 if TYPE_CHECKING:
@@ -33,6 +33,8 @@ class Upload:
         self.is_by_value = not is_named or import_name(sys.modules[MAIN]) == MAIN
         """Whether the code of the main program travels in the snapshot. Otherwise workers import its script."""
         self._snapshot: Snapshot | None = None
+        self._needs_snapshot = False
+        """False if the snapshot only has classes that stored values might need."""
         self.target = code if code is None or isinstance(code, str) else self._add(code)
 
     def adding_code(self) -> AbstractContextManager[None]:
@@ -48,6 +50,8 @@ class Upload:
     def packed(self, program: Program) -> AbstractContextManager[IO[bytes]]:
         """Leaves out notebooks, because each save changes them, although their code does not travel in them."""
         files = self.files | program.files_for(self.target, self.folder, self._snapshot)
+        if self._needs_snapshot:
+            files |= {f"{environment.FOLDER_IN_UPLOAD}/{name}": file for name, file in environment.files().items()}
         if self._snapshot is None:
             return pack(self.folder, files, _own_notebook())
         return pack(self.folder, files | self._snapshot.files(), [*_own_notebook(), "*.ipynb"])
@@ -57,6 +61,7 @@ class Upload:
             raise TypeError(f"{code!r:.100} is no code. Give a function, a class, or its name as 'module:name'")
         if has_name(code) and not (self.is_by_value and code.__module__ == MAIN):
             return target_of(code)
+        self._needs_snapshot = True
         return self._open_snapshot().add(code)
 
     def _open_snapshot(self) -> "Snapshot":

@@ -1,6 +1,7 @@
 """`init` and `shutdown`, and the JVM that they start and end."""
 
 import atexit
+import base64
 import codecs
 import contextlib
 import dataclasses
@@ -205,6 +206,9 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
                 f"{unused[0]} describes an embedded node, but this program connects to {address}."
                 ' Leave it out, or pass address="local"'
             )
+        from mobula._snapshot import environment  # slow to import, and an embedded start does not need it
+
+        settings["environment"] = {name: base64.b64encode(file).decode() for name, file in environment.files().items()}
         main = sys.modules["__main__"]
         script = getattr(main, "__file__", None) if main.__spec__ is None else None
         return settings | {"address": address, "folder": os.path.abspath(folder or Path(script or "cell").parent)}

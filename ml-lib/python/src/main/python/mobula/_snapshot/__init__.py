@@ -15,6 +15,9 @@ SOURCES_FILE = ".mobula-snapshot.txt"
 VERSIONS_FILE = ".mobula-snapshot.json"
 """The `Version` of each global."""
 
+CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip"
+"""The program's own cloudpickle, for workers whose packages lack it."""
+
 
 class Version(NamedTuple):
     digest: str

@@ -20,6 +20,7 @@ import sys
 import traceback
 from typing import NoReturn
 
+from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._worker import folders, open_files
 from mobula._worker.calls import Calls
 
@@ -31,6 +32,8 @@ def main(role: str, *arguments: str) -> None:
     """
     folder, *rest = arguments
     sys.path.insert(1, folder)  # after this package
+    if os.path.exists(cloudpickle := os.path.join(folder, CLOUDPICKLE_FILE)):
+        sys.path.append(cloudpickle)
     faulthandler.enable()
     if role == "worker":
         _work(socket.socket(fileno=int(rest[0])), socket.socket(fileno=int(rest[1])))

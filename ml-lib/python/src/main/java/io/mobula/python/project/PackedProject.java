@@ -57,6 +57,15 @@ public record PackedProject(String code, Environment environment, List<String> p
     }
 
     static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut, Map<String, String> variables) {
+        return of(path, interpreter, leftOut, variables, ProgramEnvironment.ofUpload(path));
+    }
+
+    /** Reads the folder of a program with remote functions. */
+    public static PackedProject of(Path folder, ProgramEnvironment program) {
+        return of(folder, Optional.empty(), Set.of(), System.getenv(), program);
+    }
+
+    private static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut, Map<String, String> variables, ProgramEnvironment program) {
         Path project = path.toAbsolutePath().normalize();
         if (interpreter.filter(String::isBlank).isPresent())
             throw new IllegalArgumentException("The interpreter must be a name such as python3, or a path");
@@ -76,6 +85,7 @@ public record PackedProject(String code, Environment environment, List<String> p
                 var own = new Environment(named.orElse("python3"), Optional.empty());
                 return new PackedProject(archive.sha256(), own, List.of(), archive);
             }
+            program.files().forEach((name, bytes) -> files.putIfAbsent(name, new Archive.File(bytes, false)));
             String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + project : "";
             String file = wanted.get().name() + place;
             System.err.println("Resolving the packages of " + file + " with uv");

@@ -7,6 +7,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.Providers;
 import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramEnvironment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -15,7 +16,6 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -80,7 +80,7 @@ public final class ProgramMain {
                 settings.path("interpreter").asString(),
                 settings.path("python").asString(),
                 folder,
-                address.map(_ -> PackedProject.of(Path.of(folder), Optional.empty(), Set.of())),
+                address.map(_ -> PackedProject.of(Path.of(folder), ProgramEnvironment.ofBase64(Options.texts(settings.path("environment"))))),
                 Options.texts(settings.path("variables")));
         Mobula session = address.isPresent()
                 ? Mobula.connect(ConnectOptions.to(address.get()))

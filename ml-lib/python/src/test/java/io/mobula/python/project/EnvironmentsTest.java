@@ -154,6 +154,16 @@ class EnvironmentsTest extends ProjectFolders {
     }
 
     @Test
+    void pickledCodeChoosesThePythonOfAProjectWithRequirements() throws Exception {
+        write("ml/.mobula/environment/.python-version", "3.99");
+        assertFalse(pack("ml").files().containsKey(".python-version"));
+        write("ml/requirements.txt", LOCAL + "greet");
+        assertRefused(() -> pack("ml"), "No interpreter found for Python 3.99");
+        write("ml/.python-version", "3.98");
+        assertRefused(() -> pack("ml"), "No interpreter found for Python 3.98");
+    }
+
+    @Test
     void aVersionFileMayHaveComments() throws Exception {
         write("ml/requirements.txt", LOCAL + "greet");
         PackedProject plain = pack("ml");
