@@ -4,6 +4,7 @@ import io.mobula.api.error.CodedException;
 import io.mobula.api.spi.RetryAdvice;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when Python code has failed or could not be started. {@link #code()} tells the cases apart. */
@@ -32,6 +33,9 @@ public final class PythonException extends CodedException implements RetryAdvice
     private final String[] pythonTypes;
     private final String summary;
 
+    /** Earlier releases skip an unknown field. For a part of an unknown class they would drop the whole exception. */
+    private byte @Nullable [] pickle;
+
     /** For Mobula's own modules. */
     public PythonException(Code code, String message, @Nullable Throwable cause) {
         this(code, List.of(), message, "", cause);
@@ -54,6 +58,16 @@ public final class PythonException extends CodedException implements RetryAdvice
     /** The message without the traceback, such as {@code KeyError: 'age'}. */
     public String summary() {
         return summary;
+    }
+
+    /** For Mobula's own modules: the exception that the task of a Python workflow has raised. */
+    public Optional<byte[]> pickle() {
+        return Optional.ofNullable(pickle);
+    }
+
+    /** For Mobula's own modules. */
+    public void setPickle(byte[] raised) {
+        pickle = raised;
     }
 
     @Override

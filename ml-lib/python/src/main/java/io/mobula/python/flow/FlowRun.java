@@ -181,7 +181,7 @@ final class FlowRun {
                 "types", List.of()));
         if (failure.getCause() instanceof PythonException raised) {
             facts.put("types", raised.pythonTypes());
-            PickledException.in(raised).ifPresent(bytes -> facts.put("raised", bytes));
+            raised.pickle().ifPresent(bytes -> facts.put("raised", bytes));
         }
         return facts;
     }

@@ -39,6 +39,10 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
             List<PythonValue> values,
             @AddedField Optional<Variables> variables)
             implements ForeignCode, CacheIdentity, Serializable {
+        Call(ProjectSource source, String target, String version, List<PythonValue> values) {
+            this(source, target, version, values, Optional.empty());
+        }
+
         /** The pickle of a function without a module names the folder of its run. Its hash and digest stand for it. */
         @Override
         public Object inCacheKey() {
@@ -60,15 +64,15 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
         Object[] all = Stream.concat(Stream.of(function.target), function.values.stream())
                 .toArray();
         Map<String, String> env = function.variables.map(Variables::env).orElse(Map.of());
-        var raised = new ArrayList<PickledException>(1);
+        var raised = new ArrayList<byte[]>(1);
         try (var worker = worker();
                 var remote = new StepPeer(worker.socketPath(), function.source, env)) {
             Asks asks = (kind, values) -> kind.equals("raised")
-                    ? raised.add(new PickledException(values.getFirst().as(byte[].class)))
+                    ? raised.add(values.getFirst().as(byte[].class))
                     : remote.answer(kind, values);
             return worker.call(asks, Object.class, "mobula._worker.flow:attempt_task", all);
         } catch (PythonException failure) {
-            raised.forEach(failure::addSuppressed);
+            raised.forEach(failure::setPickle);
             throw failure;
         }
     }
