@@ -65,7 +65,12 @@ public record PackedProject(String code, Environment environment, List<String> p
         return of(folder, Optional.empty(), Set.of(), System.getenv(), program);
     }
 
-    private static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut, Map<String, String> variables, ProgramEnvironment program) {
+    private static PackedProject of(
+            Path path,
+            Optional<String> interpreter,
+            Set<Path> leftOut,
+            Map<String, String> variables,
+            ProgramEnvironment program) {
         Path project = path.toAbsolutePath().normalize();
         if (interpreter.filter(String::isBlank).isPresent())
             throw new IllegalArgumentException("The interpreter must be a name such as python3, or a path");

@@ -28,7 +28,8 @@ public interface ProgramEnvironment {
             var files = new HashMap<String, byte[]>();
             if (!Files.isDirectory(folder)) return files;
             try (Stream<Path> entries = Files.list(folder)) {
-                for (Path file : entries.toList()) files.put(folder.relativize(file).toString(), Files.readAllBytes(file));
+                for (Path file : entries.toList())
+                    files.put(folder.relativize(file).toString(), Files.readAllBytes(file));
             }
             return files;
         };

@@ -80,7 +80,8 @@ public final class ProgramMain {
                 settings.path("interpreter").asString(),
                 settings.path("python").asString(),
                 folder,
-                address.map(_ -> PackedProject.of(Path.of(folder), ProgramEnvironment.ofBase64(Options.texts(settings.path("environment"))))),
+                address.map(_ -> PackedProject.of(
+                        Path.of(folder), ProgramEnvironment.ofBase64(Options.texts(settings.path("environment"))))),
                 Options.texts(settings.path("variables")));
         Mobula session = address.isPresent()
                 ? Mobula.connect(ConnectOptions.to(address.get()))
