@@ -3,6 +3,7 @@
 import importlib.util
 import sys
 
+from mobula._snapshot.reader import refuse_old_cloudpickle
 from mobula._worker.errors import TargetError
 
 
@@ -16,6 +17,7 @@ def listen(path: str, python: str, program: str, namespace: str) -> object:
         )
     if importlib.util.find_spec("cloudpickle") is None:
         raise TargetError(f"This node's {sys.executable} lacks cloudpickle. Install it, or add it to the requirements")
+    refuse_old_cloudpickle()
     from mobula._remote.worker import Listener
 
     return Listener(path, program, namespace)

@@ -16,7 +16,7 @@ VERSIONS_FILE = ".mobula-snapshot.json"
 """The `Version` of each global."""
 
 CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip"
-"""The program's own cloudpickle, for workers whose packages lack it."""
+"""The program's own cloudpickle. A project's packages may lack it, or have a version that cannot read its pickles."""
 
 
 class Version(NamedTuple):

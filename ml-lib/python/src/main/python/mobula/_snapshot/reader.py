@@ -76,6 +76,14 @@ def require_cloudpickle() -> None:
             f"{sys.executable} lacks cloudpickle, which lambdas, closures and the code of notebooks need."
             " Install it, or add it to the requirements"
         )
+    refuse_old_cloudpickle()
+
+
+def refuse_old_cloudpickle() -> None:
+    """Version 3 has moved functions that its pickles name."""
+    version = importlib.import_module("cloudpickle").__version__
+    if int(version.partition(".")[0]) < 3:
+        raise RuntimeError(f"{sys.executable} has cloudpickle {version}, and Mobula needs 3 or later. Upgrade it")
 
 
 def check_python(wanted: str) -> None:

@@ -33,7 +33,7 @@ def main(role: str, *arguments: str) -> None:
     folder, *rest = arguments
     sys.path.insert(1, folder)  # after this package
     if os.path.exists(cloudpickle := os.path.join(folder, CLOUDPICKLE_FILE)):
-        sys.path.append(cloudpickle)
+        sys.path.insert(2, cloudpickle)
     faulthandler.enable()
     if role == "worker":
         _work(socket.socket(fileno=int(rest[0])), socket.socket(fileno=int(rest[1])))
