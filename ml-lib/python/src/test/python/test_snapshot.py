@@ -160,7 +160,7 @@ def test_only_the_needed_globals_and_lines_travel(notebook):
     folder = notebook.upload()
 
     assert reader.versions_in(folder).keys() == {"fit", "Body"}
-    assert not any(b"sesame" in file.read_bytes() for file in folder.iterdir())
+    assert not any(b"sesame" in file.read_bytes() for file in folder.rglob("*") if file.is_file())
     assert in_worker(folder, "__import__('inspect').getsource(resolve('__main__:fit'))").endswith("return 1 / 0\n")
 
 
