@@ -229,7 +229,7 @@ def test_a_failure_recommends_only_a_retry_that_the_run_allows(server, state, ru
 )
 def test_watch_begins_at_the_retry_and_prints_a_repeated_traceback_once(server, run, project, capsys, retry):
     project({"a.yaml": ""})
-    text = "KeyError\n  line 3\n\tSuppressed: io.mobula.python.flow.PickledException: a copy"
+    text = "KeyError\n  line 3\n\tat a.Java.frame()"
     failures = log(ended=True) | {"entries": [{"step": "fit", "kind": "failure", "text": text}] * 2}
     server.answers |= {
         "/definitions": {"state": "succeeded", "run": "a", "output": []},

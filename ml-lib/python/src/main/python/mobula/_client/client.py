@@ -80,7 +80,12 @@ class Client:
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Uploads the code and starts a new run. Returns when the run is on disk."""
         require_workflow(workflow)
-        return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
+        try:
+            return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
+        except MobulaError as refusal:
+            if refusal.code != "BAD_REQUEST":  # nothing has started then; release f9ca2fbd has no quick starts
+                raise
+        return self._start_function(workflow, workflow.input(*args, **kwargs))
 
     def start_once(self, key: str, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Like `start`, but returns the workflow's run with this key if there is one."""

@@ -21,7 +21,7 @@ State = Literal["running", "paused", "cancelling", "succeeded", "failed", "cance
 _ENDED = ("succeeded", "failed", "cancelled")
 _DONE = ("succeeded", "cached", "skipped")
 _WATCH_MILLIS = 1_000
-_JAVA_LINES = ("\tat ", "\t... ", "\tSuppressed: io.mobula.python.flow.PickledException")
+_JAVA_LINES = ("\tat ", "\t... ")
 _CODES = {
     "timedOut": "STEP_TIMED_OUT",
     "lost": "STEP_LOST",

@@ -39,6 +39,7 @@ class JavaMethodTest {
             return "long " + count;
         }
 
+        @SuppressWarnings("DoNotCallSuggester") // the test calls it by its name
         String add(String name) throws IOException {
             throw new IOException(name);
         }
