@@ -9,7 +9,7 @@ import time
 
 import numpy as np
 import pytest
-from control_api import Raw
+from control_api import Raw, problem
 
 import mobula
 from mobula._worker import pickles
@@ -327,3 +327,9 @@ def test_a_sweep_names_its_own_keyword_for_each_one_of_optuna(flows):
 def test_start_asks_for_the_decorator(flows):
     with pytest.raises(TypeError, match=r"Put @mobula\.workflow before"):
         mobula.connect().start(flows.loop)
+
+
+def test_a_start_takes_a_job_on_a_cluster_without_quick_starts(client, server, flows):
+    server.answers["/definitions"] = [problem(400, "REQUEST_INVALID", "The operation has no parameter quick"), STARTED]
+    assert client.start(flows.letters, ["a"]).id == STARTED["run"]
+    assert ["quick" in request.query for request in server.to("/definitions")] == [True, False]

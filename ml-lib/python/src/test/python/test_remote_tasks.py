@@ -382,10 +382,10 @@ def test_a_dynamic_function_returns_one_ref_with_all_refs():
 
 
 def test_a_large_put_is_a_copy_with_and_without_refs_inside():
-    array = np.arange(1 << 18)
+    array = np.arange(1_100_001)  # large enough for several threads
     alone, with_ref = put(array), put((array, put("inside")))
     array[:] = 0
-    assert np.array_equal(get(echo.remote(alone)), np.arange(1 << 18))
+    assert np.array_equal(get(echo.remote(alone)), np.arange(len(array)))
     assert np.array_equal(get(with_ref)[0], get(alone))
     assert get(get(with_ref)[1]) == "inside"
 

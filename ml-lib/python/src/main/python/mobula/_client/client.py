@@ -83,7 +83,7 @@ class Client:
         try:
             return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
         except MobulaError as refusal:
-            if refusal.code != "BAD_REQUEST":  # nothing has started then; release f9ca2fbd has no quick starts
+            if refusal.code != "REQUEST_INVALID":  # nothing has started then; release f9ca2fbd has no quick starts
                 raise
         return self._start_function(workflow, workflow.input(*args, **kwargs))
 

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import collections
 import contextlib
+import io
 import itertools
 import os
+import select
 import socket
 import threading
 from collections.abc import Callable
@@ -56,8 +58,27 @@ class Answer(Generic[T]):
         return self._value
 
 
+class _PolledInput(io.RawIOBase):
+    """Waits in `poll`. Linux would wake a thread in `recv` each time the other end has read something."""
+
+    def __init__(self, channel: socket.socket) -> None:
+        self._channel = channel
+        self._readable = select.poll()
+        self._readable.register(channel, select.POLLIN)
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        self._readable.poll()
+        return self._channel.recv_into(buffer)
+
+
 class Connection:
     """Any thread may send and ask. A subclass decides which threads read and write."""
+
+    copy_threads = 1
+    """The threads that copy a large value into the store. A worker leaves the other CPUs to other tasks."""
 
     def __init__(self, channel: socket.socket, program: str, namespace: str) -> None:
         self.program = program
@@ -68,7 +89,7 @@ class Connection:
         self.end: str | None = None
         self._outbox: collections.deque[bytes] = collections.deque()
         self._socket = channel
-        self._stream = channel.makefile("rb")
+        self._stream = io.BufferedReader(_PolledInput(channel))
         self._numbers = itertools.count(1)
         self._asked: dict[int, tuple[Callable[[Incoming], Any], Callable[[Answer[Any]], object]]] = {}
         self._reading = threading.Lock()

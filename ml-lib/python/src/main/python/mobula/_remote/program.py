@@ -43,6 +43,8 @@ class _ProgramConnection(Connection):
     A caller writes a short message itself if it is a question, or the first order after one. That is faster.
     """
 
+    copy_threads = min(4, os.cpu_count() or 1)
+
     def __init__(self, namespace: str | None, shows_output: bool) -> None:
         self._jvm = ChildJvm(_MAIN)
         program = os.urandom(8).hex()

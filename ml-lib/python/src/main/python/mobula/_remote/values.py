@@ -80,7 +80,7 @@ class Packed:
         if place is None:
             return None
         with _mapping:
-            memory.write(place.file, place.offset, self.pieces)
+            memory.write(place.file, place.offset, self.pieces, connection.copy_threads)
         return place.held
 
 

@@ -15,6 +15,7 @@ _BATCH_BYTES = 1 << 16
 _MIN_MAPPED_BYTES = 1 << 18
 """A smaller place is copied faster than it is mapped."""
 
+_MIN_PARALLEL_BYTES = 8 << 20
 _MADV_POPULATE_READ = 22
 
 _libc = ctypes.CDLL(None, use_errno=True)
@@ -87,15 +88,34 @@ def unmap_unused() -> None:
     private_pages.forget()
 
 
-def write(file: str, offset: int, pieces: list[memoryview]) -> None:
+def write(file: str, offset: int, pieces: list[memoryview], threads: int = 1) -> None:
     """Fills a place that Java has reserved."""
     address = _start(file, mmap.PROT_READ | mmap.PROT_WRITE) + offset
     size = sum(piece.nbytes for piece in pieces)
     _populate(address, size)
     place = memoryview((ctypes.c_char * size).from_address(address)).cast("B")
     for piece in pieces:
-        place[: piece.nbytes] = piece
+        if threads > 1 and piece.nbytes >= _MIN_PARALLEL_BYTES and not piece.readonly:
+            _copy_in_threads(piece, place, threads)
+        else:
+            place[: piece.nbytes] = piece
         place = place[piece.nbytes :]
+
+
+def _copy_in_threads(source: memoryview, target: memoryview, threads: int) -> None:
+    """`memmove` lets other threads run. Only a writable view tells its address."""
+    from concurrent.futures import ThreadPoolExecutor  # slow to import
+
+    to, start = (ctypes.addressof(ctypes.c_char.from_buffer(view)) for view in (target, source))
+    share = -(-source.nbytes // threads)
+
+    def copy(at: int) -> None:
+        ctypes.memmove(to + at, start + at, min(share, source.nbytes - at))
+
+    with ThreadPoolExecutor(threads - 1) as pool:  # after Ctrl-C, its end waits for the copies
+        others = pool.map(copy, range(share, source.nbytes, share))
+        copy(0)
+        list(others)
 
 
 @functools.lru_cache(maxsize=64)

@@ -16,7 +16,7 @@ final class Collector {
     private static final int PAUSE_PER_DURATION = 30;
 
     /** A collection pays for this many reserved bytes in each nanosecond that it takes. */
-    private static final int BYTES_PER_NANO = 16;
+    private static final int BYTES_PER_NANO = 48;
 
     private static final AtomicLong RESERVED_BYTES = new AtomicLong();
     private static final long MAX_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(20);
