@@ -329,7 +329,7 @@ def test_start_asks_for_the_decorator(flows):
         mobula.connect().start(flows.loop)
 
 
-def test_a_start_takes_a_job_on_a_cluster_without_quick_starts(client, server, flows):
+def test_a_start_takes_a_job_on_a_cluster_without_quick_starts(server, flows):
     server.answers["/definitions"] = [problem(400, "REQUEST_INVALID", "The operation has no parameter quick"), STARTED]
-    assert client.start(flows.letters, ["a"]).id == STARTED["run"]
+    assert mobula.connect().start(flows.letters, ["a"]).id == STARTED["run"]
     assert ["quick" in request.query for request in server.to("/definitions")] == [True, False]

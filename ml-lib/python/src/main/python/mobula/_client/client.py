@@ -15,7 +15,7 @@ from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, r
 from mobula._client.program import Program
 from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
-from mobula._errors import DefinitionError, Mistake
+from mobula._errors import DefinitionError, Mistake, MobulaError
 from mobula._flow.plain import to_json
 from mobula._flow.workflow import Workflow, require_workflow
 from mobula._worker import models, pickles
