@@ -202,6 +202,15 @@ class EmbeddedTracesTest {
         assertEquals(List.of(TRACE, CLIENT), List.of(run.trace(), run.parent()));
     }
 
+    @Test
+    void theStopOfAnActorHasNoSpan() throws InterruptedException {
+        connect();
+        mobula.start(Echo::new).stop().get();
+        mobula.task().name("later").submit(() -> 1).get();
+
+        collector.expect("submit later\n  later\n");
+    }
+
     public record Word(String text) {}
 
     public static final class Echo {

@@ -114,6 +114,8 @@ final class JobTracer implements Tracer {
     }
 
     private static boolean isOfLibrary(Body body) {
+        // A stop runs no body of the user, and its call may end with the actor's death although it has succeeded.
+        if (body.code().ownerName().equals(Bodies.Stop.class.getName())) return true;
         String owner = body.code().owner();
         if (CALLERS_OF_USERS.stream().anyMatch(owner::startsWith)) return false;
         String inner = Bodies.Async.is(body.code()) && Body.isBody(body.held()[0])
