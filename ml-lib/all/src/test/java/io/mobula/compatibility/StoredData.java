@@ -3,8 +3,12 @@ package io.mobula.compatibility;
 import io.mobula.cluster.TestCluster;
 import java.io.File;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
@@ -19,6 +23,9 @@ final class StoredData {
     /** The main classes of a module of the libraries, as a folder or a jar. */
     private static final Pattern MODULE = Pattern.compile(".*/ml-lib/([a-z-]+)/target/(classes|.*(?<!-tests)\\.jar)");
 
+    private static final Pattern PORT = Pattern.compile("port = (\\d+)");
+    private static final Duration MAX_PORT_WAIT = Duration.ofMinutes(3);
+
     private StoredData() {}
 
     static void unpack(String name, Path dir) throws IOException {
@@ -28,6 +35,24 @@ final class StoredData {
                 Files.createDirectories(file.getParent());
                 Files.copy(zip, file);
             }
+        }
+    }
+
+    /** Starts the unpacked cluster. It keeps its ports, so it waits while another test happens to have one of them. */
+    static TestCluster startCluster(Path dir) throws Exception {
+        Path cluster = dir.resolve("cluster");
+        Matcher port = PORT.matcher(Files.readString(cluster.resolve("nodes/node-1.conf")));
+        long endNanos = System.nanoTime() + MAX_PORT_WAIT.toNanos();
+        while (port.find())
+            while (isTaken(Integer.parseInt(port.group(1))) && System.nanoTime() - endNanos < 0) Thread.sleep(200);
+        return TestCluster.start(cluster, product(dir), 1);
+    }
+
+    private static boolean isTaken(int port) throws IOException {
+        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return false;
+        } catch (BindException taken) {
+            return true;
         }
     }
 

@@ -35,7 +35,7 @@ class StoredDataProcessIT {
 
     @Test
     void anActorAndADeploymentOfAnEarlierClusterAnswer() throws Exception {
-        try (var cluster = TestCluster.start(dir.resolve("cluster"), StoredData.product(dir), 1);
+        try (var cluster = StoredData.startCluster(dir);
                 Mobula mobula = cluster.connect()) {
             var tally = mobula.find(Tally.class, "tally").orElseThrow();
             TestCluster.whenRestarted(() -> tally.call(actor -> actor.add(0)));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.cluster.TestCluster;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.StepStatus;
@@ -45,7 +44,7 @@ class StoredRunProcessIT {
     @Test
     @Tag("slow")
     void theJournalOfAClusterOpensWithItsRun() throws Exception {
-        try (var cluster = TestCluster.start(dir.resolve("cluster"), StoredData.product(dir), 1);
+        try (var cluster = StoredData.startCluster(dir);
                 Mobula mobula = cluster.connect()) {
             Run<?> stored = Workflows.on(mobula).find("stored-1").orElseThrow();
             assertEquals(10, finishedSteps(stored).size());
