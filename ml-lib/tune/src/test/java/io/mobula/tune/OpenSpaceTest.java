@@ -94,14 +94,15 @@ class OpenSpaceTest {
                         trial.complete(Map.of("loss", 100 + trial.number()), "model");
                     })
                     .best();
-            var cut = tuner.fit(mobula, "longer-loop", (_, trial) -> {
+            var longer = tuner.fit(mobula, "longer-loop", (_, trial) -> {
                         for (int i = 0; i < 9; i++) trial.report(Map.of("loss", trial.number()));
+                        trial.complete(Map.of("loss", 200 + trial.number()));
                     })
                     .best();
 
             assertEquals(100.0, best.value().orElseThrow());
             assertEquals(Optional.of("model"), best.held());
-            assertEquals(4, cut.reports().size());
+            assertEquals(200.0, longer.value().orElseThrow());
         }
     }
 

@@ -33,17 +33,13 @@ public record SchedulerPolicy<C>(
             case CONTINUE -> Verdict.CONTINUE;
             case WAIT -> Verdict.WAIT;
             case STOP -> Verdict.STOP;
-            case COMPLETE ->
-                awaitsResult(state.trials().get(trial).scores().size()) ? Verdict.CONTINUE : Verdict.COMPLETE;
+            case COMPLETE -> awaitsResult() ? Verdict.CONTINUE : Verdict.COMPLETE;
         };
     }
 
-    /** The result of a trial in an open space is one more report, after the scheduler's last iteration. */
-    private boolean awaitsResult(int iterations) {
-        if (!space.isOpen()) return false;
-        if (scheduler instanceof Scheduler.Asha asha)
-            return iterations == asha.rule().maxIterations();
-        return scheduler instanceof HyperBand band && iterations == band.maxIterations();
+    /** A trial in an open space that has passed the last rung runs to its end, because only that gives its result. */
+    private boolean awaitsResult() {
+        return space.isOpen() && (scheduler instanceof Scheduler.Asha || scheduler instanceof HyperBand);
     }
 
     @Override
