@@ -32,8 +32,13 @@ final class JobTracer implements Tracer {
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** The bodies of these packages poll and report all the time, and would bury the user's work. */
-    private static final List<String> LIBRARIES =
-            List.of("io/mobula/run/", "io/mobula/serve/", "io/mobula/train/", "io/mobula/tune/");
+    private static final List<String> LIBRARIES = List.of(
+            "io/mobula/run/",
+            "io/mobula/serve/",
+            "io/mobula/train/",
+            "io/mobula/tune/",
+            // A stop runs no body of the user, and may end with the actor's death although it has succeeded.
+            Bodies.Stop.class.getName().replace('.', '/'));
 
     /** The classes of the libraries whose bodies call the user's code: requests, training loops and trials. */
     private static final List<String> CALLERS_OF_USERS =
@@ -114,8 +119,6 @@ final class JobTracer implements Tracer {
     }
 
     private static boolean isOfLibrary(Body body) {
-        // A stop runs no body of the user, and its call may end with the actor's death although it has succeeded.
-        if (body.code().ownerName().equals(Bodies.Stop.class.getName())) return true;
         String owner = body.code().owner();
         if (CALLERS_OF_USERS.stream().anyMatch(owner::startsWith)) return false;
         String inner = Bodies.Async.is(body.code()) && Body.isBody(body.held()[0])
