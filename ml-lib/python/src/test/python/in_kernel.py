@@ -68,6 +68,22 @@ def edits():
         assert sweep(retry_run="search-1", if_changed="repeat")["score"] == 12
         assert client.train("loop", lambda worker: Row(RATE, b""), workers=1).result()["value"] == Row(4, b"")
         """,
+        """
+        def scale_by(factor):
+            @dataclasses.dataclass(slots=True)
+            class Scale:
+                value: int
+                def scaled(self): return Scale(self.value * factor)
+            return Scale
+        @mobula.workflow
+        def scale(w, given):
+            made = w.options(cache=3600).task("scale", lambda one: one.scaled(), given)
+            w.sleep("replay", 1.2)
+            return made, type(made) is type(given)
+        for factor in 2, 3:
+            local = scale_by(factor)
+            assert client.start(scale, local(5)).result() == (local(5 * factor), True)
+        """,
     )
 
 

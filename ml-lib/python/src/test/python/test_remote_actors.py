@@ -146,8 +146,9 @@ def test_a_cancelled_call_that_waits_never_runs(tmp_path):
     keeper = Keeper.remote()
     waiting = keeper.add.remote(keeper.call.remote(until, (tmp_path / "go").exists))
     mobula.cancel(waiting)
-    with pytest.raises(exceptions.TaskCancelledError):
-        get(waiting)
+    for kind in exceptions.TaskCancelledError, exceptions.RayTaskError:
+        with pytest.raises(kind):
+            get(waiting)
     (tmp_path / "go").touch()
     assert get(keeper.add.remote(2)) == [2]
 
@@ -307,3 +308,10 @@ def test_work_runs_on_the_chosen_nodes():
         assert get(there.remote(where)) == name
         array = there.remote(np.add, array, 1)
     assert (get(array) == len(names)).all()
+
+
+def test_a_call_without_task_events_has_the_name_that_lists_leave_out(tmp_path):
+    waiting = Gate.remote().wait.options(enable_task_events=False).remote(tmp_path / "notes")
+    with pytest.raises(exceptions.GetTimeoutError, match=r"wait \(unlisted\)"):
+        get(waiting, timeout=0.01)
+    mobula.cancel(waiting)

@@ -49,7 +49,7 @@ def test_workers_draw_their_own_numbers_from_imported_functions():
 
 
 def test_a_call_is_refused_after_a_reload_of_an_edited_module(tmp_path, monkeypatch):
-    (tmp_path / "edited_later.py").touch()
+    (tmp_path / "edited_later.py").write_text("def each(): yield 1")
     monkeypatch.syspath_prepend(tmp_path)
     module = importlib.import_module("edited_later")
     code = Code(lambda: module.rate, "rate")
@@ -58,6 +58,9 @@ def test_a_call_is_refused_after_a_reload_of_an_edited_module(tmp_path, monkeypa
     importlib.reload(module)
     with pytest.raises(RuntimeError, match=r"edited_later\.py has changed"):
         code.held(current())
+    for function in remote(module.each, num_returns="dynamic"), remote(functools.partial(module.each)):
+        with pytest.raises(RuntimeError, match="has changed"):
+            function.remote()
 
 
 def test_a_cached_function_travels_without_a_module():

@@ -24,6 +24,10 @@ def has_name(code: object) -> bool:
     return found is code or (inspect.isroutine(found) and found == code)  # each lookup binds a class method anew
 
 
+def is_local_class(value: object) -> bool:
+    return isinstance(value, type) and "<locals>" in value.__qualname__
+
+
 def target_of(code: Any) -> str:
     """Returns `module:name` for code that `has_name`."""
     if not has_name(code):

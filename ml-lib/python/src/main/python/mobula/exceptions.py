@@ -16,7 +16,7 @@ class RayTaskError(MobulaError):
     traceback_str: str
 
     def __str__(self) -> str:
-        return f"{self.cause}\n\n{self.traceback_str}"
+        return f"{self.cause}\n\n{self.traceback_str}".rstrip()
 
     def as_instanceof_cause(self) -> "RayTaskError":
         return self
@@ -43,7 +43,7 @@ class GetTimeoutError(MobulaError, TimeoutError):
 
 
 class TaskCancelledError(MobulaError):
-    """The task was cancelled."""
+    """The task was cancelled. The exception that `get` raises is also a `RayTaskError`."""
 
 
 class TaskUnschedulableError(MobulaError):

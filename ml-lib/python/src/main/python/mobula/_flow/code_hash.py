@@ -10,7 +10,7 @@ from pathlib import Path
 from types import FunctionType
 from typing import Any
 
-from mobula._names import MAIN, has_name
+from mobula._names import MAIN, has_name, is_local_class
 from mobula._snapshot import Version, reader
 
 _DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
@@ -43,8 +43,8 @@ def hash_of(version: Version, roots: tuple[Path, ...]) -> str:
 
 
 def own_code_hash(value: Any, roots: tuple[Path, ...]) -> str | None:
-    """The hash of a function or a class of the project, or of a function without a name. None for any other value."""
-    if isinstance(value, FunctionType) and not has_name(value):
+    """The hash of a function or a class of the project, or of one without a name. None for any other value."""
+    if (isinstance(value, FunctionType) and not has_name(value)) or is_local_class(value):
         reader.require_cloudpickle()
         from mobula._snapshot.versions import Describer
 

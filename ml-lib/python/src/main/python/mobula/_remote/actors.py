@@ -7,12 +7,13 @@ import pickle
 from collections.abc import Callable
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-from mobula._remote import calls, java, options, pickler, state
+from mobula._remote import calls, java, options, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.connection import Held, current
 from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._remote.options import Given
 from mobula._remote.values import Inside
+from mobula._snapshot import by_value
 
 F = TypeVar("F")
 _METHOD_OPTIONS = "_mobula_options"
@@ -78,7 +79,7 @@ class ActorClass(Constant):
             **self._saving(concurrency),
             "type": type_of(kind),
             "isConcurrent": description.is_concurrent,
-            "description": base64.b64encode(pickler.dumps(tuple(description))).decode(),
+            "description": base64.b64encode(by_value.dumps(tuple(description))).decode(),
             "namespace": given.get("namespace", connection.namespace),
             "restarts": given.get("max_restarts", 0),
             "retries": description.retries,
@@ -196,6 +197,7 @@ class ActorMethod(Constant):
         if self._options is None:
             own = {
                 "method": self._name,
+                "isUnlisted": not self._given.get("enable_task_events", True),
                 "isJava": description.is_java,
                 "results": self._results or 1,
                 "isConcurrent": description.is_concurrent,

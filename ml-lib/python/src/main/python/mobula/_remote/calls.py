@@ -17,6 +17,8 @@ class Arguments(NamedTuple):
     setting: Any
     """The option `retry_exceptions`; for a constructor, the actor's `max_concurrency` and description."""
     inherited: options.Strategy | None = None
+    puts_each: bool = False
+    """Whether the result is a list with a ref for each yielded value."""
 
     def write(self, connection: Connection, message: Outgoing, callee: str) -> Outgoing:
         """Takes the refs out. The JVM waits for their values."""

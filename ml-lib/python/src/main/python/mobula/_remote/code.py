@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 from mobula._remote import modules
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Kind, Outgoing
-from mobula._remote.pickler import CodeClasses, Pickler
 from mobula._remote.values import Packed, Received
+from mobula._snapshot.by_value import CodeClasses, Pickler
 from mobula._worker import libraries, processes
 
 _MAX_BYTES = 100 << 20

@@ -10,7 +10,7 @@ import os
 import select
 import socket
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from queue import SimpleQueue
 from typing import Any, Generic, TypeVar
 
@@ -218,6 +218,27 @@ class Connection:
         )
         if self._socket.fileno() >= 0:
             os.close(self._socket.detach())
+
+
+class TaskConnection(Connection):
+    """The connection of a process that holds CPUs. It lends them while any of its threads waits."""
+
+    def __init__(self, channel: socket.socket, program: str, namespace: str) -> None:
+        super().__init__(channel, program, namespace)
+        self._writing = threading.RLock()
+        self._waits = 0
+
+    @contextlib.contextmanager
+    def waiting(self) -> Iterator[None]:
+        self._count_waits(1)
+        try:
+            yield
+        finally:
+            self._count_waits(-1)
+
+    def _count_waits(self, change: int) -> None:
+        """Adds to `_waits`, and tells the JVM."""
+        raise NotImplementedError
 
 
 os.register_at_fork(after_in_child=lambda: active.forked() if active else None)

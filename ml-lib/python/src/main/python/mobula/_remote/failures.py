@@ -7,8 +7,8 @@ from collections.abc import Callable
 
 from mobula import _raised, exceptions
 from mobula._errors import MobulaError
-from mobula._remote import pickler
 from mobula._remote.messages import Incoming
+from mobula._snapshot import by_value
 from mobula._worker.errors import summary
 from mobula.exceptions import RayTaskError
 
@@ -53,7 +53,7 @@ def pack(error: BaseException) -> tuple[str, bytes]:
     report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDER)]
     text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
     cause = error.cause if isinstance(error, RayTaskError) else error
-    return summary(cause), pickle.dumps((summary(cause), text, _raised.pickled(cause, pickler.dumps)))
+    return summary(cause), pickle.dumps((summary(cause), text, _raised.pickled(cause, by_value.dumps)))
 
 
 def read(message: Incoming) -> Callable[[], BaseException]:
@@ -67,6 +67,8 @@ def read(message: Incoming) -> Callable[[], BaseException]:
         if code == "IllegalArgumentException":
             return ValueError(text)
         error = _CLASSES.get(code, MobulaError)(code, _in_python_words(text) + _REMEDIES.get(code, ""))
+        if code == "TASK_CANCELLED":  # Ray raises either class, depending on whether the task has begun
+            return _of_both_classes(error, "")
         error.__cause__ = None if raised is None else _task_error(*pickle.loads(raised))
         return error
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Callable
 from typing import Any, NoReturn, overload
 
@@ -10,7 +9,6 @@ from mobula._remote import calls, options
 from mobula._remote.actors import ActorClass
 from mobula._remote.code import Code, Constant
 from mobula._remote.connection import Connection, Held, current
-from mobula._remote.generators import put_each
 from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.options import Given
 
@@ -43,10 +41,8 @@ class RemoteFunction(Constant):
         self.__doc__ = code.target.__doc__
         self._code = code
         self._given = given
-        if given.get("num_returns") == "dynamic":
-            self._sent_code, self._results = Code(functools.partial(put_each, code.target), code.name), 1
-        else:
-            self._sent_code, self._results = code, options.results(given, calls.is_generator(code.target))
+        self._puts_each = given.get("num_returns") == "dynamic"
+        self._results = 1 if self._puts_each else options.results(given, calls.is_generator(code.target))
         self._options: Held | None = None
         self._checked: tuple[Any, ...] | None = None
 
@@ -59,9 +55,9 @@ class RemoteFunction(Constant):
             calls.check_arguments(self._code.target, self.__name__, args, kwargs)
             self._checked = shape
         connection = current()
-        order = connection.name(Outgoing(Kind.SUBMIT), self._sent_options(connection), self._sent_code.held(connection))
+        order = connection.name(Outgoing(Kind.SUBMIT), self._sent_options(connection), self._code.held(connection))
         retried, inherited = self._given.get("retry_exceptions"), options.of_children(self._given)
-        calls.Arguments(list(args), kwargs, retried, inherited).write(connection, order, self.__name__)
+        calls.Arguments(list(args), kwargs, retried, inherited, self._puts_each).write(connection, order, self.__name__)
         return calls.submit(connection, order, self._results)
 
     def _sent_options(self, connection: Connection) -> Held:

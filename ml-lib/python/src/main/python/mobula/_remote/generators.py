@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any
 
 from mobula._remote.connection import Answer, Held
 from mobula._remote.messages import Incoming, Kind, Outgoing
-from mobula._remote.refs import ObjectRef, loop_callback, put
+from mobula._remote.refs import ObjectRef, loop_callback
 from mobula.exceptions import TaskCancelledError
 
 _Next = Answer["tuple[ObjectRef[Any], bool] | None"]
@@ -99,8 +99,3 @@ class ObjectRefGenerator:
 
     def __reduce__(self) -> tuple[Any, ...]:
         raise TypeError("only the caller of a remote generator can read it, but the refs that it gives can travel")
-
-
-def put_each(function: Callable[..., Iterable[Any]], /, *args: Any, **kwargs: Any) -> list[ObjectRef[Any]]:
-    """Runs a function with `num_returns="dynamic"`."""
-    return [put(value) for value in function(*args, **kwargs)]

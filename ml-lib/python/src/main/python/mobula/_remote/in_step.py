@@ -5,14 +5,14 @@ import os
 import socket
 import sys
 import threading
-from collections.abc import Iterator
 
 from mobula._remote import connection
 from mobula._remote.messages import Outgoing
+from mobula._snapshot.reader import PYTHON
 from mobula._worker import ask
 
 
-class StepConnection(connection.Connection):
+class StepConnection(connection.TaskConnection):
     """Lasts for one attempt of the task."""
 
     def __init__(self, namespace: str | None) -> None:
@@ -21,27 +21,16 @@ class StepConnection(connection.Connection):
         with socket.socket(socket.AF_UNIX) as listener:
             listener.bind(ask("socket"))
             listener.listen()
-            ask("connect", settings | {"python": "{}.{}".format(*sys.version_info)})
+            ask("connect", settings | {"python": PYTHON})
             os.unlink(listener.getsockname())
             super().__init__(listener.accept()[0], program, settings["namespace"])
-        self._waits = 0
         self._counting = threading.Lock()
-        self._writing = threading.RLock()
         self._reader = self._start_reader()
 
     def _post(self, message: Outgoing) -> None:
         self._outbox.append(message.encode())
         with self._writing:
             self._write()
-
-    @contextlib.contextmanager
-    def waiting(self) -> Iterator[None]:
-        """Lends the step's CPUs while any of its threads waits."""
-        self._count_waits(1)
-        try:
-            yield
-        finally:
-            self._count_waits(-1)
 
     def _count_waits(self, change: int) -> None:
         with self._counting:

@@ -1,6 +1,7 @@
 """Finds a module that has changed since a call used it, because workers import a module only once."""
 
 import contextlib
+import functools
 import os
 import sys
 import types
@@ -17,6 +18,7 @@ _first_uses: "weakref.WeakKeyDictionary[Connection, dict[str, tuple[int, object]
 
 def of(values: Iterable[object]) -> set[types.ModuleType]:
     """The modules among the values, and those of the functions and classes."""
+    values = (one.func if isinstance(one, functools.partial) else one for one in values)
     found = (sys.modules.get(one.__module__) if isinstance(one, type | types.FunctionType) else one for one in values)
     return {one for one in found if isinstance(one, types.ModuleType) and one.__name__ != MAIN}
 

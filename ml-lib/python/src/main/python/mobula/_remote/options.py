@@ -65,6 +65,7 @@ def _are_exceptions(value: Any) -> bool:
 
 _AMOUNT = _is_amount, "a number from 0 on"
 _TEXT = (lambda value: isinstance(value, str) and bool(value.strip())), "a text that is not blank"
+_FLAG = (lambda value: isinstance(value, bool)), "True or False"
 _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "num_cpus": _AMOUNT,
     "num_gpus": _AMOUNT,
@@ -100,12 +101,14 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "sleep_after": _AMOUNT,
     "where": _TEXT,
     "lifetime": (lambda value: value in ("detached", "non_detached"), '"detached" or "non_detached"'),
-    "get_if_exists": (lambda value: isinstance(value, bool), "True or False"),
+    "get_if_exists": _FLAG,
+    "enable_task_events": _FLAG,
 }
 
 _PLACED = (*_RESOURCES, "resources", "name", "runtime_env", "scheduling_strategy")
-OF_METHOD = ("num_returns", "retry_exceptions")
-OF_TASK = (*_PLACED, *OF_METHOD, "max_retries", "max_calls")
+_OF_CALL = ("num_returns", "retry_exceptions")
+OF_METHOD = (*_OF_CALL, "enable_task_events")
+OF_TASK = (*_PLACED, *_OF_CALL, "max_retries", "max_calls")
 _OF_NAMED = ("namespace", "lifetime", "get_if_exists")
 OF_ACTOR = (*_PLACED, *_OF_NAMED, "max_restarts", "max_task_retries", "max_concurrency", "snapshot_every")
 OF_KEYS = ("sleep_after", "where", "runtime_env")

@@ -17,7 +17,7 @@ from mobula._remote import actors, calls, code, failures, java, options, state, 
 from mobula._remote.connection import Connection
 from mobula._remote.context import ActorExit
 from mobula._remote.messages import Incoming, Kind, Outgoing
-from mobula._remote.refs import ask_async
+from mobula._remote.refs import ask_async, put
 from mobula._remote.values import Packed, Received
 from mobula._worker import targets
 from mobula._worker.open_files import OpenFiles
@@ -149,11 +149,12 @@ class Runner:
         function = call.code() if call.method is None else self._method(call, call.method)
         if call.form is not None:
             return function(*call.values.pop().load())
-        positional, named, call.retried, inherited = calls.Arguments.load(call.values)
+        positional, named, call.retried, inherited, puts_each = calls.Arguments.load(call.values)
         if call.method is None:
             options.inherited = inherited
         call.values = []
-        return function(*positional, **named)
+        result = function(*positional, **named)
+        return [put(value) for value in result] if puts_each else result
 
     def _method(self, call: Call, name: str) -> Any:
         if call.key and name == "<sleep>":

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from mobula._remote.connection import Connection, Held
 from mobula._remote.messages import Incoming, Kind, Outgoing
-from mobula._remote.pickler import Pickler
+from mobula._snapshot.by_value import Pickler
 from mobula._worker import memory, pickles
 
 _MIN_SHARED_BYTES = 1 << 20

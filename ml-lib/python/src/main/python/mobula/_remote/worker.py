@@ -7,13 +7,13 @@ import signal
 import socket
 import sys
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any
 
 from mobula._errors import MobulaError
 from mobula._remote import connection, turns
-from mobula._remote.connection import Connection, T
+from mobula._remote.connection import T
 from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._remote.runner import Call, Runner
 
@@ -39,7 +39,7 @@ class Listener:
             worker.close()
 
 
-class _WorkerConnection(Connection):
+class _WorkerConnection(connection.TaskConnection):
     """The main thread reads its calls itself, which is fastest. The first question starts a reading thread."""
 
     def __init__(self, channel: socket.socket, program: str, namespace: str) -> None:
@@ -49,9 +49,7 @@ class _WorkerConnection(Connection):
         self._runner = Runner(self)
         self._calls: SimpleQueue[Call | None] = SimpleQueue()
         self._has_reader = threading.Lock()
-        self._writing = threading.RLock()
         self._is_writing = False
-        self._waits = 0
 
     def run_next(self) -> bool:
         while self._calls.empty() and not self._has_reader.locked() and self._reading.acquire(blocking=False):
@@ -96,15 +94,6 @@ class _WorkerConnection(Connection):
                     self._write()
             finally:
                 self._is_writing = False
-
-    @contextlib.contextmanager
-    def waiting(self) -> Iterator[None]:
-        """Lends the task's CPUs while any of its threads waits."""
-        self._count_waits(1)
-        try:
-            yield
-        finally:
-            self._count_waits(-1)
 
     def _count_waits(self, change: int) -> None:
         with self._writing:

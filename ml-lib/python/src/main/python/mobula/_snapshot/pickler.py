@@ -5,22 +5,24 @@ import pkgutil
 from types import CodeType, FunctionType
 from typing import Any
 
-import cloudpickle
-
-from mobula._names import generator_of, has_name, random_module_of
-from mobula._snapshot import reader
+from mobula._names import has_name, is_local_class
+from mobula._snapshot import by_value, reader
 
 
-class FunctionPickler(cloudpickle.Pickler):  # type: ignore[misc]
-    """Pickles classes only by name. After a code replay, a stored copy of a class would differ from the new class."""
+class FunctionPickler(by_value.Pickler):
+    """Pickles classes by name, because after a code replay a stored copy would differ from the new class.
+
+    The local classes of a run's input are the exception: each replay gets them from the same pickle.
+    """
+
+    writes_input = False
 
     def reducer_override(self, part: Any) -> Any:
         if isinstance(part, CodeType):  # cloudpickle would drop the name of the file, which tracebacks need
             return reader.load_code, (reader.PYTHON, marshal.dumps(part))
-        if module := random_module_of(part):
-            return generator_of, (module,)
         if isinstance(part, type):
-            return super().reducer_override(part) if part.__module__ == "builtins" else NotImplemented
+            is_of_input = is_local_class(part) and (self.writes_input or by_value.has_arrived(part))
+            return super().reducer_override(part) if is_of_input or part.__module__ == "builtins" else NotImplemented
         if not (callable(part) and has_name(part)):
             return super().reducer_override(part)
         if isinstance(part, FunctionType) or not hasattr(part, "__wrapped__"):

@@ -15,7 +15,7 @@ import cloudpickle
 
 from mobula._client.api import Api
 from mobula._names import MAIN, has_name, label_of
-from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, reader
+from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, by_value, reader
 from mobula._snapshot.pickler import FunctionPickler
 from mobula._snapshot.versions import Describer
 from mobula._worker.errors import summary
@@ -140,14 +140,7 @@ class _Pickler(FunctionPickler):
             return reader.cached, (part.__wrapped__, part.cache_parameters())
         if not isinstance(part, type | FunctionType):
             return NotImplemented
-        reduced = cloudpickle.Pickler.reducer_override(self, part)
-        match reduced:
-            case (_, (type(), _, _, dict(namespace), *_), *_):
-                # Without these two, the objects of the copy would not fit the program's own class.
-                namespace["__qualname__"] = part.__qualname__
-                if vars(part).get("__slots__"):
-                    namespace["__slots__"] = vars(part)["__slots__"]
-        return reduced
+        return by_value.with_own_shape(part, cloudpickle.Pickler.reducer_override(self, part))
 
     def _add_source(self, code: CodeType) -> None:
         last = max((line or 0 for _, _, line in code.co_lines()), default=0)

@@ -102,7 +102,7 @@ def _with_hooks(base: type[pickle.Pickler], external: Callable[[Any], Any] | Non
     """Each hook costs a call for each object, so a class has only those that are needed."""
     hooks: dict[str, Any] = {"persistent_id": staticmethod(external)} if external else {}
     if _name_in_workers.get(None):
-        hooks["reducer_override"] = _reduce_main
+        hooks |= {"reducer_override": _reduce_main, "writes_input": True}
     return type("Pickler", (base,), hooks) if hooks else base
 
 

@@ -5,5 +5,8 @@ package io.mobula.api.spi;
  * actor, it names the class that users see, such as {@code shop.Cart} for a class in Python.
  */
 public interface NamedBody {
+    /** Ends the name of an actor call that lists, counts and timelines leave out. They keep its failures. */
+    String UNLISTED = " (unlisted)";
+
     String taskName();
 }

@@ -20,6 +20,7 @@ class ProgramTasksTest {
             "ingress 127.0.0.1:0.registered",
             "ReportInbox.(lambda in exchange)",
             "carts.askShard",
+            "Gate.wait (unlisted)",
             "default/carts@028066cb#20.on",
             "train digits 1a2b attempt 1 mailbox.take");
     private static final List<String> OF_PROGRAMS = List.of(

@@ -11,8 +11,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send. */
-record MethodCall(String method, int results, Inputs inputs)
+record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         implements ActorCall<MethodCall.Receiver, Object>, NamedBody {
+    MethodCall(String method, int results, Inputs inputs) {
+        this(method, results, inputs, false);
+    }
+
     /** An actor or a key. */
     interface Receiver {
         List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException;
@@ -29,7 +33,7 @@ record MethodCall(String method, int results, Inputs inputs)
 
     @Override
     public String taskName() {
-        return method;
+        return isUnlisted ? method + UNLISTED : method;
     }
 
     /** For an async or threaded actor. Its calls reach Python in their order, and Python limits how many run. */
@@ -41,14 +45,14 @@ record MethodCall(String method, int results, Inputs inputs)
 
         @Override
         public String taskName() {
-            return call.method;
+            return call.taskName();
         }
     }
 
     record Streamed(MethodCall call) implements ActorStream<Receiver, Pickled>, NamedBody {
         @Override
         public String taskName() {
-            return call.method;
+            return call.taskName();
         }
 
         @Override
@@ -66,7 +70,7 @@ record MethodCall(String method, int results, Inputs inputs)
 
         @Override
         public String taskName() {
-            return call.method;
+            return call.taskName();
         }
     }
 

@@ -43,7 +43,7 @@ record Orders(Peer peer) {
     private List<?> call(Options options, ActorHandle<RemoteActor> handle, Inputs inputs) {
         String method = options.text("method").orElseThrow();
         if (options.flag("isJava")) return List.of(handle.callAsync(new JavaCall(method, inputs)));
-        var call = new MethodCall(method, options.results(), inputs);
+        var call = new MethodCall(method, options.results(), inputs, options.flag("isUnlisted"));
         ActorHandle<RemoteActor> actor = options.flag("retriesExceptions") ? handle.withRetry(options.retry()) : handle;
         boolean isConcurrent = options.flag("isConcurrent");
         if (call.results() == Options.STREAM)

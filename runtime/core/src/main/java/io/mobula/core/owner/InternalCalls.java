@@ -1,10 +1,11 @@
 package io.mobula.core.owner;
 
+import io.mobula.api.spi.NamedBody;
 import java.util.regex.Pattern;
 
 /**
  * Recognizes by their names the actor calls that Mobula's libraries make for themselves. Calls that run users' code,
- * such as requests to a replica, are not among them.
+ * such as requests to a replica, are among them only if a user asks for it.
  */
 public final class InternalCalls {
     private static final String WORKFLOW_ACTOR =
@@ -27,6 +28,7 @@ public final class InternalCalls {
 
     /** @param name the name of a task or an actor call, such as {@code hits.increment} */
     public static boolean contains(String name) {
+        if (name.endsWith(NamedBody.UNLISTED)) return true;
         // Requests are lambdas, whose names end with a bracket.
         if (name.startsWith("replica "))
             return !name.endsWith(")") && REPLICA_CALLS.matcher(name).matches();

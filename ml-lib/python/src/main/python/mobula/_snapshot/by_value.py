@@ -1,4 +1,4 @@
-"""Cloudpickle, with some corrections. The factories of detached actors name the functions of this module."""
+"""Cloudpickle, with some corrections. Stored pickles name the functions of this module."""
 
 import contextvars
 import functools
@@ -58,12 +58,27 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return generator_of, (module,)
         if type(part) is CACHED_FUNCTION and (part.__module__ == MAIN or not has_name(part)):
             return cached, (part.__wrapped__, part.cache_parameters())
-        reduced = super().reducer_override(part)
+        reduced = with_own_shape(part, super().reducer_override(part))
         match reduced:
             case (make, arguments, state, None, None, fill) if isinstance(part, type):
                 _is_defined_here.setdefault(part, True)
                 return make, arguments, state, None, None, functools.partial(_fill_class, fill)
         return reduced
+
+
+def with_own_shape(part: Any, reduced: Any) -> Any:
+    """Gives the copy of a class its name and slots. Without them, its objects would not fit the original."""
+    match reduced:
+        case (_, (type(), _, _, dict(namespace), *_), *_):
+            namespace["__qualname__"] = part.__qualname__
+            if vars(part).get("__slots__"):
+                namespace["__slots__"] = vars(part)["__slots__"]
+    return reduced
+
+
+def has_arrived(kind: type) -> bool:
+    """Whether the class is a copy that a `Pickler` has sent."""
+    return not _is_defined_here.get(kind, True)
 
 
 def dumps(value: Any) -> bytes:
