@@ -119,7 +119,20 @@ class Steps:
 
     def now(self) -> datetime:
         """The present time in UTC; in a replay, the time that this call returned before."""
-        return datetime.fromtimestamp(0, timezone.utc) + timedelta(milliseconds=self._step("now", "now", {}))
+        return _time(self._step("now", "now", {}), 0)
+
+    def scheduled_for(self) -> datetime:
+        """The time of the schedule or the backfill that the run stands for; without one, the time of its start."""
+        return _time(*self._step("scheduled_for", "scheduled_for", {}))
+
+    def interval(self) -> tuple[datetime, datetime]:
+        """The start and the end of the period whose data the run processes. A run without a schedule fails here.
+
+        A scheduled run has the period since the schedule's time before. A run that is started by hand has the last
+        complete period. Each time has the offset of the schedule's zone at that time.
+        """
+        start, end = self._step("interval", "interval", {})
+        return _time(*start), _time(*end)
 
     def random(self) -> float:
         """A random number from 0 to below 1; in a replay, the one that this call returned before."""
@@ -161,6 +174,10 @@ class Steps:
     def _check_thread(self) -> None:
         if threading.get_ident() != self._thread:
             raise RuntimeError("Only the workflow's own thread can start steps. Use w.map or w.start to run several")
+
+
+def _time(millis: int, offset_seconds: int) -> datetime:
+    return datetime.fromtimestamp(0, timezone(timedelta(seconds=offset_seconds))) + timedelta(milliseconds=millis)
 
 
 class StartedStep(Generic[R]):

@@ -97,6 +97,12 @@ class TestKit:
         """Stores a secret that only this kit has."""
         self._ask("set_secret", name, value)
 
+    def set_interval(self, start: datetime, end: datetime) -> None:
+        """Gives the next runs this `w.interval()`, and its end as `w.scheduled_for()`."""
+        if start.utcoffset() is None or end.utcoffset() is None:
+            raise ValueError("The times of an interval need a zone, such as tzinfo=timezone.utc")
+        self._ask("set_interval", start.isoformat(), end.isoformat())
+
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> TestRun[R]:
         """Starts a run with a copy of the workflow's folder, in workers with the test's interpreter."""
         self._load(workflow)

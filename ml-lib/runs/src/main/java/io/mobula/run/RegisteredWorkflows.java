@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.run.log.StoredInterval;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.StoredSlice;
@@ -78,6 +79,11 @@ public record RegisteredWorkflows(RunClient client) {
         return names::contains;
     }
 
+    /** Whether this session has registered the workflow. Reads nothing. */
+    public boolean isOwn(String workflow) {
+        return client.registered().containsKey(workflow);
+    }
+
     /** The version under which this session has registered the code. Reads nothing. */
     public Optional<Integer> ownVersion(String workflow, RunCommand.Define code) {
         return Optional.ofNullable(client.registered().get(workflow))
@@ -130,14 +136,13 @@ public record RegisteredWorkflows(RunClient client) {
             }
             checkStartable(registration);
             checkInput(entry, json);
-            var start = new RunCommand.Start(
+long now = client.now();
+StoredCause cause = slice.addTo(StoredCause.NONE.covering(intervalAt(workflow, now)));
+var start = new RunCommand.Start(
                     values.save(json, "the input of " + workflow),
-                    client.now(),
-                    registration.inputType(),
+                    now, registration.inputType(),
                     Optional.empty(),
-                    slice.isWhole()
-                            ? Value.NOTHING
-                            : slice.addTo(StoredCause.NONE).save(values));
+                    cause.equals(StoredCause.NONE) ? Value.NOTHING : cause.save(values));
             Optional<String> started =
                     client.start(workflow, key.orElse(""), start, entry.code(), registration.program());
             if (started.isPresent()) return new Started(started.get(), true);
@@ -150,6 +155,11 @@ public record RegisteredWorkflows(RunClient client) {
      */
     public void checkInput(String workflow, String json) {
         checkInput(read(client.journal(), workflow), json);
+    }
+
+    /** The interval of a run that is started by hand for this time. Empty unless the workflow has schedules that agree. */
+    public Optional<StoredInterval> intervalAt(String workflow, long timeMillis) {
+        return ScheduledIntervals.PROVIDED.flatMap(schedules -> StoredInterval.common(schedules.at(client.journal(), workflow, timeMillis)));
     }
 
     /** The form that asks for the input. Throws {@link Refusal} if no workflow has the name. */

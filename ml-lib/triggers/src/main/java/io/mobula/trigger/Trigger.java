@@ -1,5 +1,6 @@
 package io.mobula.trigger;
 
+import io.mobula.workflow.RunInterval;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
@@ -305,6 +306,11 @@ public final class Trigger {
                 .limit(count)
                 .mapToObj(Instant::ofEpochMilli)
                 .toList();
+    }
+
+    /** The last interval of the schedule that is complete at this time; empty for triggers other than {@link #cron} and {@link #every}. */
+    public Optional<RunInterval> intervalAt(Instant time) {
+        return source.intervalAt(time.toEpochMilli()).map(found -> new RunInterval(found.start(), found.end()));
     }
 
     /** The events in words, such as "cron 30 2 * * * (Europe/Berlin)". */

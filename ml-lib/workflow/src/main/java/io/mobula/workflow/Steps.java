@@ -147,6 +147,11 @@ public final class Steps {
         return CodeScope.scope().scheduledFor();
     }
 
+    /** The period whose data the run processes. Throws {@link IllegalStateException} if the run has none. */
+    public RunInterval interval() {
+        return RunInterval.of(CodeScope.scope().cause());
+    }
+
     /** The reason why the run was started, such as the new files or the body of a webhook. */
     public Cause cause() {
         return Cause.of(CodeScope.scope().cause());

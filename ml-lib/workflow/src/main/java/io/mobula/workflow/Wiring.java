@@ -124,6 +124,14 @@ public final class Wiring {
                         call -> call.scope().save(call.scope().scheduledFor(), "the scheduled time"));
     }
 
+    /** The period whose data the run processes. A run that has none fails. */
+    public Out<RunInterval> interval() {
+        return GraphBuilder.current().derive("interval", List.of(), call -> {
+            RunInterval interval = CodeScope.call(call.scope(), () -> RunInterval.of(call.scope().cause()));
+            return call.scope().save(interval, "the interval of the run");
+        });
+    }
+
     /** The reason why the run was started, such as the new files or the body of a webhook. */
     public Out<Cause> cause() {
         return GraphBuilder.current()

@@ -68,19 +68,17 @@ public final class Workflows {
     private static final Logger LOG = LoggerFactory.getLogger(Workflows.class);
 
     private final RunClient client;
-    private final Optional<Instant> scheduledFor;
-    private final Optional<ZoneId> zone;
+    private final RunTimes times;
     private final StoredSlice slice;
 
     Workflows(RunClient client, Optional<Instant> scheduledFor) {
-        this(client, scheduledFor, Optional.empty(), StoredSlice.WHOLE);
+        this(client, new RunTimes(scheduledFor, Optional.empty(), Optional.empty()), StoredSlice.WHOLE);
     }
 
-    private Workflows(RunClient client, Optional<Instant> scheduledFor, Optional<ZoneId> zone, StoredSlice slice) {
+    private Workflows(RunClient client, RunTimes times, StoredSlice slice) {
         this.slice = slice;
-        this.zone = zone;
         this.client = client;
-        this.scheduledFor = scheduledFor;
+        this.times = times;
     }
 
     public static Workflows on(Mobula mobula) {
@@ -93,13 +91,22 @@ public final class Workflows {
      */
     @CheckReturnValue
     public Workflows scheduledFor(Instant time) {
-        return new Workflows(client, Optional.of(time), Optional.empty(), slice);
+        return new Workflows(client, times.at(time, Optional.empty()), slice);
     }
 
     /** Like {@link #scheduledFor(Instant)}. Workflows read the zone with {@code w.cause().zone()}. */
     @CheckReturnValue
     public Workflows scheduledFor(ZonedDateTime time) {
-        return new Workflows(client, Optional.of(time.toInstant()), Optional.of(time.getZone()), slice);
+        return new Workflows(client, times.at(time.toInstant(), Optional.of(time.getZone())), slice);
+    }
+
+    /**
+     * Sets the value of {@code w.interval()} in new runs. Default: the last interval of the workflow's schedule that is
+     * complete at the run's time. A workflow in Java has that default only in a program that has registered it.
+     */
+    @CheckReturnValue
+    public Workflows interval(RunInterval interval) {
+        return new Workflows(client, times.covering(interval), slice);
     }
 
     /**
@@ -109,7 +116,7 @@ public final class Workflows {
      */
     @CheckReturnValue
     public Workflows slice(Slice part) {
-        return new Workflows(client, scheduledFor, zone, part.stored);
+        return new Workflows(client, times, part.stored);
     }
 
     /**
@@ -363,10 +370,11 @@ public final class Workflows {
         if (!slice.isWhole()) {
             var _ = workflow.program().plan(slice);
         }
-        StoredCause cause = slice.addTo(StoredCause.NONE.in(zone));
+        long timeMillis = times.scheduledFor().map(Instant::toEpochMilli).orElseGet(client::now);
+StoredCause cause = slice.addTo(times.cause(workflow, timeMillis, client));
         return new RunCommand.Start(
                 values(workflow).save(input, "the input of " + workflow),
-                scheduledFor.map(Instant::toEpochMilli).orElseGet(client::now),
+                timeMillis,
                 "",
                 Optional.empty(),
                 cause.equals(StoredCause.NONE) ? Value.NOTHING : cause.save(values(workflow)));

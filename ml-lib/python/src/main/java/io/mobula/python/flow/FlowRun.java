@@ -1,5 +1,7 @@
 package io.mobula.python.flow;
 
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.PythonException;
 import io.mobula.python.worker.PythonWorker;
@@ -148,7 +150,9 @@ final class FlowRun {
                 yield time.isPresent() ? w.signal(signal, time.get()).orElse(null) : w.signal(signal);
             }
             case "now" -> w.now().toEpochMilli();
-            case "random" -> w.random();
+            case "scheduled_for" -> withOffset(w.scheduledFor().atZone(w.cause().zone().orElse(ZoneOffset.UTC)));
+case "interval" -> List.of(withOffset(w.interval().start()), withOffset(w.interval().end()));
+case "random" -> w.random();
             case "patched" -> w.patched(name);
             case "result" ->
                 Objects.requireNonNull(started.get(request.handle().orElseThrow()))
@@ -160,6 +164,11 @@ final class FlowRun {
                 yield null;
             }
         };
+    }
+
+    /** The milliseconds since 1970 and the offset in seconds, because a worker may lack the database of zones. */
+    private static List<Long> withOffset(ZonedDateTime time) {
+        return List.of(time.toInstant().toEpochMilli(), (long) time.getOffset().getTotalSeconds());
     }
 
     private Map<String, ?> answer(@Nullable Object outcome) {

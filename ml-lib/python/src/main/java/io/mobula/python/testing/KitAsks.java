@@ -1,5 +1,7 @@
 package io.mobula.python.testing;
 
+import io.mobula.workflow.RunInterval;
+import java.time.ZonedDateTime;
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.python.project.ProjectSource;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread. */
 final class KitAsks implements Asks {
     private final TestEngine engine;
+private Workflows workflows;
 
     /** The code that the test has loaded last. Replaced tasks read it on their own threads. */
     private volatile @Nullable Code code;
@@ -34,6 +37,7 @@ final class KitAsks implements Asks {
 
     KitAsks(Path folder) {
         engine = new TestEngine(folder);
+workflows = Workflows.on(engine.mobula());
     }
 
     @Override
@@ -62,7 +66,11 @@ final class KitAsks implements Asks {
             case "advance" -> engine.advance(Duration.ofMillis(values.getFirst().as(Long.class)));
             case "keep_retry_pauses" -> engine.keepRetryPauses();
             case "set_secret" -> engine.mobula().secrets().set(text(values, 0), text(values, 1));
-            case "replace" -> {
+            case "set_interval" -> {
+var interval = new RunInterval(ZonedDateTime.parse(text(values, 0)), ZonedDateTime.parse(text(values, 1)));
+workflows = workflows.interval(interval).scheduledFor(interval.end());
+}
+case "replace" -> {
                 String step = text(values, 0);
                 engine.replace(step, new PythonReplacement(text(values, 1), step, () -> code().project()));
             }
@@ -93,15 +101,14 @@ final class KitAsks implements Asks {
 
     @SuppressWarnings("unchecked") // the arguments by their names
     private String start(Received input) {
-        return Workflows.on(engine.mobula())
-                .start(code().workflow(), (Map<String, Object>) input.as(Object.class))
+        return workflows.start(code().workflow(), (Map<String, Object>) input.as(Object.class))
                 .id();
     }
 
     /** The run that the first value names. It has done all that it can, so no answer depends on timing. */
     private Run<?> idleRun(List<Received> values) {
         engine.awaitIdle();
-        return Workflows.on(engine.mobula()).find(text(values, 0)).orElseThrow();
+        return workflows.find(text(values, 0)).orElseThrow();
     }
 
     private static Map<String, ?> describe(StepStatus step) {

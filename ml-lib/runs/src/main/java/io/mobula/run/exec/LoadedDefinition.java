@@ -1,5 +1,8 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StoredInterval;
+import java.util.List;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -32,5 +35,10 @@ public interface LoadedDefinition extends KeepsDecimals {
 
         /** The zone in which the workflow reads dates. */
         ZoneId zone();
+
+        /** For each schedule in the source itself, the last interval that is complete at this time. */
+        default List<StoredInterval> intervalsAt(Instant time) {
+            return List.of();
+        }
     }
 }

@@ -52,14 +52,14 @@ public record StoredCause(
     }
 
     /**
-     * The cause of a run that another run brings about. It keeps that run's zone.
+     * The cause of a run that another run brings about. It keeps that run's zone and interval.
      *
      * @param earlier the details of that run's own cause
      */
     public static StoredCause ofRun(String source, String run, String state, Map<String, String> earlier) {
         String chain = Integer.toString(1 + chain(earlier));
         return new StoredCause("RUN", source, List.of(), Map.of("run", run, "state", state, CHAIN, chain))
-                .in(Optional.ofNullable(earlier.get(ZONE)).map(ZoneId::of));
+                .in(Optional.ofNullable(earlier.get(ZONE)).map(ZoneId::of)).covering(StoredInterval.in(earlier));
     }
 
     public boolean isCycle() {
@@ -73,6 +73,13 @@ public record StoredCause(
     public StoredCause in(Optional<ZoneId> zone) {
         var more = new TreeMap<>(details);
         zone.ifPresent(known -> more.put(ZONE, known.getId()));
+        return new StoredCause(kind, source, files, more, slice);
+    }
+
+    /** Gives the run an interval, unless the cause has one. */
+    public StoredCause covering(Optional<StoredInterval> interval) {
+        var more = new TreeMap<>(details);
+        interval.ifPresent(known -> known.details().forEach(more::putIfAbsent));
         return new StoredCause(kind, source, files, more, slice);
     }
 

@@ -1,5 +1,7 @@
 package io.mobula.run.view;
 
+import io.mobula.run.log.StoredInterval;
+import io.mobula.run.log.RunFeed;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
@@ -221,6 +223,13 @@ public record RunNotes(RunClient client) {
         } catch (ObjectLostException lost) {
             return Optional.empty();
         }
+    }
+
+    /** Names the start and the end of the run's interval, if it has one. */
+    public Optional<String> interval(String id) {
+        return new RunFeed(client.journal()).start(id)
+                .flatMap(start -> StoredInterval.in(StoredCause.detailsOf(start, client.storage())))
+                .map(its -> "Interval: " + its.start().toOffsetDateTime() + " to " + its.end().toOffsetDateTime());
     }
 
     /** Says how to read the trials of a saved sweep; empty for all other runs. */

@@ -1,5 +1,7 @@
 package io.mobula.trigger.core;
 
+import io.mobula.run.log.StoredInterval;
+import java.time.Instant;
 import java.time.ZoneId;
 
 /** An endless series of times. All times are milliseconds since 1970. */
@@ -18,6 +20,13 @@ public sealed interface Schedule permits Cron, Interval {
         long time = next(from);
         for (long later = next(time); later <= untilMillis; later = next(time)) time = later;
         return time;
+    }
+
+    /** The last interval that is complete at this time. For a time of the schedule, it ends at that time. */
+    default StoredInterval intervalAt(long timeMillis) {
+        long end = latest(Long.MIN_VALUE, timeMillis);
+        long start = latest(Long.MIN_VALUE, end - 1);
+        return new StoredInterval(Instant.ofEpochMilli(start).atZone(zone()), Instant.ofEpochMilli(end).atZone(zone()));
     }
 
     /** The number of times that are after the first argument and not after the second, but at most the limit. */

@@ -80,8 +80,8 @@ public final class Starter {
 
     private Optional<Firing> admit(Offer given, Overlap rule, boolean mustWait) {
         StoredTrigger trigger = given.trigger();
-        // A queued cause keeps its zone, so that its date does not change with the schedule.
-        PendingCause cause = given.cause().in(cronZone(trigger.definition().source()));
+        // A queued cause keeps its zone and its interval, so that they do not change with the schedule.
+        PendingCause cause = given.cause().timedBy(trigger.definition().source());
         var offer = new Offer(trigger, cause, given.state().causedAt(client.now()), given.otherChanges());
         var load = new Admission.Load(mustWait, offer.state().waiting().count());
         return switch (Admission.of(rule, load)) {
@@ -155,19 +155,13 @@ public final class Starter {
                 cause.key(),
                 cause.inputJson().or(definition::inputJson).orElse("null"),
                 cause.scheduledForMillis(),
-                cause.in(cronZone(definition.source())).cause());
+                cause.timedBy(definition.source()).cause());
         Optional<String> started =
                 workflows.tryStart(run, id -> changes(offer, firing(offer, Firing.Outcome.STARTED, id)));
         if (started.isPresent()) return Optional.of(firing(offer, Firing.Outcome.STARTED, started.get()));
         // A backfill may have run this time, or the schedule before its clock was set back.
         return client.findKey(definition.workflow(), cause.key())
                 .flatMap(earlier -> record(offer, Firing.Outcome.REPEATED, earlier));
-    }
-
-    private static Optional<ZoneId> cronZone(Source source) {
-        return source instanceof Source.Times times && times.schedule() instanceof Cron cron
-                ? Optional.of(cron.zone())
-                : Optional.empty();
     }
 
     /** @param keepFrom the number of the first waiting cause that stays */

@@ -1,5 +1,6 @@
 package io.mobula.trigger.log;
 
+import io.mobula.trigger.core.Cron;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.record.Field;
 import java.time.ZoneId;
@@ -20,9 +21,11 @@ public record PendingCause(
         @Field(4) Optional<String> inputJson,
         @Field(5) StoredCause cause)
         implements WaitingCause {
-    /** Sets the zone in which the run reads its time, unless the cause has one. */
-    public PendingCause in(Optional<ZoneId> zone) {
-        if (cause.details().containsKey(StoredCause.ZONE)) return this;
-        return new PendingCause(key, description, scheduledForMillis, inputJson, cause.in(zone));
+    /** Adds the zone and the interval of the trigger's schedule, unless the cause has its own. */
+    public PendingCause timedBy(Source source) {
+        StoredCause timed = cause.covering(source.intervalAt(scheduledForMillis));
+        if (source instanceof Source.Times times && times.schedule() instanceof Cron cron && !cause.details().containsKey(StoredCause.ZONE))
+            timed = timed.in(Optional.of(cron.zone()));
+        return new PendingCause(key, description, scheduledForMillis, inputJson, timed);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.trigger.log;
 
+import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.record.Field;
 import io.mobula.run.view.Words;
@@ -183,5 +184,10 @@ public sealed interface Source {
         public String toString() {
             return "after " + workflow + ": " + ends.stream().map(Words::of).collect(Collectors.joining(" or "));
         }
+    }
+
+    /** See {@link Schedule#intervalAt}. Empty unless this is a schedule. */
+    default Optional<StoredInterval> intervalAt(long timeMillis) {
+        return this instanceof Times times ? Optional.of(times.schedule().intervalAt(timeMillis)) : Optional.empty();
     }
 }

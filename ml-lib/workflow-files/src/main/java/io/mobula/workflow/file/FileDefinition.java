@@ -1,5 +1,10 @@
 package io.mobula.workflow.file;
 
+import io.mobula.run.log.StoredInterval;
+import java.util.List;
+import java.time.Instant;
+import io.mobula.workflow.file.loaded.AttachedTrigger;
+import java.util.stream.Stream;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.workflow.Out;
@@ -28,6 +33,14 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
         @Override
         public ZoneId zone() {
             return model.zone().id();
+        }
+
+        @Override
+        public List<StoredInterval> intervalsAt(Instant time) {
+            return model.attachments().stream()
+                    .flatMap(one -> one instanceof AttachedTrigger attached ? attached.trigger().intervalAt(time).stream() : Stream.empty())
+                    .map(interval -> new StoredInterval(interval.start(), interval.end()))
+                    .toList();
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.run.log.Metadata;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
@@ -47,7 +48,8 @@ record FileModel(
                     .put(
                             "run.scheduled",
                             w.<Object>all(List.of(w.scheduledFor(), w.cause())).map(new ScheduledTime(zone)));
-        if (used.contains("run.id")) outs.own().put("run.id", w.runId());
+        if (used.contains("run.interval")) outs.own().put("run.interval", w.interval().map(new IntervalFields(zone)));
+if (used.contains("run.id")) outs.own().put("run.id", w.runId());
         if (used.contains("cause")) outs.own().put("cause", w.cause().map(new CauseFields()));
         return GroupReader.untyped(steps.wiring().wire(outs));
     }

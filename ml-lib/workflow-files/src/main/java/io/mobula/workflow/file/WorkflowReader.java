@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.Metadata;
 import io.mobula.workflow.Catalog;
@@ -184,7 +185,8 @@ final class WorkflowReader {
         topNames.put(path, names);
         names.declare("run.id", Shape.TEXT);
         names.declare("run.scheduled", Shape.TIME);
-        names.declare("cause", CauseFields.SHAPE);
+        names.declare("run.interval", IntervalFields.SHAPE);
+names.declare("cause", CauseFields.SHAPE);
         Map<String, InputField> inputs = inputs(root, names);
         variables(root, names);
         var values = new ValueReader(problems, names, false);
@@ -204,7 +206,7 @@ final class WorkflowReader {
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
         context.sections().forEach(section -> section.finish(problems));
-        if (names.used().contains("run.scheduled")) new TriggerReader(values, name, input).warnOfOtherZones(root);
+        if (names.used().contains("run.scheduled") || names.used().contains("run.interval")) new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(
                 name, zone, input, inFileOrder(root, inputs), steps, names.used(), attachments, metadata(root));
     }
