@@ -82,6 +82,15 @@ public final class StepPaths {
         return path.endsWith(pause("]")) ? Optional.of(path.substring(0, path.lastIndexOf('['))) : Optional.empty();
     }
 
+    /** The pause that follows this failed attempt of a block. */
+    public static String retryPause(String attempt) {
+        return attempt + "!pause";
+    }
+
+    public static boolean isRetryPause(String path) {
+        return path.endsWith(retryPause("")) && pausedLoop(path).isEmpty();
+    }
+
     /** The entry that a loop writes before its first round. */
     public static String firstValue(String loop) {
         return loop + "!first";

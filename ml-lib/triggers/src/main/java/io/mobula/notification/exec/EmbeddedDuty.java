@@ -48,7 +48,7 @@ public final class EmbeddedDuty {
         long endNanos = System.nanoTime() + LONGEST_CLOSE.toNanos();
         try {
             var open = new ArrayList<RunWatch>();
-            for (StoredRule stored : store.list()) open.add(new RunWatch(client, onlyEnds(stored.rule())));
+            for (StoredRule stored : store.list()) open.add(new RunWatch(client, onlyPastEvents(stored.rule())));
             while (true) {
                 long cursor = new RunFeed(store.journal()).present();
                 open.removeIf(this::advance);
@@ -69,17 +69,17 @@ public final class EmbeddedDuty {
         }
     }
 
-    private static Rule onlyEnds(Rule rule) {
-        List<Event> ends = rule.events().stream()
-                .filter(event -> event == Event.FAILED || event == Event.SUCCEEDED)
+    private static Rule onlyPastEvents(Rule rule) {
+        List<Event> past = rule.events().stream()
+                .filter(event -> event != Event.WAITING && event != Event.SLOW)
                 .toList();
-        return new Rule(rule.name(), rule.workflow(), ends, Optional.empty(), rule.target());
+        return new Rule(rule.name(), rule.workflow(), past, Optional.empty(), rule.target());
     }
 
     /** Takes the next step for one rule, and returns whether nothing is left to do. */
     private boolean advance(RunWatch watch) {
         Optional<StoredRule> stored = store.find(watch.rule().name());
-        if (stored.isEmpty() || !onlyEnds(stored.get().rule()).equals(watch.rule())) return true;
+        if (stored.isEmpty() || !onlyPastEvents(stored.get().rule()).equals(watch.rule())) return true;
         if (watch.recordNext(stored.get())) return false;
         Outbox outbox = stored.get().state().outbox();
         long now = client.now();

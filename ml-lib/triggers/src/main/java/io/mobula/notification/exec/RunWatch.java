@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 final class RunWatch {
     /** Keeps a transaction below its limit, also with the longest names and texts. */
     private static final int EVENTS_PER_COMMIT = 250;
+    /** A rule for retries saves its position after this many transactions, because a new worker reads all later logs. */
+    private static final int MAX_UNSAVED_TRANSACTIONS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RunWatch.class);
 
@@ -34,14 +36,16 @@ final class RunWatch {
     private final Deque<RunFeed.Event> ended = new ArrayDeque<>();
 
     private final List<LiveCheck> checks = new ArrayList<>();
-    private long searchedUpTo = Journal.ABSENT;
+    private final Optional<RetriedSteps> retries;
+private long searchedUpTo = Journal.ABSENT;
 
     RunWatch(RunClient client, Rule rule) {
         this.client = client;
         this.rule = rule;
         this.feed = new RunFeed(client.journal().monotonic());
         this.store = new NotificationStore(feed.journal());
-        if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
+        this.retries = rule.has(Event.RETRYING) ? Optional.of(new RetriedSteps(feed.journal(), rule, this::applies)) : Optional.empty();
+if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
         if (rule.has(Event.SLOW)) checks.add(new SlowRuns(client, rule));
     }
 
@@ -54,14 +58,19 @@ final class RunWatch {
         long position = stored.state().position();
         while (!ended.isEmpty() && ended.getFirst().transaction() <= position) ended.removeFirst();
         search(position);
-        var notices = new ArrayList<Notice>();
-        for (LiveCheck check : checks) notices.addAll(check.find(EVENTS_PER_COMMIT / 2));
+        // The position must not pass a retry that is not recorded. So the logs are read after the feed, and count first.
+var notices = new ArrayList<Notice>();
+if (retries.isPresent()) notices.addAll(retries.get().find(position, EVENTS_PER_COMMIT));
+        for (LiveCheck check : checks) notices.addAll(check.find(Math.min(EVENTS_PER_COMMIT / 2, EVENTS_PER_COMMIT - notices.size())));
         for (RunFeed.Event end : ended) {
             if (notices.size() >= EVENTS_PER_COMMIT && end.transaction() > position) break;
             notices.add(notice(end));
             position = end.transaction();
         }
-        if (notices.isEmpty()) return false;
+        if (notices.isEmpty()) {
+if (retries.isEmpty() || searchedUpTo - position < MAX_UNSAVED_TRANSACTIONS) return false;
+position = searchedUpTo;
+}
         store.record(stored, notices, position);
         return true;
     }
@@ -70,8 +79,9 @@ final class RunWatch {
     Wake wake() {
         Wake wake = Wake.NEVER.orOnRunsOf(rule.workflow().orElse(Wake.ANY_WORKFLOW));
         for (LiveCheck check : checks) wake = check.addTo(wake);
-        return wake;
-    }
+        // A wake has one signal. The retries have read the logs first, so their signal also serves the checks.
+return retries.isPresent() ? retries.get().addTo(wake) : wake;
+}
 
     private void search(long position) {
         long unrecorded = Math.max(position, searchedUpTo);
@@ -91,6 +101,7 @@ final class RunWatch {
                     ? new RunSummary(run.identity(), run.program(), RunSummary.State.CANCELLED, client.now(), "")
                     : run;
             checks.forEach(check -> check.changed(latest));
+retries.ifPresent(steps -> steps.changed(latest));
         }
         searchedUpTo = page.cursor();
     }

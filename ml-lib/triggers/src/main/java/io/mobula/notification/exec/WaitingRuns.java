@@ -30,21 +30,18 @@ final class WaitingRuns implements LiveCheck {
     /** A step whose signal was sent in advance ends within this time, and has not waited for anybody. */
     private static final long GRACE_MILLIS = 1_000;
 
-    /** Changes of logs within this time share one read. */
-    private static final long BATCH_MILLIS = 250;
-
-    private record Followed(RunSummary summary, OpenWaits waits) {}
+    
+private record Followed(RunSummary summary, OpenWaits waits) {}
 
     private final RunClient client;
     private final Rule rule;
     private final RecordJournal journal;
     private final NotificationStore store;
+private final ChangedLogs logs;
     private final Map<String, Followed> live = new LinkedHashMap<>();
     /** The live runs whose logs were never read. */
     private final Set<String> unread = new HashSet<>();
 
-    private long readUpTo = Journal.ABSENT;
-    private CompletableFuture<Void> logsChanged = CompletableFuture.completedFuture(null);
     private long nextMillis = Long.MAX_VALUE;
 
     WaitingRuns(RunClient client, Rule rule) {
@@ -52,6 +49,7 @@ final class WaitingRuns implements LiveCheck {
         this.rule = rule;
         this.journal = client.journal().monotonic();
         this.store = new NotificationStore(journal);
+this.logs = new ChangedLogs(journal, rule.workflow());
     }
 
     @Override
@@ -79,15 +77,10 @@ final class WaitingRuns implements LiveCheck {
     }
 
     private void readLogs(long now) {
-        StreamChanges changes = StreamChanges.since(journal, Streams.EVENTS.ofWorkflow(rule.workflow()), readUpTo);
-        for (Journal.Stream log : changes.changed()) follow(log, now);
-        for (String run : List.copyOf(unread))
+        logs.readAfter(Journal.ABSENT, log -> follow(log, now));
+for (String run : List.copyOf(unread))
             journal.find(Streams.EVENTS.of(run)).ifPresent(log -> follow(log, now));
         unread.clear();
-        readUpTo = changes.upTo();
-        if (logsChanged.isDone())
-            logsChanged = journal.changedIn(Streams.EVENTS.of(), readUpTo)
-                    .thenRunAsync(() -> Threads.pause(BATCH_MILLIS), Threads::start);
     }
 
     private void follow(Journal.Stream log, long now) {
@@ -131,6 +124,6 @@ final class WaitingRuns implements LiveCheck {
 
     @Override
     public Wake addTo(Wake wake) {
-        return live.isEmpty() ? wake : wake.orAt(nextMillis).orOn(logsChanged);
+        return live.isEmpty() ? wake : wake.orAt(nextMillis).orOn(logs.changed());
     }
 }

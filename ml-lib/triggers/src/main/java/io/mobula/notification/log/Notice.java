@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * One event of a run. It has all that a message says, because the run may be deleted before the message is sent.
  *
- * @param step the path of the waiting step; empty for other events
+ * @param step the path of the step that waits or is tried again; empty for other events
  * @param signal the signal for which the step waits; empty for other events
  * @param detail the failure, or how slow the run is; may be empty
  */

@@ -67,7 +67,7 @@ public record NotificationStore(RecordJournal journal) {
         journal.update(stream(rule.name()), RuleHeader.class, old -> {
             if (old.filter(stored -> stored.rule().equals(rule)).isPresent()) return old;
             RuleState state = old.map(RuleHeader::state).orElse(RuleState.NEW);
-            if (old.filter(stored -> stored.rule().hasEndsOf(rule)).isEmpty())
+            if (old.filter(stored -> stored.rule().followsFeedLike(rule)).isEmpty())
                 state = state.at(new RunFeed(journal).present());
             return Optional.of(
                     new RuleHeader(rule, state.withOutbox(state.outbox().endPause(nowMillis))));
@@ -86,7 +86,7 @@ public record NotificationStore(RecordJournal journal) {
         });
     }
 
-    /** Whether this wait or slow run is recorded already. */
+    /** Whether this wait, retry or slow run is recorded already. */
     public boolean isRecorded(Notice notice) {
         return journal.find(mark(notice)).isPresent();
     }
@@ -101,7 +101,7 @@ public record NotificationStore(RecordJournal journal) {
         long number = before.next();
         for (Notice notice : notices) {
             if (number < after.next()) RecordJournal.setHeader(change, unsent(stored.name(), number++), notice);
-            if (notice.event() == Event.WAITING || notice.event() == Event.SLOW)
+            if (notice.event() != Event.FAILED && notice.event() != Event.SUCCEEDED)
                 change.setHeader(mark(notice), new byte[0]);
         }
         return commit(change);

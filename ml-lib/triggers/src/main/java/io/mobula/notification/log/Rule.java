@@ -22,10 +22,10 @@ public record Rule(
         return events.contains(event);
     }
 
-    /** Whether both rules report the same ends of runs. */
-    boolean hasEndsOf(Rule other) {
+    /** Whether both rules report the same events from their position in the feed on. */
+    boolean followsFeedLike(Rule other) {
         return workflow.equals(other.workflow)
                 && has(Event.FAILED) == other.has(Event.FAILED)
-                && has(Event.SUCCEEDED) == other.has(Event.SUCCEEDED);
+                && has(Event.SUCCEEDED) == other.has(Event.SUCCEEDED) && has(Event.RETRYING) == other.has(Event.RETRYING);
     }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * The progress of a rule.
  *
- * @param position the cursor in the feed up to which the ends of runs are recorded
+ * @param position the cursor in the feed up to which the ends of runs and the retries of steps are recorded
  * @param samples the ids of the samples that users have asked for, and that no process has taken
  * @param deliveries the newest first
  */

@@ -50,6 +50,7 @@ record MessageText(Message message) {
                     case FAILED -> " has failed";
                     case WAITING -> " waits for the signal " + notice.signal();
                     case SLOW -> " is slow";
+case RETRYING -> " will try step " + notice.step() + " again";
                     case SUCCEEDED -> " has succeeded";
                 };
     }
@@ -64,7 +65,8 @@ record MessageText(Message message) {
         switch (notice.event()) {
             case FAILED, SUCCEEDED -> lines.add("Ended: " + time(notice.atMillis()));
             case WAITING -> lines.add("Waits since: " + time(notice.atMillis()) + ", in step " + notice.step());
-            case SLOW -> {}
+            case RETRYING -> lines.add("Attempt failed: " + time(notice.atMillis()));
+case SLOW -> {}
         }
         lines.add("");
         lines.add(

@@ -215,7 +215,7 @@ properties:
         timeout: {$ref: "#/definitions/time", description: "The limit for each attempt to send. Default: 30s."}
         "on":
           description: "The events to report. Default: failed, waiting and slow; for mlflow, failed and succeeded."
-          oneOf: [&event {enum: [failed, waiting, slow, succeeded]}, {type: array, items: *event}]
+          oneOf: [&event {enum: [failed, waiting, slow, succeeded, retrying]}, {type: array, items: *event}]
         slow-after: {$ref: "#/definitions/time", description: A run counts as slow after this time.}
   steps: &steps {$ref: "#/definitions/steps", description: "The steps, by their names."}
   result: &result {description: "The result. Default: that of the last step, if there is only one."}
