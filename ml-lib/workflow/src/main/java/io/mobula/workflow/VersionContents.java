@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ShortText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.ObjectRef;
@@ -32,7 +33,10 @@ import java.util.stream.Stream;
 /** The parts of a workflow by which its versions differ. The files are in the order of their paths, after the main file. */
 record VersionContents(
         Fingerprint fingerprint, Map<String, byte[]> files, Metadata metadata, ZoneId zone, Optional<String> program) {
-    /** The files of a version as they are saved. */
+    private static final String VARIABLE = "(" + LoadedDefinition.VARIABLE.substring(1);
+private static final int MAX_SHOWN_CHARS = 200;
+
+/** The files of a version as they are saved. */
     @StoredRecord(46)
     record SourceFiles(@Field(1) Map<String, byte[]> byPath) {}
 
@@ -93,13 +97,19 @@ record VersionContents(
         var changes = new ArrayList<>(fingerprint.changesFrom(earlier.fingerprint));
         if (!zone.normalized().equals(earlier.zone.normalized()))
             changes.add("~ the zone of dates: " + zone.getId().replaceFirst("^Z$", "UTC"));
-        changes.addAll(metadata.changesFrom(earlier.metadata));
+        changedFiles(earlier).filter(path -> path.startsWith(VARIABLE)).forEach(path -> changes.add("~ %s: %s -> %s".formatted(path.substring(1, path.length() - 1), earlier.variable(path), variable(path))));
+changes.addAll(metadata.changesFrom(earlier.metadata));
         if (changes.isEmpty()) changedFiles(earlier).forEach(path -> changes.add("~ the text of " + path));
         if (!program.equals(earlier.program)) changes.add("~ the program: other jars, or another release of Mobula");
         return changes.isEmpty() ? List.of("~ a captured value") : changes;
     }
 
-    List<WorkflowVersions.FileChange> fileChangesFrom(VersionContents earlier) {
+    private String variable(String path) {
+byte[] value = files.get(path);
+return value == null ? "not used" : ShortText.of(new String(value, UTF_8), MAX_SHOWN_CHARS);
+}
+
+List<WorkflowVersions.FileChange> fileChangesFrom(VersionContents earlier) {
         return changedFiles(earlier)
                 .map(path -> {
                     Optional<List<String>> before =

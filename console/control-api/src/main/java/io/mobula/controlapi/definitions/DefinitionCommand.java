@@ -45,7 +45,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     private static final Pattern INHERITED = Pattern.compile("(UV|MLFLOW)_\\w+|SSL_CERT_(FILE|DIR)|XDG_\\w+_HOME");
 
     private static final String LEAVE_HOST = "--leave-host";
-    private static final List<String> TEXT_OPTIONS = List.of("key", "retry", "from", "source");
+    private static final List<String> TEXT_OPTIONS = List.of("key", "retry", "from", "source", "env");
 
     static DefinitionCommand of(ApiRequest request) {
         String action = request.query("action").orElseThrow();
@@ -55,7 +55,8 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
                     "The file %s is not inside the folder. Give its path in the zip file.".formatted(file));
         allow(request, List.of("input", "key", "retry", "from", "ifChanged", "quick"), "start", "preview");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
-        allow(request, List.of("prune"), "plan", "apply");
+        allow(request, List.of("env"), "start", "preview", "register", "plan", "apply");
+allow(request, List.of("prune"), "plan", "apply");
         var options = new ArrayList<String>();
         for (String name : TEXT_OPTIONS) request.query(name).ifPresent(value -> options.add("--" + name + "=" + value));
         request.query("ifChanged").ifPresent(choice -> options.add("--if-changed=" + choice));

@@ -55,6 +55,10 @@ paths:
           in: query
           description: The owner of the definitions, unless a `mobula.yaml` names it. For `register`, `plan` and `apply`.
           schema: { $ref: "#/components/schemas/DefinitionWord" }
+        - name: env
+          in: query
+          description: An environment of the `mobula.yaml` or the catalog. For all actions but `deploy`.
+          schema: { $ref: "#/components/schemas/DefinitionWord" }
         - name: takeOver
           in: query
           description: Also replaces what another source owns.

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of a workflow that was loaded from data. Its own class says nothing about its program or its input. */
 public interface LoadedDefinition extends KeepsDecimals {
-    /** A class whose loader finds all classes that the steps use. */
+    /** Begins the path of each shared variable among the {@link #files}. Its contents are its value, in one line. */
+String VARIABLE = "\0vars.";
+
+/** A class whose loader finds all classes that the steps use. */
     Class<?> owner();
 
     /** The name of the file, without its folder. */

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import java.util.Optional;
 import io.mobula.run.log.StoredInterval;
 import java.util.List;
 import java.time.Instant;
@@ -66,6 +67,6 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
     @Override
     public ParsedFile parse() {
         var reader = new WorkflowReader(FileSet.stored(files), new ProgramLoader(owner.getClassLoader()));
-        return new ParsedFile(reader.readMain(Path.of(main)));
+        return new ParsedFile(reader.readMain(Path.of(main), Optional.empty()));
     }
 }

@@ -22,7 +22,7 @@ public final class WorkflowFile {
     private WorkflowFile() {}
 
     /**
-     * Reads the file, its scripts and its inner workflows. Later changes of them do not reach the result. Classes come
+     * Reads the file, its scripts, its inner workflows and its shared variables. Later changes of them do not reach the result. Classes come
      * from the thread's context class loader; the keys {@code class-path}, {@code triggers} and {@code notify} are only for
      * the command {@code mobula workflow}. Warnings about the file go to the log.
      *
@@ -32,7 +32,7 @@ public final class WorkflowFile {
         return load(file, Optional.empty());
     }
 
-    /** Like {@link #load(Path)}, with one of the environments of the file's catalog. */
+    /** Like {@link #load(Path)}, with one of the environments of the file's manifests and catalog. */
     public static Workflow<Map<String, Object>, @Nullable Object> load(Path file, String environment) {
         return load(file, Optional.of(environment));
     }
@@ -53,7 +53,7 @@ public final class WorkflowFile {
         FileSet files = FileSet.beside(path);
         Path main = Objects.requireNonNullElse(path.getFileName(), path);
         var reader = new WorkflowReader(files, classes);
-        FileModel model = reader.readMain(main);
+        FileModel model = reader.readMain(main, environment);
         boolean hasInput = !model.input().fields().isEmpty();
         var definition = new FileDefinition(
                 main.toString(),

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.workflow.file.folder.SharedVariables;
 import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.Metadata;
@@ -73,6 +74,8 @@ final class WorkflowReader {
     private final Map<Path, VisibleNames> topNames = new HashMap<>();
 
     private Optional<YamlNode> catalog = Optional.empty();
+/** Those of the outermost file, which its inner workflows get too. */
+private SharedVariables shared = SharedVariables.NONE;
 
     WorkflowReader(FileSet files, ProgramLoader classes) {
         this.problems = new Problems(files.isOnDisk());
@@ -103,9 +106,9 @@ final class WorkflowReader {
      */
     Optional<Catalog> readCatalog(Path main, Optional<String> environment) {
         Path file = files.onDisk(main);
-        if (catalog.isEmpty() && environment.isPresent())
+        if (catalog.isEmpty() && environment.isPresent() && !shared.hasEnvironments())
             problems.add(new Mistake(
-                    Place.startOf(file.toString()), "an environment is given, but the file has no \"catalog\""));
+                    Place.startOf(file.toString()), "an environment is given, but the file has no \"catalog\", and no mobula.yaml above it has \"environments\""));
         Optional<Catalog> read = catalog.flatMap(node -> problems.attempt(() -> node.checked(() -> node.isSingle()
                         ? CatalogFile.read(file.resolveSibling(node.text()), environment, problems::add)
                         : Optional.of(new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
@@ -116,8 +119,9 @@ final class WorkflowReader {
     }
 
     /** Throws {@link WorkflowFileException} with all mistakes. */
-    FileModel readMain(Path path) {
-        Optional<FileModel> model = problems.attempt(() -> {
+    FileModel readMain(Path path, Optional<String> environment) {
+Optional<FileModel> model = problems.attempt(() -> {
+shared = files.isOnDisk() ? SharedVariables.above(files.onDisk(path), environment) : SharedVariables.stored(files.contents());
             try {
                 return read(path, files.read(path, YamlText.MOST_MIB), Optional.empty());
             } catch (IOException unreadable) {
@@ -206,6 +210,7 @@ names.declare("cause", CauseFields.SHAPE);
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
         context.sections().forEach(section -> section.finish(problems));
+if (files.isOnDisk()) shared.store(names.used(), files.contents());
         if (names.used().contains("run.scheduled") || names.used().contains("run.interval")) new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(
                 name, zone, input, inFileOrder(root, inputs), steps, names.used(), attachments, metadata(root));
@@ -259,12 +264,17 @@ names.declare("cause", CauseFields.SHAPE);
         return inputs;
     }
 
-    /** A variable stands for its expression. It cannot use other variables, so expressions cannot multiply. */
+    /** A variable stands for its expression. It can use only the shared variables, so expressions cannot multiply. */
     private void variables(YamlNode root, VisibleNames names) {
         var values = new ValueReader(problems, names.withPartition(), false);
-        var variables = new HashMap<String, Checked>();
-        problems.eachField(
-                root, "vars", field -> variables.put("vars." + ValueReader.name(field.key()), values.variable(field)));
-        variables.forEach(names::define);
+        shared.values().forEach((name, value) -> names.define("vars." + name, values.variable(name, value)));
+var variables = new HashMap<String, Checked>();
+problems.eachField(root, "vars", field -> {
+String name = ValueReader.name(field.key());
+YamlNode other = shared.values().get(name);
+if (other != null) throw field.key().mistake(other.place().file() + " has this variable too. Rename or delete one of the two");
+variables.put("vars." + name, values.variable(name, field.value()));
+});
+variables.forEach(names::define);
     }
 }

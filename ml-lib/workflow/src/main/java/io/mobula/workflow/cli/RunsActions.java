@@ -304,7 +304,7 @@ public record RunsActions(Console console, RunsAccess access) {
                     Optional<Path> file,
             @Option(names = "--unless-ended", description = "With --file: never repeat a run that has ended.")
                     boolean unlessEnded,
-            @Option(names = "--env", paramLabel = "NAME", description = "With --file: an environment of the catalog.")
+            @Option(names = "--env", paramLabel = "NAME", description = "With --file: the name of an environment.")
                     Optional<String> environment,
             @Option(names = "--detach", description = "With --file: do not wait for the result.") boolean detaches,
             @Option(names = "--show-secrets", description = "With --file: do not mask secrets in the result.")

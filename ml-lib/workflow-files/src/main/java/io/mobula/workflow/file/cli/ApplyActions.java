@@ -1,5 +1,7 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Places;
+import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.error.CodedException;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
@@ -36,7 +38,7 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
     private static final String PATHS =
             "One folder with its subfolders, or else YAML files and Python functions such as flows.py:daily.";
     private static final String PRUNE = "Remove what the source owns and the folder lacks. Runs and data stay.";
-    private static final String ENVIRONMENT = "An environment of the catalogs.";
+    private static final String ENVIRONMENT = "An environment of mobula.yaml or the catalog.";
     private static final String HOW_TO_EXCLUDE =
             " If a file is not for Mobula, name it under \"exclude\" in " + Manifest.FILE + ".";
     private static final int REFUSED = 1;

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Places;
 import io.mobula.api.spi.PrintableText;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Places;
+import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.run.log.Claim;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -75,7 +75,7 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
                             description = SliceOptions.FROM + " Refresh: the first day.")
                     @Nullable
                     List<String> from,
-            @Option(names = "--env", paramLabel = "NAME", description = "An environment of the file's catalog.")
+            @Option(names = "--env", paramLabel = "NAME", description = "An environment of mobula.yaml or the catalog.")
                     Optional<String> environment,
             @Option(names = "--file", paramLabel = "FILE", description = "Retry: use this workflow file.")
                     Optional<Path> file,

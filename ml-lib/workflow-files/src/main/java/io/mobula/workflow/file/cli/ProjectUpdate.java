@@ -1,5 +1,6 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Places;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;

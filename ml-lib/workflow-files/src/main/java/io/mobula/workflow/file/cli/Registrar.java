@@ -1,5 +1,7 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Places;
+import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.notification.Notifications;

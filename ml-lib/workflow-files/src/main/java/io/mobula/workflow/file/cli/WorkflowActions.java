@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 public record WorkflowActions(Console console, WorkflowActions.Reader reader, Function<ClassLoader, ?> schemas) {
 
     private static final String FILES = "The workflow files.";
-    private static final String ENVIRONMENT = "An environment of the catalog.";
+    private static final String ENVIRONMENT = "An environment of mobula.yaml or the catalog.";
     private static final String WORKFLOW = "The name of a registered workflow.";
     private static final int WRONG_FILE = 2;
 
@@ -45,10 +45,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
     }
 
     @Command(name = "lint", description = "Print all mistakes of the files. Needs no cluster.")
-    int lint(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths) {
-        int exitCode = 0;
+    int lint(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths, @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
+int exitCode = 0;
         for (Path path : paths)
-            exitCode |= withFiles(List.of(path), Optional.empty(), files -> {
+            exitCode |= withFiles(List.of(path), environment, files -> {
                 var workflow = files.getFirst().workflow();
                 int steps = workflow.graph().nodes().size();
                 console.print("%s is valid: workflow %s, %d step%s, hash %s"

@@ -53,7 +53,9 @@ public record Slips(Problems problems) {
             "ds_nodash", "date(run.scheduled, 'yyyyMMdd')",
             "ts", "run.scheduled",
             "logical_date", "run.scheduled",
-            "run_id", "run.id");
+            "data_interval_start", "run.interval.start",
+"data_interval_end", "run.interval.end",
+"run_id", "run.id");
 
     /** Checks a text with the expression that was read from it. */
     void inText(YamlNode node, Expression value) {

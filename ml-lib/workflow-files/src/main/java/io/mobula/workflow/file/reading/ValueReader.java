@@ -109,10 +109,9 @@ public record ValueReader(Problems problems, VisibleNames names, boolean hasJoin
     }
 
     /** The value of an entry of {@code vars}. */
-    public Checked variable(YamlNode.Field field) {
-        YamlNode node = field.value();
+    public Checked variable(String name, YamlNode node) {
         if (node.isSingle() && node.typed() == null)
-            return new Checked(new Expression.NullVariable("vars." + field.key().text()), Shape.ANY);
+            return new Checked(new Expression.NullVariable("vars." + name), Shape.ANY);
         if (node.isSingle()
                 && node.typed() instanceof Number number
                 && !USUAL_NUMBER.matcher(node.text()).matches())

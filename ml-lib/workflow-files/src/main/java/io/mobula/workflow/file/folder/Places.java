@@ -1,4 +1,4 @@
-package io.mobula.workflow.file.cli;
+package io.mobula.workflow.file.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * Names a folder so that all checkouts of its repository agree: {@code git:example.org/data/flows/daily}. Outside a
  * repository the name is {@code folder:} and the path. It reads git's files itself, because an image for CI may lack git.
  */
-final class Places {
+public final class Places {
     /** Set if the working folder is an unpacked upload, whose own path means nothing. */
     private static final String UPLOAD_VARIABLE = "MOBULA_UPLOAD";
 
     /** Begins the places of all uploads, whoever has sent them. */
-    static final String UPLOAD = "upload:";
+    public static final String UPLOAD = "upload:";
 
     private static final Path WORKING_FOLDER = Path.of("").toAbsolutePath();
     private static final Pattern ORIGIN =
@@ -39,19 +39,19 @@ final class Places {
     private Places() {}
 
     /** @param folder an absolute path */
-    static String of(Path folder) {
+    public static String of(Path folder) {
         Path root = upToRoot(folder).getLast();
         if (Files.exists(root.resolve(".git")))
             return below("git:" + repository(root, MAX_LOCAL_CLONES), root.relativize(folder));
         return isUpload(root) ? below(UPLOAD, root.relativize(folder)) : "folder:" + folder;
     }
 
-    static String below(String place, Path relative) {
+    public static String below(String place, Path relative) {
         return relative.toString().isEmpty() ? place : place + "/" + relative;
     }
 
     /** Whether another copy of the same files may have another name. */
-    static boolean isLocal(String place) {
+    public static boolean isLocal(String place) {
         return Stream.of("folder:", UPLOAD, "git:/").anyMatch(place::startsWith);
     }
 
@@ -66,7 +66,7 @@ final class Places {
     }
 
     /** The absolute path without links. */
-    static Path real(Path path) {
+    public static Path real(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException missing) {
@@ -75,7 +75,7 @@ final class Places {
     }
 
     /** An absolute path as the user would write it. */
-    static Path shown(Path path) {
+    public static Path shown(Path path) {
         return path.startsWith(WORKING_FOLDER) && !path.equals(WORKING_FOLDER) ? WORKING_FOLDER.relativize(path) : path;
     }
 

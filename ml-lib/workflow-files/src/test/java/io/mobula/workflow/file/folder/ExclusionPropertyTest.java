@@ -1,4 +1,4 @@
-package io.mobula.workflow.file.cli;
+package io.mobula.workflow.file.folder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,5 +1,6 @@
-package io.mobula.workflow.file.cli;
+package io.mobula.workflow.file.folder;
 
+import java.util.stream.Stream;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.workflow.spi.Glob;
@@ -22,18 +23,19 @@ import java.util.regex.PatternSyntaxException;
  *
  * @param workflows inner workflows and Python functions to register, which the search of the folder would leave out
  */
-record Manifest(
+public record Manifest(
         Path folder,
         Optional<String> source,
         Optional<ProjectName> project,
         List<Glob> excluded,
         List<Path> workflows) {
-    static final String FILE = "mobula.yaml";
-    static final List<String> KEYS = List.of("source", "project", "exclude", "workflows");
+    public static final String FILE = "mobula.yaml";
+    static final List<String> SOURCE_KEYS = List.of("source", "project", "exclude", "workflows");
+public static final List<String> KEYS = Stream.concat(SOURCE_KEYS.stream(), SharedVariables.KEYS.stream()).toList();
     private static final Pattern SOURCE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._/-]{0,199}");
 
     /** The manifest that covers this absolute folder; without any, an empty one for the folder itself. */
-    static Manifest covering(Path folder) {
+    public static Manifest covering(Path folder) {
         return Places.upToRoot(folder).reversed().stream()
                 .flatMap(above -> in(above).stream())
                 .reduce((outer, inner) -> inner.within(outer))
@@ -41,27 +43,35 @@ record Manifest(
     }
 
     /** Throws {@link Mistake} if the file is wrong. */
-    static Optional<Manifest> in(Path folder) {
-        Path file = Places.shown(folder.resolve(FILE));
-        if (!Files.exists(file)) return Optional.empty();
-        YamlNode root;
-        try {
-            root = YamlParser.parse(file.toString(), YamlText.read(file, YamlText.MOST_MIB));
-        } catch (IOException unreadable) {
-            throw new Mistake(Place.startOf(file.toString()), "the file cannot be read: " + unreadable.getMessage());
-        }
-        if (root.has("steps") || root.has("deployments")) return Optional.empty(); // a definition may have this name
-        root.allow(KEYS);
-        return Optional.of(new Manifest(
-                folder,
+    public static Optional<Manifest> in(Path folder) {
+        return parse(folder).map(root -> new Manifest(folder,
                 root.find("source").map(node -> node.checked(() -> checkSource(node.text()))),
                 root.find("project").map(node -> node.checked(() -> new ProjectName(node.text()))),
                 items(root, "exclude", Manifest::exclusion),
                 items(root, "workflows", text -> folder.resolve(text).normalize())));
     }
 
+    /** The contents of the folder's manifest, if it has one. Throws {@link Mistake}. */
+    static Optional<YamlNode> parse(Path folder) {
+        Path file = Places.shown(folder.resolve(FILE));
+        if (!Files.exists(file)) return Optional.empty();
+        YamlNode root;
+        try {
+            root = YamlParser.parse(file.toString(), YamlText.read(file, YamlText.MOST_MIB));
+        } catch (IOException failure) {
+            throw unreadable(file, failure);
+        }
+        if (root.has("steps") || root.has("deployments")) return Optional.empty(); // a definition may have this name
+        root.allow(KEYS);
+        return Optional.of(root);
+    }
+
+    static Mistake unreadable(Path file, IOException failure) {
+        return new Mistake(Place.startOf(file.toString()), "the file cannot be read: " + failure.getMessage());
+    }
+
     /** Takes missing keys from the manifest above. Within one project, two manifests are always two sources. */
-    Manifest within(Manifest outer) {
+    public Manifest within(Manifest outer) {
         boolean isOtherProject = project.isPresent() && !project.equals(outer.project);
         return new Manifest(
                 folder,
@@ -97,21 +107,21 @@ record Manifest(
     }
 
     /** The source's name from this file or from the option, or else the place of the folder. */
-    String sourceName(Optional<String> option) {
+    public String sourceName(Optional<String> option) {
         if (source.isPresent() && option.isPresent() && !source.equals(option))
             throw new IllegalArgumentException(this + " names the source " + source.get() + ". Leave out --source");
         return source.or(() -> option.map(Manifest::checkSource)).orElseGet(() -> Places.of(folder));
     }
 
     /** Throws if the user has chosen another project than this file. */
-    void checkProject(Optional<ProjectName> chosen) {
+    public void checkProject(Optional<ProjectName> chosen) {
         if (project.isPresent() && chosen.isPresent() && !project.equals(chosen))
             throw new IllegalArgumentException(
                     "%s names the project %s, and this command works in %s. Use --project %s, or change the file"
                             .formatted(this, project.get(), chosen.get(), project.get()));
     }
 
-    boolean excludes(Path path) {
+    public boolean excludes(Path path) {
         return excluded.stream()
                 .anyMatch(pattern -> pattern.matches(folder.relativize(path).toString()));
     }

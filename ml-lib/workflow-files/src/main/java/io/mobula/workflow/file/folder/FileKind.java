@@ -1,4 +1,4 @@
-package io.mobula.workflow.file.cli;
+package io.mobula.workflow.file.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The role of a YAML file in a folder. It follows from the top-level keys, so that a file with mistakes has one too. */
-enum FileKind {
+public enum FileKind {
     WORKFLOW,
     DEPLOYMENTS,
     MANIFEST,
@@ -28,23 +28,23 @@ enum FileKind {
     private static final Pattern TOP_KEY = Pattern.compile("(?m)^[\"']?(\\w[\\w-]*)[\"']? *:");
     private static final List<String> CATALOG_KEYS = List.of("root", "store", "share-cache", "assets", "environments");
 
-    static boolean isYaml(Path file) {
+    public static boolean isYaml(Path file) {
         return file.toString().matches("(?is).*\\.ya?ml");
     }
 
     /** A misspelled key counts, so that the reader of that kind reports it. */
-    static FileKind of(Set<String> keys) {
+    public static FileKind of(Set<String> keys) {
         Predicate<String> has =
                 key -> keys.contains(key) || SimilarWord.to(key, keys).isPresent();
         if (keys.isEmpty()) return OTHER;
         if (Stream.of("name", "steps", "triggers", "notify").filter(has).count() >= 2) return WORKFLOW;
         if (keys.contains("deployments") || (has.test("deployments") && !keys.contains("deployment")))
             return DEPLOYMENTS;
-        if (Manifest.KEYS.containsAll(keys) && (keys.contains("source") || keys.contains("project"))) return MANIFEST;
+        if (Manifest.SOURCE_KEYS.containsAll(keys) && (keys.contains("source") || keys.contains("project"))) return MANIFEST;
         return CATALOG_KEYS.containsAll(keys) ? CATALOG : OTHER;
     }
 
-    static Set<String> keys(Path file) throws IOException {
+    public static Set<String> keys(Path file) throws IOException {
         String text = beginning(file);
         Set<String> keys =
                 TOP_KEY.matcher(text).results().map(key -> key.group(1)).collect(Collectors.toSet());
@@ -59,7 +59,7 @@ enum FileKind {
     }
 
     /** As much text as a definition may have, also from a file with wrong bytes. */
-    static String beginning(Path file) throws IOException {
+    public static String beginning(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(YamlText.MOST_MIB << 20);
             try {

@@ -1,0 +1,130 @@
+package io.mobula.workflow.file.folder;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.workflow.file.reading.ValueReader;
+import io.mobula.yaml.Mistake;
+import io.mobula.yaml.Spelling;
+import io.mobula.yaml.YamlNode;
+import io.mobula.yaml.YamlParser;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Optional;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import io.mobula.workflow.file.expression.Data;
+
+/**
+ * The variables that a workflow file gets from the manifests of its folder and of the folders above it.
+ *
+ * @param values by their names, for the chosen environment
+ * @param hasEnvironments whether a manifest names an environment
+ */
+public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironments) {
+    public static final SharedVariables NONE = new SharedVariables(Map.of(), false);
+    private static final String VARS = "vars";
+    private static final String ENVIRONMENTS = "environments";
+    static final List<String> KEYS = List.of(VARS, ENVIRONMENTS);
+private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+    /** Throws {@link Mistake} if a manifest is wrong, or if the manifests have environments but not this one. */
+    public static SharedVariables above(Path file, Optional<String> environment) {
+        var values = new TreeMap<String, YamlNode>();
+        var environments = new TreeMap<String, YamlNode>();
+        for (YamlNode manifest : manifests(file)) {
+            for (YamlNode.Field variable : fields(manifest, VARS))
+                values.put(ValueReader.name(variable.key()), constant(variable.value()));
+            for (YamlNode.Field one : fields(manifest, ENVIRONMENTS)) {
+                environments.put(one.key().text(), one.key());
+                Map<String, YamlNode> differing = differing(one.value(), values);
+                if (environment.equals(Optional.of(one.key().text()))) values.putAll(differing);
+            }
+        }
+        if (environment.isPresent() && !environments.isEmpty() && !environments.containsKey(environment.get()))
+            throw environments.firstEntry().getValue().mistake("the manifest has no environment " + Mistake.quote(environment.get())
+                    + ". " + Spelling.advice(environment.get(), environments.keySet(), ENVIRONMENTS));
+        return new SharedVariables(values, !environments.isEmpty());
+    }
+
+    /** The outermost comes first. Files without variables are not parsed, because they may belong to another tool. */
+    private static List<YamlNode> manifests(Path file) {
+        var found = new ArrayList<YamlNode>();
+        for (Path folder : Places.upToRoot(file.toAbsolutePath().normalize().resolveSibling("")).reversed()) {
+            Path manifest = folder.resolve(Manifest.FILE);
+            try {
+                if (Files.isRegularFile(manifest) && !Collections.disjoint(KEYS, FileKind.keys(manifest)))
+                    Manifest.parse(folder).ifPresent(found::add);
+            } catch (IOException failure) {
+                throw Manifest.unreadable(manifest, failure);
+            }
+        }
+        return found;
+    }
+
+    /** An environment cannot add a name, so that a misspelled one does not leave the default in use. */
+    private static Map<String, YamlNode> differing(YamlNode environment, Map<String, YamlNode> defaults) {
+        environment.allow(List.of(VARS));
+        var values = new TreeMap<String, YamlNode>();
+        for (YamlNode.Field variable : fields(environment, VARS)) {
+            String name = variable.key().text();
+            if (!defaults.containsKey(name))
+                throw variable.key().mistake("the variable " + Mistake.quote(name) + " has no default under \"vars\". "
+                        + Spelling.advice(name, defaults.keySet(), "variables"));
+            values.put(name, constant(variable.value()));
+        }
+        return values;
+    }
+
+    private static List<YamlNode.Field> fields(YamlNode mapping, String key) {
+        return mapping.find(key).map(YamlNode::fields).orElse(List.of());
+    }
+
+    private static YamlNode constant(YamlNode value) {
+        if (inOneLine(value).replace("$${{", "").contains("${{"))
+            throw value.mistake("a manifest has no expressions. Combine values in the \"vars\" of a workflow file");
+        return value;
+    }
+
+    /** The variables that {@link #store} has put among the files of a workflow. */
+    public static SharedVariables stored(Map<String, byte[]> files) {
+        var values = new TreeMap<String, YamlNode>();
+        files.forEach((path, bytes) -> {
+            if (path.startsWith(LoadedDefinition.VARIABLE))
+                values.put(path.substring(LoadedDefinition.VARIABLE.length()), YamlParser.parse(Manifest.FILE, bytes));
+        });
+        return new SharedVariables(values, false);
+    }
+
+    /** Puts the variables that a workflow reads among its files. A change of the others then makes no new version. */
+    public void store(Set<String> usedNames, Map<String, byte[]> files) {
+        values.forEach((name, value) -> {
+            if (usedNames.contains("vars." + name)) files.put(LoadedDefinition.VARIABLE + name, inOneLine(value).getBytes(UTF_8));
+        });
+    }
+
+    /** YAML that gives the same value. Numbers keep their spelling. */
+    private static String inOneLine(YamlNode value) {
+        if (value.isMapping())
+            return value.fields().stream().map(field -> quoted(field.key()) + ": " + inOneLine(field.value())).collect(Collectors.joining(", ", "{", "}"));
+        if (!value.isSingle())
+            return value.items().stream().map(SharedVariables::inOneLine).collect(Collectors.joining(", ", "[", "]"));
+        return switch (value.typed()) {
+            case null -> "null";
+            case String _ -> quoted(value);
+            default -> value.text();
+        };
+    }
+
+    /** YAML needs more characters escaped than JSON does. */
+    private static String quoted(YamlNode text) {
+        return UNPRINTABLE.matcher(Data.json(text.text())).replaceAll(found -> "\\\\U%08x".formatted(found.group().codePointAt(0)));
+    }
+}
