@@ -51,6 +51,11 @@ FLOWS = """
         return w.task("add", sum, counts), w.signal("go"), w.now()
 
     @mobula.workflow
+    def period(w):
+        start, end = w.interval()
+        return w.task("hours", str, end - start), start.isoformat(), w.scheduled_for().isoformat()
+
+    @mobula.workflow
     def unsteady(w):
         return w.task("tag", len, uuid.uuid4().hex)
 """
@@ -74,6 +79,14 @@ def test_values_are_pickled_for_other_processes(kit, flows):
     with pytest.raises(mobula.RunFailed, match="pickle") as failure:
         kit.start(flows.call, "lock").result()
     assert (failure.value.code, failure.value.step) == ("STEP_FAILED", "lock")
+
+
+def test_a_workflow_reads_its_interval(kit, flows):
+    with pytest.raises(mobula.RunFailed, match="has no interval"):
+        kit.start(flows.period).result()
+    start, end = "2026-03-29T00:00:00+01:00", "2026-03-30T00:00:00+02:00"
+    kit.set_interval(datetime.fromisoformat(start), datetime.fromisoformat(end))
+    assert list(kit.start(flows.period).result()) == ["23:00:00", start, end]
 
 
 def test_the_test_moves_the_clock_and_sends_signals(kit, flows):

@@ -1,5 +1,7 @@
 package io.mobula.notification.exec;
 
+import java.util.OptionalLong;
+import io.mobula.run.log.Failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -407,4 +409,27 @@ class NotificationWorkerTest {
         assertEquals(List.of("run.waiting job-1 a"), sentWithin(1_000));
         assertNotEquals(before, state().deliveries().getFirst().id());
     }
+
+private void retry(String run, String path, int attempt) {
+log(new Transaction(), run, new RunEvent.Began(path, RunEvent.Step.local(StepKind.TASK, ""), 0, attempt, now),
+new RunEvent.Failed(path, new Failure(path, Failure.Reason.THREW, "no"), OptionalLong.of(now), now));
+}
+
+@Test
+void eachRetrySinceTheRuleCountsOnceThoughItsRunHasEndedWhileNoWorkerRan() {
+retry("job-1", "old", 1);
+write(run("job", 1, State.SUCCEEDED, 0));
+setRule(Optional.of("job"), Optional.empty(), Event.SUCCEEDED, Event.RETRYING);
+write(run("job", 2, State.RUNNING, 0), run("job-b", 1, State.RUNNING, 0));
+retry("job-b-1", "other", 1);
+retry("job-2", "a", 1);
+assertEquals(List.of("run.retrying job-2 a"), sentWithin(0));
+
+retry("job-2", "a", 2);
+write(run("job", 2, State.SUCCEEDED, 0));
+replaceWorker();
+assertEquals(List.of("run.retrying job-2 a", "run.succeeded job-2"), sentWithin(0));
+replaceWorker();
+assertEquals(List.of(), sentWithin(MINUTE));
+}
 }
