@@ -1,6 +1,5 @@
 package io.mobula.run;
 
-import io.mobula.run.log.StoredInterval;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.StoredSlice;
@@ -13,6 +12,7 @@ import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.log.StoredFingerprint;
+import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -136,11 +136,12 @@ public record RegisteredWorkflows(RunClient client) {
             }
             checkStartable(registration);
             checkInput(entry, json);
-long now = client.now();
-StoredCause cause = slice.addTo(StoredCause.NONE.covering(intervalAt(workflow, now)));
-var start = new RunCommand.Start(
+            long now = client.now();
+            StoredCause cause = slice.addTo(StoredCause.NONE.covering(intervalAt(workflow, now)));
+            var start = new RunCommand.Start(
                     values.save(json, "the input of " + workflow),
-                    now, registration.inputType(),
+                    now,
+                    registration.inputType(),
                     Optional.empty(),
                     cause.equals(StoredCause.NONE) ? Value.NOTHING : cause.save(values));
             Optional<String> started =
@@ -159,7 +160,8 @@ var start = new RunCommand.Start(
 
     /** The interval of a run that is started by hand for this time. Empty unless the workflow has schedules that agree. */
     public Optional<StoredInterval> intervalAt(String workflow, long timeMillis) {
-        return ScheduledIntervals.PROVIDED.flatMap(schedules -> StoredInterval.common(schedules.at(client.journal(), workflow, timeMillis)));
+        return ScheduledIntervals.PROVIDED.flatMap(
+                schedules -> StoredInterval.common(schedules.at(client.journal(), workflow, timeMillis)));
     }
 
     /** The form that asks for the input. Throws {@link Refusal} if no workflow has the name. */

@@ -37,10 +37,10 @@ public final class Notification {
         WAITING,
         /** The run takes much longer than usual, or longer than {@link #slowAfter}. Each run has the event once. */
         SLOW,
-SUCCEEDED,
-/** An attempt of a task or a block has failed, and another will follow. Each such attempt has the event once. */
-RETRYING
-}
+        SUCCEEDED,
+        /** An attempt of a task or a block has failed, and another will follow. Each such attempt has the event once. */
+        RETRYING
+    }
 
     private final Rule rule;
 

@@ -1,6 +1,5 @@
 package io.mobula.trigger;
 
-import io.mobula.workflow.RunInterval;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
@@ -14,6 +13,7 @@ import io.mobula.trigger.files.PathText;
 import io.mobula.trigger.files.S3Access;
 import io.mobula.trigger.files.S3Listing;
 import io.mobula.trigger.log.Source;
+import io.mobula.workflow.RunInterval;
 import io.mobula.workflow.RunStatus;
 import java.net.URI;
 import java.time.Duration;

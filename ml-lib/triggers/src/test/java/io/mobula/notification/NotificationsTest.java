@@ -1,8 +1,5 @@
 package io.mobula.notification;
 
-import java.nio.file.Files;
-import java.util.ArrayList;
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,10 +23,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -224,23 +224,33 @@ class NotificationsTest {
                 logged.list.stream().map(event -> event.getArgumentArray()[0]).toList());
     }
 
-@Test
-void reportsEachRetryOfATaskAndOfABlockButNotTheLastFailure() throws Exception {
-notifications.set(hook("team", "/").on(Notification.Event.RETRYING));
-Retry once = new Retry(1, List.of(), Duration.ofMillis(1), 1, 0, Optional.empty());
-Workflow<Void, String> flaky = Workflow.durable("flaky", Void.class, (w, _) -> w.block("all").retry(once).run(() -> w.task("load").retry(once).run(() -> Files.readString(Path.of("no-such-file")))));
-assertThrows(WorkflowException.class, Workflows.on(mobula).start(flaky, null)::result);
+    @Test
+    void reportsEachRetryOfATaskAndOfABlockButNotTheLastFailure() throws Exception {
+        notifications.set(hook("team", "/").on(Notification.Event.RETRYING));
+        Retry once = new Retry(1, List.of(), Duration.ofMillis(1), 1, 0, Optional.empty());
+        Workflow<Void, String> flaky = Workflow.durable(
+                "flaky",
+                Void.class,
+                (w, _) -> w.block("all")
+                        .retry(once)
+                        .run(() -> w.task("load").retry(once).run(() -> Files.readString(Path.of("no-such-file")))));
+        assertThrows(WorkflowException.class, Workflows.on(mobula).start(flaky, null)::result);
 
-var subjects = new ArrayList<String>();
-while (subjects.size() < 3) {
-Receiver.Request request = receiver.next();
-assertEquals("run.retrying", request.text("/type"));
-assertContains("no-such-file", request.text("/data/events/0/detail"));
-subjects.add(request.text("/data/subject"));
-}
-mobula.close();
+        var subjects = new ArrayList<String>();
+        while (subjects.size() < 3) {
+            Receiver.Request request = receiver.next();
+            assertEquals("run.retrying", request.text("/type"));
+            assertContains("no-such-file", request.text("/data/events/0/detail"));
+            subjects.add(request.text("/data/subject"));
+        }
+        mobula.close();
 
-assertEquals(List.of("Run flaky-1 will try step all/load again", "Run flaky-1 will try step all again", "Run flaky-1 will try step all~2/load again"), subjects);
-assertEquals(0, receiver.requests.size());
-}
+        assertEquals(
+                List.of(
+                        "Run flaky-1 will try step all/load again",
+                        "Run flaky-1 will try step all again",
+                        "Run flaky-1 will try step all~2/load again"),
+                subjects);
+        assertEquals(0, receiver.requests.size());
+    }
 }

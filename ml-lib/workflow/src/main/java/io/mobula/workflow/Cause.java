@@ -1,8 +1,8 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.StoredInterval;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredInterval;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -42,8 +42,8 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
 
     static Cause of(StoredCause stored) {
         var details = new TreeMap<>(stored.details());
-// The interval differs in each run, and must not reach the cache keys of steps that read only the cause.
-StoredInterval.DETAILS.forEach(details::remove);
+        // The interval differs in each run, and must not reach the cache keys of steps that read only the cause.
+        StoredInterval.DETAILS.forEach(details::remove);
         // Steps take a cause as an argument, so without this detail their cached results would count as changed.
         if (stored.slice().isPresent())
             details.put("slice", String.join("\n", StoredSlice.of(stored).lines()));

@@ -1,7 +1,7 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredInterval;
 import java.time.ZonedDateTime;
 
 /**
@@ -19,13 +19,16 @@ public record RunInterval(ZonedDateTime start, ZonedDateTime end) {
     /** Throws {@link IllegalArgumentException} unless the start is before the end. */
     public RunInterval {
         if (!start.isBefore(end))
-            throw new IllegalArgumentException("An interval must start before its end, but it is from " + start + " to " + end);
+            throw new IllegalArgumentException(
+                    "An interval must start before its end, but it is from " + start + " to " + end);
     }
 
     static RunInterval of(StoredCause cause) {
         return StoredInterval.in(cause.details())
                 .map(stored -> new RunInterval(stored.start(), stored.end()))
-                .orElseThrow(() -> new IllegalStateException("This run has no interval, because it does not belong to one schedule. Start a run with"
-                        + " `mobula triggers fire SCHEDULE` or a backfill of dates. For a partition, read the start and the end of that partition"));
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "This run has no interval, because it does not belong to one schedule. Start a run with"
+                                        + " `mobula triggers fire SCHEDULE` or a backfill of dates. For a partition, read the start and the end of that partition"));
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ShortText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.ObjectRef;
@@ -10,6 +9,7 @@ import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.Registration;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
@@ -34,9 +34,9 @@ import java.util.stream.Stream;
 record VersionContents(
         Fingerprint fingerprint, Map<String, byte[]> files, Metadata metadata, ZoneId zone, Optional<String> program) {
     private static final String VARIABLE = "(" + LoadedDefinition.VARIABLE.substring(1);
-private static final int MAX_SHOWN_CHARS = 200;
+    private static final int MAX_SHOWN_CHARS = 200;
 
-/** The files of a version as they are saved. */
+    /** The files of a version as they are saved. */
     @StoredRecord(46)
     record SourceFiles(@Field(1) Map<String, byte[]> byPath) {}
 
@@ -97,19 +97,22 @@ private static final int MAX_SHOWN_CHARS = 200;
         var changes = new ArrayList<>(fingerprint.changesFrom(earlier.fingerprint));
         if (!zone.normalized().equals(earlier.zone.normalized()))
             changes.add("~ the zone of dates: " + zone.getId().replaceFirst("^Z$", "UTC"));
-        changedFiles(earlier).filter(path -> path.startsWith(VARIABLE)).forEach(path -> changes.add("~ %s: %s -> %s".formatted(path.substring(1, path.length() - 1), earlier.variable(path), variable(path))));
-changes.addAll(metadata.changesFrom(earlier.metadata));
+        changedFiles(earlier)
+                .filter(path -> path.startsWith(VARIABLE))
+                .forEach(path -> changes.add("~ %s: %s -> %s"
+                        .formatted(path.substring(1, path.length() - 1), earlier.variable(path), variable(path))));
+        changes.addAll(metadata.changesFrom(earlier.metadata));
         if (changes.isEmpty()) changedFiles(earlier).forEach(path -> changes.add("~ the text of " + path));
         if (!program.equals(earlier.program)) changes.add("~ the program: other jars, or another release of Mobula");
         return changes.isEmpty() ? List.of("~ a captured value") : changes;
     }
 
     private String variable(String path) {
-byte[] value = files.get(path);
-return value == null ? "not used" : ShortText.of(new String(value, UTF_8), MAX_SHOWN_CHARS);
-}
+        byte[] value = files.get(path);
+        return value == null ? "not used" : ShortText.of(new String(value, UTF_8), MAX_SHOWN_CHARS);
+    }
 
-List<WorkflowVersions.FileChange> fileChangesFrom(VersionContents earlier) {
+    List<WorkflowVersions.FileChange> fileChangesFrom(VersionContents earlier) {
         return changedFiles(earlier)
                 .map(path -> {
                     Optional<List<String>> before =

@@ -127,7 +127,8 @@ public final class Wiring {
     /** The period whose data the run processes. A run that has none fails. */
     public Out<RunInterval> interval() {
         return GraphBuilder.current().derive("interval", List.of(), call -> {
-            RunInterval interval = CodeScope.call(call.scope(), () -> RunInterval.of(call.scope().cause()));
+            RunInterval interval = CodeScope.call(
+                    call.scope(), () -> RunInterval.of(call.scope().cause()));
             return call.scope().save(interval, "the interval of the run");
         });
     }

@@ -39,7 +39,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -371,7 +370,7 @@ public final class Workflows {
             var _ = workflow.program().plan(slice);
         }
         long timeMillis = times.scheduledFor().map(Instant::toEpochMilli).orElseGet(client::now);
-StoredCause cause = slice.addTo(times.cause(workflow, timeMillis, client));
+        StoredCause cause = slice.addTo(times.cause(workflow, timeMillis, client));
         return new RunCommand.Start(
                 values(workflow).save(input, "the input of " + workflow),
                 timeMillis,

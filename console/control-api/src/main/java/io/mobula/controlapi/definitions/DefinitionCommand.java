@@ -56,7 +56,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         allow(request, List.of("input", "key", "retry", "from", "ifChanged", "quick"), "start", "preview");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
         allow(request, List.of("env"), "start", "preview", "register", "plan", "apply");
-allow(request, List.of("prune"), "plan", "apply");
+        allow(request, List.of("prune"), "plan", "apply");
         var options = new ArrayList<String>();
         for (String name : TEXT_OPTIONS) request.query(name).ifPresent(value -> options.add("--" + name + "=" + value));
         request.query("ifChanged").ifPresent(choice -> options.add("--if-changed=" + choice));

@@ -1,7 +1,5 @@
 package io.mobula.python.flow;
 
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.PythonException;
 import io.mobula.python.worker.PythonWorker;
@@ -12,6 +10,8 @@ import io.mobula.workflow.Signal;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.WorkflowException;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -150,9 +150,13 @@ final class FlowRun {
                 yield time.isPresent() ? w.signal(signal, time.get()).orElse(null) : w.signal(signal);
             }
             case "now" -> w.now().toEpochMilli();
-            case "scheduled_for" -> withOffset(w.scheduledFor().atZone(w.cause().zone().orElse(ZoneOffset.UTC)));
-case "interval" -> List.of(withOffset(w.interval().start()), withOffset(w.interval().end()));
-case "random" -> w.random();
+            case "scheduled_for" ->
+                withOffset(w.scheduledFor().atZone(w.cause().zone().orElse(ZoneOffset.UTC)));
+            case "interval" ->
+                List.of(
+                        withOffset(w.interval().start()),
+                        withOffset(w.interval().end()));
+            case "random" -> w.random();
             case "patched" -> w.patched(name);
             case "result" ->
                 Objects.requireNonNull(started.get(request.handle().orElseThrow()))

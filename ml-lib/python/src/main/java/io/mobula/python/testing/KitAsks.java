@@ -1,7 +1,5 @@
 package io.mobula.python.testing;
 
-import io.mobula.workflow.RunInterval;
-import java.time.ZonedDateTime;
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.python.project.ProjectSource;
@@ -11,6 +9,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.log.Ending;
 import io.mobula.run.view.Words;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.RunInterval;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.StepStatus;
 import io.mobula.workflow.Workflow;
@@ -19,6 +18,7 @@ import io.mobula.workflow.Workflows;
 import io.mobula.workflow.testing.TestEngine;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZonedDateTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread. */
 final class KitAsks implements Asks {
     private final TestEngine engine;
-private Workflows workflows;
+    private Workflows workflows;
 
     /** The code that the test has loaded last. Replaced tasks read it on their own threads. */
     private volatile @Nullable Code code;
@@ -37,7 +37,7 @@ private Workflows workflows;
 
     KitAsks(Path folder) {
         engine = new TestEngine(folder);
-workflows = Workflows.on(engine.mobula());
+        workflows = Workflows.on(engine.mobula());
     }
 
     @Override
@@ -67,10 +67,11 @@ workflows = Workflows.on(engine.mobula());
             case "keep_retry_pauses" -> engine.keepRetryPauses();
             case "set_secret" -> engine.mobula().secrets().set(text(values, 0), text(values, 1));
             case "set_interval" -> {
-var interval = new RunInterval(ZonedDateTime.parse(text(values, 0)), ZonedDateTime.parse(text(values, 1)));
-workflows = workflows.interval(interval).scheduledFor(interval.end());
-}
-case "replace" -> {
+                var interval =
+                        new RunInterval(ZonedDateTime.parse(text(values, 0)), ZonedDateTime.parse(text(values, 1)));
+                workflows = workflows.interval(interval).scheduledFor(interval.end());
+            }
+            case "replace" -> {
                 String step = text(values, 0);
                 engine.replace(step, new PythonReplacement(text(values, 1), step, () -> code().project()));
             }
@@ -101,7 +102,8 @@ case "replace" -> {
 
     @SuppressWarnings("unchecked") // the arguments by their names
     private String start(Received input) {
-        return workflows.start(code().workflow(), (Map<String, Object>) input.as(Object.class))
+        return workflows
+                .start(code().workflow(), (Map<String, Object>) input.as(Object.class))
                 .id();
     }
 

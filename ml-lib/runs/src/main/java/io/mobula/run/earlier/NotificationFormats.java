@@ -56,15 +56,15 @@ final class NotificationFormats {
     private static final Form DELIVERY = message(text(1), field(2, MILLIS), text(3), number(4), number(5), text(6));
 
     /** Earlier releases know four events, and could list no rules if one had a further event. */
-private static final int EARLIER_EVENTS = 4;
+    private static final int EARLIER_EVENTS = 4;
 
-private static final Layout EVENTS = list(3, NUMBER).disguised(earlier -> earlier, today -> {
-var known = new Fields();
-for (Object event : today.all(3)) if (Fields.numberOf(event) < EARLIER_EVENTS) known.addValue(3, event);
-return known;
-});
+    private static final Layout EVENTS = list(3, NUMBER).disguised(earlier -> earlier, today -> {
+        var known = new Fields();
+        for (Object event : today.all(3)) if (Fields.numberOf(event) < EARLIER_EVENTS) known.addValue(3, event);
+        return known;
+    });
 
-static final Format RULE = positional(
+    static final Format RULE = positional(
             field(1, message(text(1), list(2, TEXT), EVENTS, list(4, SECONDS), field(5, TARGET))),
             field(2, message(number(1), field(2, OUTBOX), list(3, TEXT), list(4, DELIVERY))));
 

@@ -1,10 +1,10 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepPaths;
 import io.mobula.api.Retry;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
+import io.mobula.run.log.StepPaths;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +111,8 @@ public final class Blocks {
                         new SplittableRandom(Objects.hash(scope.run.id, path)).nextDouble(); // the same in a replay
                 Duration pause = Retries.pause(rule, failure.failure(), attempt, Duration.ofMillis(elapsed), random)
                         .orElseThrow(() -> StepFailure.combine(scope.path(), failures.reversed()));
-                LocalSteps.sleep(scope, StepPaths.retryPause(path), scope.run.hooks().retryPause(pause));
+                LocalSteps.sleep(
+                        scope, StepPaths.retryPause(path), scope.run.hooks().retryPause(pause));
             }
         }
     }

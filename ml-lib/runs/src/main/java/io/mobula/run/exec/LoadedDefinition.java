@@ -1,18 +1,18 @@
 package io.mobula.run.exec;
 
 import io.mobula.run.log.StoredInterval;
-import java.util.List;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The definition of a workflow that was loaded from data. Its own class says nothing about its program or its input. */
 public interface LoadedDefinition extends KeepsDecimals {
     /** Begins the path of each shared variable among the {@link #files}. Its contents are its value, in one line. */
-String VARIABLE = "\0vars.";
+    String VARIABLE = "\0vars.";
 
-/** A class whose loader finds all classes that the steps use. */
+    /** A class whose loader finds all classes that the steps use. */
     Class<?> owner();
 
     /** The name of the file, without its folder. */

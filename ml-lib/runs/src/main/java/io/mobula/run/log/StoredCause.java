@@ -59,7 +59,8 @@ public record StoredCause(
     public static StoredCause ofRun(String source, String run, String state, Map<String, String> earlier) {
         String chain = Integer.toString(1 + chain(earlier));
         return new StoredCause("RUN", source, List.of(), Map.of("run", run, "state", state, CHAIN, chain))
-                .in(Optional.ofNullable(earlier.get(ZONE)).map(ZoneId::of)).covering(StoredInterval.in(earlier));
+                .in(Optional.ofNullable(earlier.get(ZONE)).map(ZoneId::of))
+                .covering(StoredInterval.in(earlier));
     }
 
     public boolean isCycle() {

@@ -1,7 +1,5 @@
 package io.mobula.run.view;
 
-import io.mobula.run.log.StoredInterval;
-import io.mobula.run.log.RunFeed;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
@@ -14,12 +12,14 @@ import io.mobula.run.log.Commands;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredCause;
+import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
 import java.time.Duration;
@@ -227,9 +227,11 @@ public record RunNotes(RunClient client) {
 
     /** Names the start and the end of the run's interval, if it has one. */
     public Optional<String> interval(String id) {
-        return new RunFeed(client.journal()).start(id)
+        return new RunFeed(client.journal())
+                .start(id)
                 .flatMap(start -> StoredInterval.in(StoredCause.detailsOf(start, client.storage())))
-                .map(its -> "Interval: " + its.start().toOffsetDateTime() + " to " + its.end().toOffsetDateTime());
+                .map(its -> "Interval: " + its.start().toOffsetDateTime() + " to "
+                        + its.end().toOffsetDateTime());
     }
 
     /** Says how to read the trials of a saved sweep; empty for all other runs. */

@@ -1,13 +1,13 @@
 package io.mobula.notification.exec;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.record.RecordJournal;
-import io.mobula.run.log.Streams;
+import io.mobula.run.host.Threads;
 import io.mobula.run.log.StreamChanges;
-import java.util.function.Consumer;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import io.mobula.run.host.Threads;
+import java.util.function.Consumer;
 
 /** A cursor over the logs of runs. The events of steps do not change a run's summary, so the feed lacks them. */
 final class ChangedLogs {

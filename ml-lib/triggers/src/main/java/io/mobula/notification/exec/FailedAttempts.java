@@ -6,8 +6,8 @@ import io.mobula.run.log.StepPaths;
 import io.mobula.run.record.RecordJournal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -42,18 +42,30 @@ final class FailedAttempts {
     }
 
     private static Attempt ofTask(RunEvent.Began began, RunEvent.Failed failed) {
-        String detail = describe("Attempt " + began.attempt(), failed.retryAtMillis().orElseThrow());
-        return new Attempt(began, began.path(), failed.atMillis(), detail + " " + failed.failure().message());
+        String detail =
+                describe("Attempt " + began.attempt(), failed.retryAtMillis().orElseThrow());
+        return new Attempt(
+                began,
+                began.path(),
+                failed.atMillis(),
+                detail + " " + failed.failure().message());
     }
 
     private Attempt ofBlock(RunEvent.Began pause) {
         String block = StepPaths.owner(pause.path());
-        String cause = lastFailure.filter(failed -> StepPaths.isWithin(failed.path(), block))
-                .map(failed -> " In " + failed.failure().describe()).orElse("");
-        return new Attempt(pause, block, pause.atMillis(), describe("An attempt", Long.parseLong(pause.step().detail())) + cause);
+        String cause = lastFailure
+                .filter(failed -> StepPaths.isWithin(failed.path(), block))
+                .map(failed -> " In " + failed.failure().describe())
+                .orElse("");
+        return new Attempt(
+                pause,
+                block,
+                pause.atMillis(),
+                describe("An attempt", Long.parseLong(pause.step().detail())) + cause);
     }
 
     private static String describe(String attempt, long nextMillis) {
-        return attempt + " has failed, and the next is due at " + Instant.ofEpochMilli(nextMillis).truncatedTo(ChronoUnit.SECONDS) + ".";
+        return attempt + " has failed, and the next is due at "
+                + Instant.ofEpochMilli(nextMillis).truncatedTo(ChronoUnit.SECONDS) + ".";
     }
 }

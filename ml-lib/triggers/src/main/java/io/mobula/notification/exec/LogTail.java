@@ -1,11 +1,11 @@
 package io.mobula.notification.exec;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.record.RecordJournal;
-import io.mobula.run.log.Streams;
-import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.EventBatch;
+import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.RecordJournal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;

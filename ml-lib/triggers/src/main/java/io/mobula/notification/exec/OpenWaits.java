@@ -1,17 +1,11 @@
 package io.mobula.notification.exec;
 
-import java.util.ArrayList;
-import io.mobula.api.spi.Journal;
-import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepKind;
-import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Follows the log of one run, and keeps its steps that wait for a signal. It reads only the new records. */
@@ -34,12 +28,13 @@ final class OpenWaits {
     /** Reads the log if it is newer than what was read before. */
     void follow(long logVersion, long nowMillis) {
         var earlier = new ArrayList<Wait>();
-Runnable setAside = () -> {
-earlier.addAll(byPath.values());
-byPath.clear();
-};
-log.follow(logVersion, setAside, event -> read(event, nowMillis));
-for (Wait old : earlier) byPath.computeIfPresent(
+        Runnable setAside = () -> {
+            earlier.addAll(byPath.values());
+            byPath.clear();
+        };
+        log.follow(logVersion, setAside, event -> read(event, nowMillis));
+        for (Wait old : earlier)
+            byPath.computeIfPresent(
                     old.began().path(), (_, wait) -> wait.began().equals(old.began()) ? old : wait);
     }
 

@@ -1,21 +1,21 @@
 package io.mobula.notification.exec;
 
 import io.mobula.api.spi.Journal;
-import io.mobula.run.record.RecordJournal;
-import io.mobula.run.log.Streams;
+import io.mobula.notification.Notification.Event;
+import io.mobula.notification.log.Notice;
+import io.mobula.notification.log.NotificationStore;
+import io.mobula.notification.log.Rule;
+import io.mobula.run.duty.Wake;
+import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
-import io.mobula.run.log.RunEvent;
-import io.mobula.run.duty.Wake;
-import io.mobula.notification.log.Notice;
-import io.mobula.notification.log.Rule;
-import io.mobula.notification.log.NotificationStore;
-import io.mobula.notification.Notification.Event;
-import java.util.Map;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordJournal;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.ArrayList;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -47,7 +47,12 @@ final class RetriedSteps {
 
     /** The first events that are not recorded, from the logs that have changed after the rule's position. */
     List<Notice> find(long position, int atMost) {
-        logs.readAfter(position, log -> runs.find(Streams.lastPart(log)).map(RunStore.Stored::summary).filter(applies).ifPresent(run -> read(run, log)));
+        logs.readAfter(
+                position,
+                log -> runs.find(Streams.lastPart(log))
+                        .map(RunStore.Stored::summary)
+                        .filter(applies)
+                        .ifPresent(run -> read(run, log)));
         var found = new ArrayList<Notice>();
         for (var notices = unrecorded.values().iterator(); notices.hasNext() && found.size() < atMost; ) {
             Notice notice = notices.next();
@@ -66,8 +71,18 @@ final class RetriedSteps {
         attempts.follow(log.version(), attempt -> {
             if (isCopied(attempt, run)) return;
             RunEvent.Began began = attempt.began();
-            String id = Notice.idOf(rule.name(), run.id(), began.path(), began.generation(), began.attempt(), attempt.failedMillis());
-            unrecorded.put(id, new Notice(id, Event.RETRYING, run.identity(), attempt.failedMillis(), attempt.step(), "", attempt.detail()));
+            String id = Notice.idOf(
+                    rule.name(), run.id(), began.path(), began.generation(), began.attempt(), attempt.failedMillis());
+            unrecorded.put(
+                    id,
+                    new Notice(
+                            id,
+                            Event.RETRYING,
+                            run.identity(),
+                            attempt.failedMillis(),
+                            attempt.step(),
+                            "",
+                            attempt.detail()));
         });
         changed(run);
     }
@@ -75,6 +90,7 @@ final class RetriedSteps {
     /** A replay begins with the log of another run. The time alone does not tell, because clocks may differ. */
     private boolean isCopied(FailedAttempts.Attempt attempt, RunSummary run) {
         return attempt.failedMillis() < run.identity().startedMillis()
-                && attempt.began().generation() < runs.commands(run.id()).restarts().size();
+                && attempt.began().generation()
+                        < runs.commands(run.id()).restarts().size();
     }
 }

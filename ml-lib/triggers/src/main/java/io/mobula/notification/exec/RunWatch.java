@@ -37,15 +37,17 @@ final class RunWatch {
 
     private final List<LiveCheck> checks = new ArrayList<>();
     private final Optional<RetriedSteps> retries;
-private long searchedUpTo = Journal.ABSENT;
+    private long searchedUpTo = Journal.ABSENT;
 
     RunWatch(RunClient client, Rule rule) {
         this.client = client;
         this.rule = rule;
         this.feed = new RunFeed(client.journal().monotonic());
         this.store = new NotificationStore(feed.journal());
-        this.retries = rule.has(Event.RETRYING) ? Optional.of(new RetriedSteps(feed.journal(), rule, this::applies)) : Optional.empty();
-if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
+        this.retries = rule.has(Event.RETRYING)
+                ? Optional.of(new RetriedSteps(feed.journal(), rule, this::applies))
+                : Optional.empty();
+        if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
         if (rule.has(Event.SLOW)) checks.add(new SlowRuns(client, rule));
     }
 
@@ -58,19 +60,21 @@ if (rule.has(Event.WAITING)) checks.add(new WaitingRuns(client, rule));
         long position = stored.state().position();
         while (!ended.isEmpty() && ended.getFirst().transaction() <= position) ended.removeFirst();
         search(position);
-        // The position must not pass a retry that is not recorded. So the logs are read after the feed, and count first.
-var notices = new ArrayList<Notice>();
-if (retries.isPresent()) notices.addAll(retries.get().find(position, EVENTS_PER_COMMIT));
-        for (LiveCheck check : checks) notices.addAll(check.find(Math.min(EVENTS_PER_COMMIT / 2, EVENTS_PER_COMMIT - notices.size())));
+        // The position must not pass a retry that is not recorded. So the logs are read after the feed, and count
+        // first.
+        var notices = new ArrayList<Notice>();
+        if (retries.isPresent()) notices.addAll(retries.get().find(position, EVENTS_PER_COMMIT));
+        for (LiveCheck check : checks)
+            notices.addAll(check.find(Math.min(EVENTS_PER_COMMIT / 2, EVENTS_PER_COMMIT - notices.size())));
         for (RunFeed.Event end : ended) {
             if (notices.size() >= EVENTS_PER_COMMIT && end.transaction() > position) break;
             notices.add(notice(end));
             position = end.transaction();
         }
         if (notices.isEmpty()) {
-if (retries.isEmpty() || searchedUpTo - position < MAX_UNSAVED_TRANSACTIONS) return false;
-position = searchedUpTo;
-}
+            if (retries.isEmpty() || searchedUpTo - position < MAX_UNSAVED_TRANSACTIONS) return false;
+            position = searchedUpTo;
+        }
         store.record(stored, notices, position);
         return true;
     }
@@ -80,8 +84,8 @@ position = searchedUpTo;
         Wake wake = Wake.NEVER.orOnRunsOf(rule.workflow().orElse(Wake.ANY_WORKFLOW));
         for (LiveCheck check : checks) wake = check.addTo(wake);
         // A wake has one signal. The retries have read the logs first, so their signal also serves the checks.
-return retries.isPresent() ? retries.get().addTo(wake) : wake;
-}
+        return retries.isPresent() ? retries.get().addTo(wake) : wake;
+    }
 
     private void search(long position) {
         long unrecorded = Math.max(position, searchedUpTo);
@@ -101,7 +105,7 @@ return retries.isPresent() ? retries.get().addTo(wake) : wake;
                     ? new RunSummary(run.identity(), run.program(), RunSummary.State.CANCELLED, client.now(), "")
                     : run;
             checks.forEach(check -> check.changed(latest));
-retries.ifPresent(steps -> steps.changed(latest));
+            retries.ifPresent(steps -> steps.changed(latest));
         }
         searchedUpTo = page.cursor();
     }

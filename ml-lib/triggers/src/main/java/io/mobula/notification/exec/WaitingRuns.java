@@ -7,11 +7,9 @@ import io.mobula.notification.log.NotificationStore;
 import io.mobula.notification.log.Rule;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
-import io.mobula.run.host.Threads;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
-import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds the steps that wait for a signal. The feed says which runs are live. A wait does not change the summary of its
@@ -30,14 +27,13 @@ final class WaitingRuns implements LiveCheck {
     /** A step whose signal was sent in advance ends within this time, and has not waited for anybody. */
     private static final long GRACE_MILLIS = 1_000;
 
-    
-private record Followed(RunSummary summary, OpenWaits waits) {}
+    private record Followed(RunSummary summary, OpenWaits waits) {}
 
     private final RunClient client;
     private final Rule rule;
     private final RecordJournal journal;
     private final NotificationStore store;
-private final ChangedLogs logs;
+    private final ChangedLogs logs;
     private final Map<String, Followed> live = new LinkedHashMap<>();
     /** The live runs whose logs were never read. */
     private final Set<String> unread = new HashSet<>();
@@ -49,7 +45,7 @@ private final ChangedLogs logs;
         this.rule = rule;
         this.journal = client.journal().monotonic();
         this.store = new NotificationStore(journal);
-this.logs = new ChangedLogs(journal, rule.workflow());
+        this.logs = new ChangedLogs(journal, rule.workflow());
     }
 
     @Override
@@ -78,7 +74,7 @@ this.logs = new ChangedLogs(journal, rule.workflow());
 
     private void readLogs(long now) {
         logs.readAfter(Journal.ABSENT, log -> follow(log, now));
-for (String run : List.copyOf(unread))
+        for (String run : List.copyOf(unread))
             journal.find(Streams.EVENTS.of(run)).ifPresent(log -> follow(log, now));
         unread.clear();
     }

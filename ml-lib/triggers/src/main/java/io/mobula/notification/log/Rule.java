@@ -26,6 +26,7 @@ public record Rule(
     boolean followsFeedLike(Rule other) {
         return workflow.equals(other.workflow)
                 && has(Event.FAILED) == other.has(Event.FAILED)
-                && has(Event.SUCCEEDED) == other.has(Event.SUCCEEDED) && has(Event.RETRYING) == other.has(Event.RETRYING);
+                && has(Event.SUCCEEDED) == other.has(Event.SUCCEEDED)
+                && has(Event.RETRYING) == other.has(Event.RETRYING);
     }
 }

@@ -50,7 +50,7 @@ record MessageText(Message message) {
                     case FAILED -> " has failed";
                     case WAITING -> " waits for the signal " + notice.signal();
                     case SLOW -> " is slow";
-case RETRYING -> " will try step " + notice.step() + " again";
+                    case RETRYING -> " will try step " + notice.step() + " again";
                     case SUCCEEDED -> " has succeeded";
                 };
     }
@@ -66,7 +66,7 @@ case RETRYING -> " will try step " + notice.step() + " again";
             case FAILED, SUCCEEDED -> lines.add("Ended: " + time(notice.atMillis()));
             case WAITING -> lines.add("Waits since: " + time(notice.atMillis()) + ", in step " + notice.step());
             case RETRYING -> lines.add("Attempt failed: " + time(notice.atMillis()));
-case SLOW -> {}
+            case SLOW -> {}
         }
         lines.add("");
         lines.add(

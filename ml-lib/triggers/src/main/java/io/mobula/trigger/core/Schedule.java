@@ -26,7 +26,9 @@ public sealed interface Schedule permits Cron, Interval {
     default StoredInterval intervalAt(long timeMillis) {
         long end = latest(Long.MIN_VALUE, timeMillis);
         long start = latest(Long.MIN_VALUE, end - 1);
-        return new StoredInterval(Instant.ofEpochMilli(start).atZone(zone()), Instant.ofEpochMilli(end).atZone(zone()));
+        return new StoredInterval(
+                Instant.ofEpochMilli(start).atZone(zone()),
+                Instant.ofEpochMilli(end).atZone(zone()));
     }
 
     /** The number of times that are after the first argument and not after the second, but at most the limit. */

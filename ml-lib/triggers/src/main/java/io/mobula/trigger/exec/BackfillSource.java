@@ -179,7 +179,11 @@ public final class BackfillSource implements ItemSource {
     private RegisteredWorkflows.CausedRun run(BackfillPlan plan, BackfillItems.Item item, String key) {
         Optional<StoredPartition.Span> period = period(plan.workflow(), item);
         var cause = new StoredCause(Cause.Kind.BACKFILL.name(), id, List.of(), Map.of("partition", item.partition()))
-                .in(period.map(span -> ZoneId.of(span.zone())).or(plan.items()::zoneOfRuns)).covering(plan.items().dated().map(times -> times.schedule().intervalAt(item.timeMillis().orElseThrow())));
+                .in(period.map(span -> ZoneId.of(span.zone())).or(plan.items()::zoneOfRuns))
+                .covering(plan.items()
+                        .dated()
+                        .map(times ->
+                                times.schedule().intervalAt(item.timeMillis().orElseThrow())));
         long scheduledMillis = period.map(StoredPartition.Span::startMillis)
                 .orElseGet(() -> item.timeMillis().orElseGet(client::now));
         return new RegisteredWorkflows.CausedRun(plan.workflow(), key, plan.inputJson(), scheduledMillis, cause);

@@ -106,7 +106,8 @@ public record MissedDeadlines(RunClient client, Starter starter, Source.Deadline
                         trigger.name(),
                         List.of(),
                         Map.of("run", latest.map(RunSummary::id).orElse(""), "state", state))
-                .in(schedule instanceof Cron ? Optional.of(schedule.zone()) : Optional.empty()).covering(Optional.of(schedule.intervalAt(time)));
+                .in(schedule instanceof Cron ? Optional.of(schedule.zone()) : Optional.empty())
+                .covering(Optional.of(schedule.intervalAt(time)));
         String description = TimeText.of(Instant.ofEpochMilli(time), schedule.zone())
                 + (inTime.isPresent() ? " was in time" : " is late: " + state)
                 + (due.missed() > 0 ? "; too many earlier times were due to check them" : "");

@@ -1,9 +1,8 @@
 package io.mobula.trigger.log;
 
-import io.mobula.trigger.core.Cron;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.record.Field;
-import java.time.ZoneId;
+import io.mobula.trigger.core.Cron;
 import java.util.Optional;
 
 /**
@@ -24,8 +23,9 @@ public record PendingCause(
     /** Adds the zone and the interval of the trigger's schedule, unless the cause has its own. */
     public PendingCause timedBy(Source source) {
         StoredCause timed = cause.covering(source.intervalAt(scheduledForMillis));
-        if (source instanceof Source.Times times && times.schedule() instanceof Cron cron && !cause.details().containsKey(StoredCause.ZONE))
-            timed = timed.in(Optional.of(cron.zone()));
+        if (source instanceof Source.Times times
+                && times.schedule() instanceof Cron cron
+                && !cause.details().containsKey(StoredCause.ZONE)) timed = timed.in(Optional.of(cron.zone()));
         return new PendingCause(key, description, scheduledForMillis, inputJson, timed);
     }
 }

@@ -1,7 +1,7 @@
 package io.mobula.trigger.log;
 
-import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.log.StoredInterval;
 import io.mobula.run.record.Field;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.Missed;

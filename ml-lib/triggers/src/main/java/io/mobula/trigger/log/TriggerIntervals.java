@@ -9,10 +9,11 @@ import java.util.List;
 public final class TriggerIntervals implements ScheduledIntervals {
     @Override
     public List<StoredInterval> at(RecordJournal journal, String workflow, long timeMillis) {
-        return new TriggerStore(journal).list().stream()
-                .map(StoredTrigger::definition)
-                .filter(trigger -> trigger.workflow().equals(workflow))
-                .flatMap(trigger -> trigger.source().intervalAt(timeMillis).stream())
-                .toList();
+        return new TriggerStore(journal)
+                .list().stream()
+                        .map(StoredTrigger::definition)
+                        .filter(trigger -> trigger.workflow().equals(workflow))
+                        .flatMap(trigger -> trigger.source().intervalAt(timeMillis).stream())
+                        .toList();
     }
 }

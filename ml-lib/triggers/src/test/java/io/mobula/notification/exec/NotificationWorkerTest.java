@@ -1,7 +1,5 @@
 package io.mobula.notification.exec;
 
-import java.util.OptionalLong;
-import io.mobula.run.log.Failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,6 +21,7 @@ import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.EventBatch;
+import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
@@ -42,6 +41,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -410,26 +410,29 @@ class NotificationWorkerTest {
         assertNotEquals(before, state().deliveries().getFirst().id());
     }
 
-private void retry(String run, String path, int attempt) {
-log(new Transaction(), run, new RunEvent.Began(path, RunEvent.Step.local(StepKind.TASK, ""), 0, attempt, now),
-new RunEvent.Failed(path, new Failure(path, Failure.Reason.THREW, "no"), OptionalLong.of(now), now));
-}
+    private void retry(String run, String path, int attempt) {
+        log(
+                new Transaction(),
+                run,
+                new RunEvent.Began(path, RunEvent.Step.local(StepKind.TASK, ""), 0, attempt, now),
+                new RunEvent.Failed(path, new Failure(path, Failure.Reason.THREW, "no"), OptionalLong.of(now), now));
+    }
 
-@Test
-void eachRetrySinceTheRuleCountsOnceThoughItsRunHasEndedWhileNoWorkerRan() {
-retry("job-1", "old", 1);
-write(run("job", 1, State.SUCCEEDED, 0));
-setRule(Optional.of("job"), Optional.empty(), Event.SUCCEEDED, Event.RETRYING);
-write(run("job", 2, State.RUNNING, 0), run("job-b", 1, State.RUNNING, 0));
-retry("job-b-1", "other", 1);
-retry("job-2", "a", 1);
-assertEquals(List.of("run.retrying job-2 a"), sentWithin(0));
+    @Test
+    void eachRetrySinceTheRuleCountsOnceThoughItsRunHasEndedWhileNoWorkerRan() {
+        retry("job-1", "old", 1);
+        write(run("job", 1, State.SUCCEEDED, 0));
+        setRule(Optional.of("job"), Optional.empty(), Event.SUCCEEDED, Event.RETRYING);
+        write(run("job", 2, State.RUNNING, 0), run("job-b", 1, State.RUNNING, 0));
+        retry("job-b-1", "other", 1);
+        retry("job-2", "a", 1);
+        assertEquals(List.of("run.retrying job-2 a"), sentWithin(0));
 
-retry("job-2", "a", 2);
-write(run("job", 2, State.SUCCEEDED, 0));
-replaceWorker();
-assertEquals(List.of("run.retrying job-2 a", "run.succeeded job-2"), sentWithin(0));
-replaceWorker();
-assertEquals(List.of(), sentWithin(MINUTE));
-}
+        retry("job-2", "a", 2);
+        write(run("job", 2, State.SUCCEEDED, 0));
+        replaceWorker();
+        assertEquals(List.of("run.retrying job-2 a", "run.succeeded job-2"), sentWithin(0));
+        replaceWorker();
+        assertEquals(List.of(), sentWithin(MINUTE));
+    }
 }

@@ -1,15 +1,15 @@
 package io.mobula.notification.log;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import io.mobula.run.record.EarlierRecords;
-import io.mobula.run.record.RecordCodec;
 import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.notification.Delivery;
 import io.mobula.notification.Notification.Event;
 import io.mobula.notification.core.Outbox;
 import io.mobula.run.log.RunSummary;
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -30,7 +30,12 @@ class NotificationFormatsTest {
     @Test
     void aRuleWithItsProgressKeepsItsBytes() {
         var target = new Target(new Target.Slack("s"), Duration.ofSeconds(5), Optional.of("/c"));
-        var rule = new Rule("n", Optional.of("w"), List.of(Event.FAILED, Event.WAITING, Event.SLOW, Event.SUCCEEDED), Optional.of(Duration.ofMinutes(1)), target);
+        var rule = new Rule(
+                "n",
+                Optional.of("w"),
+                List.of(Event.FAILED, Event.WAITING, Event.SLOW, Event.SUCCEEDED),
+                Optional.of(Duration.ofMinutes(1)),
+                target);
         var outbox = new Outbox(1, 2, 3, 4, Optional.of(new Outbox.Sending(5, 6, 7, 8, 9, true)));
         var delivery = new Delivery("i", Instant.ofEpochMilli(10), "s", Delivery.Outcome.RETRYING, 11, "d");
         assertTranslates(
@@ -68,14 +73,14 @@ class NotificationFormatsTest {
         assertEquals("[STARTTLS, IMPLICIT, NONE]", Arrays.toString(Target.Tls.values()));
     }
 
-@Test
-void anEarlierReleaseGetsARuleWithoutTheEventThatItLacks() {
-assertArrayEquals(earlierRule(Event.FAILED), earlierRule(Event.FAILED, Event.RETRYING));
-}
+    @Test
+    void anEarlierReleaseGetsARuleWithoutTheEventThatItLacks() {
+        assertArrayEquals(earlierRule(Event.FAILED), earlierRule(Event.FAILED, Event.RETRYING));
+    }
 
-private static byte[] earlierRule(Event... events) {
-var target = new Target(new Target.Slack("s"), Duration.ofSeconds(5), Optional.empty());
-var rule = new Rule("n", Optional.empty(), List.of(events), Optional.empty(), target);
-return EarlierRecords.get().toEarlier(RecordCodec.bytes(new RuleHeader(rule, RuleState.NEW)));
-}
+    private static byte[] earlierRule(Event... events) {
+        var target = new Target(new Target.Slack("s"), Duration.ofSeconds(5), Optional.empty());
+        var rule = new Rule("n", Optional.empty(), List.of(events), Optional.empty(), target);
+        return EarlierRecords.get().toEarlier(RecordCodec.bytes(new RuleHeader(rule, RuleState.NEW)));
+    }
 }

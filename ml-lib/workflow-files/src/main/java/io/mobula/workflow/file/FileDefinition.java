@@ -1,20 +1,20 @@
 package io.mobula.workflow.file;
 
-import java.util.Optional;
-import io.mobula.run.log.StoredInterval;
-import java.util.List;
-import java.time.Instant;
-import io.mobula.workflow.file.loaded.AttachedTrigger;
-import java.util.stream.Stream;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.run.log.StoredInterval;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
+import io.mobula.workflow.file.loaded.AttachedTrigger;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,9 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
         @Override
         public List<StoredInterval> intervalsAt(Instant time) {
             return model.attachments().stream()
-                    .flatMap(one -> one instanceof AttachedTrigger attached ? attached.trigger().intervalAt(time).stream() : Stream.empty())
+                    .flatMap(one -> one instanceof AttachedTrigger attached
+                            ? attached.trigger().intervalAt(time).stream()
+                            : Stream.empty())
                     .map(interval -> new StoredInterval(interval.start(), interval.end()))
                     .toList();
         }

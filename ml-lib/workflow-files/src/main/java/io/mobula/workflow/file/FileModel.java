@@ -1,6 +1,5 @@
 package io.mobula.workflow.file;
 
-import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.run.log.Metadata;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
@@ -8,6 +7,7 @@ import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.CauseFields;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.workflow.file.body.ScheduledTime;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.Attachment;
@@ -48,8 +48,9 @@ record FileModel(
                     .put(
                             "run.scheduled",
                             w.<Object>all(List.of(w.scheduledFor(), w.cause())).map(new ScheduledTime(zone)));
-        if (used.contains("run.interval")) outs.own().put("run.interval", w.interval().map(new IntervalFields(zone)));
-if (used.contains("run.id")) outs.own().put("run.id", w.runId());
+        if (used.contains("run.interval"))
+            outs.own().put("run.interval", w.interval().map(new IntervalFields(zone)));
+        if (used.contains("run.id")) outs.own().put("run.id", w.runId());
         if (used.contains("cause")) outs.own().put("cause", w.cause().map(new CauseFields()));
         return GroupReader.untyped(steps.wiring().wire(outs));
     }

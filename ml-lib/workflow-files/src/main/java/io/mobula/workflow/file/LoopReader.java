@@ -5,6 +5,7 @@ import io.mobula.workflow.GraphLoop;
 import io.mobula.workflow.Join;
 import io.mobula.workflow.Out;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.file.body.LastSuccessRecipe;
 import io.mobula.workflow.file.body.OtherRunRecipe;
 import io.mobula.workflow.file.body.Recipe;
 import io.mobula.workflow.file.body.Round;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the steps that become loops: {@code until} repeats steps; {@code wait-for} and {@code start} poll for a run. */
+/** Reads the steps that become loops: {@code until} repeats steps; {@code wait-for} and {@code start} poll for a run. Also reads {@code last-success}, which looks for a run once. */
 record LoopReader(FileContext file, ValueReader values) {
     static final List<String> KEYS = List.of("steps", "result", "first", "every", "max-rounds");
 
@@ -79,7 +80,7 @@ record LoopReader(FileContext file, ValueReader values) {
     }
 
     Step waitFor(YamlNode node, StepOptions options) {
-        YamlNode name = nameIn(node, List.of("workflow", "scheduled", "ends", "every"));
+        YamlNode name = nameIn(node, List.of("workflow", "step", "scheduled", "ends", "every"));
         String workflow = workflowName(name, Reference.Kind.WATCHED_WORKFLOW);
         VisibleNames names = values.names();
         var _ = names.resolve("run.id"); // the recipe reads it
@@ -91,9 +92,25 @@ record LoopReader(FileContext file, ValueReader values) {
                         .expression());
         List<String> ends = option(node, "ends").map(LoopReader::ends).orElse(List.of("succeeded"));
         Duration pause = option(node, "every").map(LoopReader::pause).orElse(DEFAULT_POLL);
-        var look = new OtherRunRecipe(workflow, scheduled, ownTime.expression(), names.zone(), ends);
+        var look = new OtherRunRecipe(
+                workflow,
+                scheduled,
+                ownTime.expression(),
+                names.zone(),
+                ends,
+                option(node, "step").map(values::fixed));
         return polling(options, pause, look, Map.of("run", Shape.TEXT, "state", Shape.TEXT))
                 .waitingFor(Optional.of(workflow));
+    }
+
+    Step lastSuccess(YamlNode name, StepOptions options) {
+        VisibleNames names = values.names();
+        var _ = names.resolve("run.id"); // the recipe reads it
+        var look = new LastSuccessRecipe(
+                workflowName(name, Reference.Kind.WATCHED_WORKFLOW),
+                names.resolve("run.scheduled").expression(),
+                names.zone());
+        return StepReader.task(options, name, look, LastSuccessRecipe.SHAPE);
     }
 
     Step start(YamlNode step, StepOptions options) {

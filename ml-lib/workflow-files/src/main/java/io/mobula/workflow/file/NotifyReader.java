@@ -18,13 +18,16 @@ record NotifyReader(ValueReader values, String workflow) {
     private static final List<String> CHANNELS =
             List.of("slack", "webhook", "webhook-in-secret", "mail", "command", "mlflow");
     private static final List<String> OPTIONS = List.of("signed-with", "secrets", "trust", "timeout", "experiment");
-    private static final List<String> KEYS = Stream.of(CHANNELS, OPTIONS, List.of("on", "slow-after"))
+    private static final List<String> KEYS = Stream.of(CHANNELS, OPTIONS, List.of("on", "slow-after", "when"))
             .flatMap(List::stream)
             .toList();
 
     List<Attachment> read(YamlNode root) {
         var all = new ArrayList<Attachment>();
-        values.problems().eachField(root, "notify", field -> all.add(new AttachedNotification(read(field))));
+        values.problems().eachField(root, "notify", field -> {
+            var notification = new AttachedNotification(read(field));
+            if (field.value().find("when").map(values::fixedFlag).orElse(true)) all.add(notification);
+        });
         return all;
     }
 

@@ -37,6 +37,7 @@ record StepReader(FileContext file, VisibleNames names) {
         VALUE(List.of()),
         ASSERT(List.of("message", "checks")),
         WAIT_FOR(List.of()),
+        LAST_SUCCESS(List.of()),
         START(List.of()),
         SWITCH(SwitchReader.KEYS),
         FOR_EACH(GroupReader.MAP_KEYS),
@@ -121,6 +122,7 @@ record StepReader(FileContext file, VisibleNames names) {
             }
             case ASSERT -> assertion(node, options.orElse(NO_RETRY), values);
             case WAIT_FOR -> new LoopReader(file, values).waitFor(main, options);
+            case LAST_SUCCESS -> new LoopReader(file, values).lastSuccess(main, options);
             case START -> new LoopReader(file, values).start(node, options);
             case UNTIL -> new LoopReader(file, values).until(node, options);
             case SWITCH -> new SwitchReader(file, values).read(node, options);

@@ -39,13 +39,19 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
             "region",
             "endpoint",
             "credentials");
-    private static final List<String> KEYS = Stream.of(KINDS, OPTIONS, List.of("zone", "ends", "within", "input"))
+    private static final List<String> KEYS = Stream.of(
+                    KINDS, OPTIONS, List.of("zone", "ends", "within", "input", "when"))
             .flatMap(List::stream)
             .toList();
 
     List<AttachedTrigger> read(YamlNode root) {
         var all = new ArrayList<AttachedTrigger>();
-        values.problems().eachField(root, "triggers", field -> all.add(read(field, root.get("triggers"))));
+        values.problems().eachField(root, "triggers", field -> {
+            AttachedTrigger trigger = read(field, root.get("triggers"));
+            if (field.value().find("when").map(values::fixedFlag).orElse(true)) all.add(trigger);
+            else
+                values.problems().references().removeIf(other -> other.trigger().equals(Optional.of(trigger.name())));
+        });
         return all;
     }
 
@@ -149,7 +155,7 @@ record TriggerReader(ValueReader values, String workflow, InputCheck input) {
     private Trigger change(Trigger trigger, String option, YamlNode value, YamlNode section) {
         return switch (option) {
             case "overlap" -> trigger.overlap(value.constant(Overlap.class));
-            case "start-paused" -> value.flag() ? trigger.startPaused() : trigger;
+            case "start-paused" -> values.fixedFlag(value) ? trigger.startPaused() : trigger;
             case "missed" -> trigger.missed(value.constant(Missed.class));
             case "unless" -> unless(trigger, value, section);
             case "matching" -> trigger.matching(values.fixed(value));

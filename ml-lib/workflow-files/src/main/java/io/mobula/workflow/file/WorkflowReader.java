@@ -1,7 +1,5 @@
 package io.mobula.workflow.file;
 
-import io.mobula.workflow.file.folder.SharedVariables;
-import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.Metadata;
 import io.mobula.workflow.Catalog;
@@ -10,9 +8,11 @@ import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.file.body.CauseFields;
 import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
+import io.mobula.workflow.file.body.IntervalFields;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
+import io.mobula.workflow.file.folder.SharedVariables;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.reading.Problems;
 import io.mobula.workflow.file.reading.ValueReader;
@@ -74,8 +74,8 @@ final class WorkflowReader {
     private final Map<Path, VisibleNames> topNames = new HashMap<>();
 
     private Optional<YamlNode> catalog = Optional.empty();
-/** Those of the outermost file, which its inner workflows get too. */
-private SharedVariables shared = SharedVariables.NONE;
+    /** Those of the outermost file, which its inner workflows get too. */
+    private SharedVariables shared = SharedVariables.NONE;
 
     WorkflowReader(FileSet files, ProgramLoader classes) {
         this.problems = new Problems(files.isOnDisk());
@@ -107,8 +107,10 @@ private SharedVariables shared = SharedVariables.NONE;
     Optional<Catalog> readCatalog(Path main, Optional<String> environment) {
         Path file = files.onDisk(main);
         if (catalog.isEmpty() && environment.isPresent() && !shared.hasEnvironments())
-            problems.add(new Mistake(
-                    Place.startOf(file.toString()), "an environment is given, but the file has no \"catalog\", and no mobula.yaml above it has \"environments\""));
+            problems.add(
+                    new Mistake(
+                            Place.startOf(file.toString()),
+                            "an environment is given, but the file has no \"catalog\", and no mobula.yaml above it has \"environments\""));
         Optional<Catalog> read = catalog.flatMap(node -> problems.attempt(() -> node.checked(() -> node.isSingle()
                         ? CatalogFile.read(file.resolveSibling(node.text()), environment, problems::add)
                         : Optional.of(new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
@@ -120,8 +122,10 @@ private SharedVariables shared = SharedVariables.NONE;
 
     /** Throws {@link WorkflowFileException} with all mistakes. */
     FileModel readMain(Path path, Optional<String> environment) {
-Optional<FileModel> model = problems.attempt(() -> {
-shared = files.isOnDisk() ? SharedVariables.above(files.onDisk(path), environment) : SharedVariables.stored(files.contents());
+        Optional<FileModel> model = problems.attempt(() -> {
+            shared = files.isOnDisk()
+                    ? SharedVariables.above(files.onDisk(path), environment)
+                    : SharedVariables.stored(files.contents());
             try {
                 return read(path, files.read(path, YamlText.MOST_MIB), Optional.empty());
             } catch (IOException unreadable) {
@@ -190,7 +194,7 @@ shared = files.isOnDisk() ? SharedVariables.above(files.onDisk(path), environmen
         names.declare("run.id", Shape.TEXT);
         names.declare("run.scheduled", Shape.TIME);
         names.declare("run.interval", IntervalFields.SHAPE);
-names.declare("cause", CauseFields.SHAPE);
+        names.declare("cause", CauseFields.SHAPE);
         Map<String, InputField> inputs = inputs(root, names);
         variables(root, names);
         var values = new ValueReader(problems, names, false);
@@ -210,8 +214,9 @@ names.declare("cause", CauseFields.SHAPE);
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
         context.sections().forEach(section -> section.finish(problems));
-if (files.isOnDisk()) shared.store(names.used(), files.contents());
-        if (names.used().contains("run.scheduled") || names.used().contains("run.interval")) new TriggerReader(values, name, input).warnOfOtherZones(root);
+        if (files.isOnDisk()) shared.store(names.used(), files.contents());
+        if (names.used().contains("run.scheduled") || names.used().contains("run.interval"))
+            new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(
                 name, zone, input, inFileOrder(root, inputs), steps, names.used(), attachments, metadata(root));
     }
@@ -268,13 +273,15 @@ if (files.isOnDisk()) shared.store(names.used(), files.contents());
     private void variables(YamlNode root, VisibleNames names) {
         var values = new ValueReader(problems, names.withPartition(), false);
         shared.values().forEach((name, value) -> names.define("vars." + name, values.variable(name, value)));
-var variables = new HashMap<String, Checked>();
-problems.eachField(root, "vars", field -> {
-String name = ValueReader.name(field.key());
-YamlNode other = shared.values().get(name);
-if (other != null) throw field.key().mistake(other.place().file() + " has this variable too. Rename or delete one of the two");
-variables.put("vars." + name, values.variable(name, field.value()));
-});
-variables.forEach(names::define);
+        var variables = new HashMap<String, Checked>();
+        problems.eachField(root, "vars", field -> {
+            String name = ValueReader.name(field.key());
+            YamlNode other = shared.values().get(name);
+            if (other != null)
+                throw field.key()
+                        .mistake(other.place().file() + " has this variable too. Rename or delete one of the two");
+            variables.put("vars." + name, values.variable(name, field.value()));
+        });
+        variables.forEach(names::define);
     }
 }

@@ -172,7 +172,8 @@ properties:
             within: {$ref: "#/definitions/time", description: How far to look back from the scheduled time.}
         missed: {enum: [last, all, none], description: "Which of the times that passed during an outage get a run. Default: last."}
         overlap: {enum: [queue, skip, replace, allow], description: What happens while the trigger's latest run has not ended.}
-        start-paused: {type: boolean, description: A new trigger is paused until somebody resumes it.}
+        when: {$ref: "#/definitions/condition", description: The trigger exists only if this constant condition holds.}
+        start-paused: {$ref: "#/definitions/condition", description: A new trigger is paused until somebody resumes it.}
         input: {type: object, description: The input of each run.}
   notify:
     description: Messages about runs that fail, wait for a signal or are slow. Each rule is stored as WORKFLOW.NAME.
@@ -216,6 +217,7 @@ properties:
         "on":
           description: "The events to report. Default: failed, waiting and slow; for mlflow, failed and succeeded."
           oneOf: [&event {enum: [failed, waiting, slow, succeeded, retrying]}, {type: array, items: *event}]
+        when: {$ref: "#/definitions/condition", description: The rule exists only if this constant condition holds.}
         slow-after: {$ref: "#/definitions/time", description: A run counts as slow after this time.}
   steps: &steps {$ref: "#/definitions/steps", description: "The steps, by their names."}
   result: &result {description: "The result. Default: that of the last step, if there is only one."}
@@ -266,6 +268,7 @@ definitions:
       - required: [value]
       - required: [assert]
       - required: [wait-for]
+      - required: [last-success]
       - {required: [start], not: {required: [retry]}}
       - required: [switch, cases]
       - required: [steps]
@@ -326,6 +329,7 @@ definitions:
           input: {description: The input of that workflow.}
           wait: {type: boolean, description: "With false, the step ends once the run has started. Default: true."}
           every: {$ref: "#/definitions/time", description: "The pause between two looks at the run. Default: 10s."}
+      last-success: {$ref: "#/definitions/text", description: "Finds the last successful run of the named workflow that is scheduled before this run."}
       wait-for:
         description: Waits for the run of another workflow that has the same date.
         type: [string, object]
@@ -333,6 +337,7 @@ definitions:
         additionalProperties: false
         properties:
           workflow: {$ref: "#/definitions/text", description: The name of the workflow.}
+          step: {$ref: "#/definitions/text", description: "The path of a task of that run. Its success ends the wait."}
           scheduled: {type: string, description: "A date, or an exact time. Default: the date of this run."}
           ends:
             description: "The ends of the run that count. Default: succeeded."

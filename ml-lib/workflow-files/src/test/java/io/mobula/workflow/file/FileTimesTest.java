@@ -165,12 +165,12 @@ class FileTimesTest extends FileTests {
                 """, "{\"n\": 0.12345678901234567890123}", "2026-01-01"));
     }
 
-@Test
-void aRunByHandHasTheLastCompleteIntervalOfItsFile() {
-String file = """
+    @Test
+    void aRunByHandHasTheLastCompleteIntervalOfItsFile() {
+        String file = """
                 triggers: {t: {cron: "@daily", zone: Europe/Berlin}}
                 steps: {a: {value: "${{ run.interval.start }} ${{ run.interval.end }}"}}
                 """;
-assertContains("2026-03-29T00:00:00+01:00 2026-03-30T00:00:00+02:00", run(file, "null", "2026-03-30T09:00"));
-}
+        assertContains("2026-03-29T00:00:00+01:00 2026-03-30T00:00:00+02:00", run(file, "null", "2026-03-30T09:00"));
+    }
 }

@@ -8,6 +8,7 @@ import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunsCommand;
+import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.PrintWriter;
@@ -92,5 +93,39 @@ class WaitForTest extends RunningFileTests {
         var out = new PrintWriter(text);
         assertEquals(0, new RunsCommand().run(List.of(action, run.id()), new TextTerminal(out, out, mobula())));
         return text.toString();
+    }
+
+    @Test
+    void aWaitForOneStepDoesNotNeedTheRestOfItsRun() {
+        String time = "2026-03-01T00:00Z";
+        var up = run(
+                load("{name: up, timeout: 1h, steps: {a: {value: 1}, b: {value: 2, when: false}, go: {signal: go}}}"),
+                time);
+        String waits =
+                "{name: down, steps: {w: {wait-for: {workflow: up, step: %s, ends: [succeeded, failed], every: 50ms}}}}";
+        assertEquals(
+                Map.of("run", "up-1", "state", "succeeded"),
+                run(load(waits.formatted("a")), time).result(LIMIT));
+
+        up.send(Signal.of("go", Object.class), true);
+        assertEquals(
+                Map.of("run", "up-1", "state", "failed"),
+                run(load(waits.formatted("b")), time).result(LIMIT));
+        assertContains("has succeeded without a task c", failure(run(load(waits.formatted("c")), time)));
+    }
+
+    @Test
+    void theLastSuccessIsTheLatestEarlierTimeThatHasNotFailed() {
+        var job = load("""
+                name: job
+                steps:
+                  last: {last-success: job}
+                  check: {assert: "${{ date(run.scheduled, 'dd') != '04' }}"}
+                result: ${{ steps.last.run ?? 'none' }} ${{ date(steps.last.scheduled ?? run.scheduled, 'dd') }}
+                """);
+        assertEquals("none 03", run(job, "2025-03-03T00:00Z").result(LIMIT));
+        assertEquals("none 01", run(job, "2025-03-01T00:00Z").result(LIMIT));
+        var _ = failure(run(job, "2025-03-04T00:00Z"));
+        assertEquals("job-1 03", run(job, "2025-03-05T00:00Z").result(LIMIT));
     }
 }

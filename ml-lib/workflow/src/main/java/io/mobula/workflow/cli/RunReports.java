@@ -156,7 +156,7 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
             summary.flatMap(hints(run)::signal).ifPresent(hint -> console.print("  " + hint));
         notes().pausedLoops(run.id()).forEach(line -> console.print("  " + line));
         notes().cause(run.id()).ifPresent(cause -> console.print("  " + cause));
-notes().interval(run.id()).ifPresent(interval -> console.print("  " + interval));
+        notes().interval(run.id()).ifPresent(interval -> console.print("  " + interval));
         notes().interventions(run.id()).forEach(line -> console.print("  " + line));
         notes().retries(run.id()).ifPresent(retries -> console.print("  " + retries));
         notes().changedSteps(run.id()).ifPresent(changed -> console.print("  " + changed));

@@ -5,10 +5,10 @@ import io.mobula.workflow.RunInterval;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.expression.Times;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Optional;
 import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Makes the value of {@code run.interval}. */
 public record IntervalFields(FileZone zone) implements Fn<RunInterval, Map<String, Object>> {
@@ -20,6 +20,7 @@ public record IntervalFields(FileZone zone) implements Fn<RunInterval, Map<Strin
     }
 
     private Object inFile(ZonedDateTime time) {
-        return Times.value(time.withZoneSameInstant(zone.ofRun(Optional.of(time.getZone())).normalized()));
+        return Times.value(
+                time.withZoneSameInstant(zone.ofRun(Optional.of(time.getZone())).normalized()));
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.workflow.file.body;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
+import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.RunStore;
@@ -37,9 +38,16 @@ import org.jspecify.annotations.Nullable;
  * @param scheduled a time, which must match exactly, or a date
  * @param ownTime the scheduled time of the waiting run, whose zone serves for runs that have none
  * @param ends the states that end the wait
+ * @param step the path of the task whose state counts in place of its run's
  */
 public record OtherRunRecipe(
-        String workflow, Expression scheduled, Expression ownTime, FileZone zone, List<String> ends) implements Recipe {
+        String workflow,
+        Expression scheduled,
+        Expression ownTime,
+        FileZone zone,
+        List<String> ends,
+        @AddedField Optional<String> step)
+        implements Recipe {
     /** The id of the run keeps the cache of a block from answering with the look-up of another run. */
     @Override
     public List<Expression> expressions() {
@@ -52,7 +60,7 @@ public record OtherRunRecipe(
     }
 
     /** A run of all steps of the other workflow. */
-    private record Candidate(RunSummary run, ZonedDateTime time, long transaction) {}
+    private record Candidate(RunSummary run, ZonedDateTime time, long transaction, RunSummary.State state) {}
 
     private Object look(Sources sources, RunStorage storage) {
         RecordJournal journal = RecordJournal.of(storage);
@@ -70,7 +78,10 @@ public record OtherRunRecipe(
             for (int index = 0; index < slots.size(); index++)
                 if (slots.get(index).contains(one.time)) found.putIfAbsent(index, one);
         }
-        List<RunSummary> runs = found.values().stream().map(Candidate::run).toList();
+        step.map(AwaitedStep::new)
+                .ifPresent(task -> found.replaceAll(
+                        (_, one) -> new Candidate(one.run, one.time, one.transaction, task.stateIn(one.run))));
+        List<Candidate> runs = List.copyOf(found.values());
         long ended = runs.stream()
                 .filter(run -> ends.contains(YamlNode.word(run.state())))
                 .count();
@@ -82,13 +93,13 @@ public record OtherRunRecipe(
                     .orElse(changes.cursor());
             return Round.next(sources, false, found.size() == slots.size() ? cursor : beforeFound);
         }
-        RunSummary result = runs.stream()
+        Candidate result = runs.stream()
                 .filter(run -> run.state() != RunSummary.State.SUCCEEDED)
                 .findFirst()
                 .orElse(runs.getLast());
         String state = YamlNode.word(result.state());
-        System.out.println("Run " + result.id() + ": " + state);
-        return Round.next(sources, true, new TreeMap<>(Map.of("run", result.id(), "state", state)));
+        System.out.println(describe(result));
+        return Round.next(sources, true, new TreeMap<>(Map.of("run", result.run.id(), "state", state)));
     }
 
     /** Each needs a run. */
@@ -122,19 +133,21 @@ public record OtherRunRecipe(
                     return cause.slice().isPresent()
                             ? Stream.empty()
                             : Stream.of(new Candidate(
-                                    event.run(), times.read(start.scheduledForMillis(), ofCause), event.transaction()));
+                                    event.run(),
+                                    times.read(start.scheduledForMillis(), ofCause),
+                                    event.transaction(),
+                                    event.run().state()));
                 }));
     }
 
     private String progress(List<TimeSlot> slots, Map<Integer, Candidate> found, String wanted, RecordJournal journal) {
         int[] open = IntStream.range(0, slots.size())
-                .filter(index -> !found.containsKey(index)
-                        || !ends.contains(YamlNode.word(found.get(index).run.state())))
+                .filter(index -> !found.containsKey(index) || !ends.contains(YamlNode.word(found.get(index).state)))
                 .toArray();
         String count =
                 slots.size() == 1 ? "" : (slots.size() - open.length) + " of " + slots.size() + " runs are done. ";
         Candidate first = found.get(open[0]);
-        if (first != null) return count + "Run " + first.run.id() + ": " + YamlNode.word(first.run.state());
+        if (first != null) return count + describe(first);
         if (!isKnown(journal))
             return "Workflow " + workflow
                     + " is not registered in this project, and has never run. Check its name, or apply it";
@@ -142,6 +155,10 @@ public record OtherRunRecipe(
                 ? wanted
                 : slots.get(open[0]).time().toOffsetDateTime().toString();
         return count + "Workflow " + workflow + " has no run of all steps for " + time + " yet";
+    }
+
+    private String describe(Candidate one) {
+        return "Run " + one.run.id() + step.map(", for step "::concat).orElse("") + ": " + YamlNode.word(one.state);
     }
 
     private boolean isKnown(RecordJournal journal) {

@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 public record StartRecipe(Expression workflow, Expression input, boolean waits) implements Recipe {
     /** A failure that another attempt would only repeat. */
-    private static final class OtherRunException extends RuntimeException implements RetryAdvice {
+    static final class OtherRunException extends RuntimeException implements RetryAdvice {
         private static final long serialVersionUID = 1L;
 
         OtherRunException(String message) {

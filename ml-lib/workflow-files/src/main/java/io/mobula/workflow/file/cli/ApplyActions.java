@@ -1,13 +1,13 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
-import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.error.CodedException;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Console;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.workflow.file.folder.Manifest;
+import io.mobula.workflow.file.folder.Places;
 import io.mobula.workflow.spi.DeploymentFiles;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.SharedVariables;
-import io.mobula.workflow.file.folder.FileKind;
-import io.mobula.workflow.file.folder.Places;
-import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.workflow.file.WorkflowFileException;
+import io.mobula.workflow.file.folder.FileKind;
+import io.mobula.workflow.file.folder.Manifest;
+import io.mobula.workflow.file.folder.Places;
+import io.mobula.workflow.file.folder.SharedVariables;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.workflow.spi.DeploymentFiles;
@@ -96,17 +96,18 @@ final class FolderReader implements Closeable {
     private List<SourceFolder> sources(Optional<String> source) {
         leaveOutParts();
         if (environment.isPresent() && !usesEnvironment && mistakes.isEmpty())
-            throw new IllegalArgumentException("No workflow has a catalog, or a manifest with environments. Leave out --env");
+            throw new IllegalArgumentException(
+                    "No workflow has a catalog, or a manifest with environments. Leave out --env");
         return found.keySet().stream()
                 .map(manifest -> collect(manifest, manifest.sourceName(source)))
                 .toList();
     }
 
     /** The mistake of a manifest is found with each of its workflows, and counts once. */
-Collection<RuntimeException> mistakes() {
-var byMessage = new LinkedHashMap<String, RuntimeException>();
-mistakes.values().forEach(mistake -> byMessage.putIfAbsent(String.valueOf(mistake.getMessage()), mistake));
-return byMessage.values();
+    Collection<RuntimeException> mistakes() {
+        var byMessage = new LinkedHashMap<String, RuntimeException>();
+        mistakes.values().forEach(mistake -> byMessage.putIfAbsent(String.valueOf(mistake.getMessage()), mistake));
+        return byMessage.values();
     }
 
     /** One line for each YAML file that is not applied, except catalogs and valid inner workflows. */
@@ -172,10 +173,11 @@ return byMessage.values();
 
     private void loadWorkflow(Path file, Set<String> keys) throws IOException {
         if (keys.contains("triggers") || keys.contains("notify")) standalone.add(file);
-        Optional<String> chosen = environment.filter(_ -> keys.contains("catalog") || (Files.exists(file) && SharedVariables.above(file, Optional.empty()).hasEnvironments()));
-usesEnvironment |= chosen.isPresent();
-        Function<FileJars, LoadedFile> read =
-                jars -> reader.read(Places.shown(file), jars, chosen);
+        Optional<String> chosen = environment.filter(_ -> keys.contains("catalog")
+                || (Files.exists(file)
+                        && SharedVariables.above(file, Optional.empty()).hasEnvironments()));
+        usesEnvironment |= chosen.isPresent();
+        Function<FileJars, LoadedFile> read = jars -> reader.read(Places.shown(file), jars, chosen);
         var own = new FileJars();
         try {
             LoadedFile loaded = read.apply(own);

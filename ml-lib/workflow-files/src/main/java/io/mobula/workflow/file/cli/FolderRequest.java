@@ -1,7 +1,7 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.workflow.file.folder.Places;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

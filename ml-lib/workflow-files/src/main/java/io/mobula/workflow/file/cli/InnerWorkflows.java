@@ -1,5 +1,6 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Claim;
@@ -17,7 +18,8 @@ record InnerWorkflows(List<SourceFolder> folders, Sessions sessions) {
         var skipped = new ArrayList<String>();
         for (SourceFolder folder : folders) {
             if (folder.innerWorkflows().isEmpty()) continue;
-            ProjectName project = sessions.resolve(folder.manifest().project());
+            Manifest manifest = folder.manifest();
+            ProjectName project = sessions.resolve(manifest.project());
             boolean isReadable = folder.needsProject() || sessions.projects().contains(project);
             Set<String> taken = names(folder);
             for (SourceFolder.InnerEntry inner : folder.innerWorkflows()) {

@@ -1,8 +1,8 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;
+import io.mobula.workflow.file.folder.Places;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
-import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.workflow.file.folder.Manifest;
+import io.mobula.workflow.file.folder.Places;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

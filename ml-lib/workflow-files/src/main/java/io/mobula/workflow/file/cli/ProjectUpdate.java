@@ -1,9 +1,9 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.run.log.Claim;
+import io.mobula.workflow.file.folder.Places;
 import io.mobula.workflow.spi.DeploymentFiles;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Places;
-import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.notification.Notifications;
@@ -10,6 +8,8 @@ import io.mobula.run.log.Claim;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
+import io.mobula.workflow.file.folder.Manifest;
+import io.mobula.workflow.file.folder.Places;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
 import java.util.List;

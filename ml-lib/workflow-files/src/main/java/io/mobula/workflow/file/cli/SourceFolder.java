@@ -1,8 +1,8 @@
 package io.mobula.workflow.file.cli;
 
+import io.mobula.run.log.Claim;
 import io.mobula.workflow.file.folder.FileKind;
 import io.mobula.workflow.file.folder.Manifest;
-import io.mobula.run.log.Claim;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.workflow.spi.DeploymentFiles;

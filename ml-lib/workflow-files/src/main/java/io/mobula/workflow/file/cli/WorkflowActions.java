@@ -45,8 +45,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
     }
 
     @Command(name = "lint", description = "Print all mistakes of the files. Needs no cluster.")
-    int lint(@Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths, @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
-int exitCode = 0;
+    int lint(
+            @Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths,
+            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
+        int exitCode = 0;
         for (Path path : paths)
             exitCode |= withFiles(List.of(path), environment, files -> {
                 var workflow = files.getFirst().workflow();

@@ -40,7 +40,8 @@ public enum FileKind {
         if (Stream.of("name", "steps", "triggers", "notify").filter(has).count() >= 2) return WORKFLOW;
         if (keys.contains("deployments") || (has.test("deployments") && !keys.contains("deployment")))
             return DEPLOYMENTS;
-        if (Manifest.SOURCE_KEYS.containsAll(keys) && (keys.contains("source") || keys.contains("project"))) return MANIFEST;
+        if (Manifest.SOURCE_KEYS.containsAll(keys) && (keys.contains("source") || keys.contains("project")))
+            return MANIFEST;
         return CATALOG_KEYS.containsAll(keys) ? CATALOG : OTHER;
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.workflow.file.folder;
 
-import java.util.stream.Stream;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.workflow.spi.Glob;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /**
  * The file {@code mobula.yaml}. It covers its folder, without the subfolders that have one of their own.
@@ -31,7 +31,8 @@ public record Manifest(
         List<Path> workflows) {
     public static final String FILE = "mobula.yaml";
     static final List<String> SOURCE_KEYS = List.of("source", "project", "exclude", "workflows");
-public static final List<String> KEYS = Stream.concat(SOURCE_KEYS.stream(), SharedVariables.KEYS.stream()).toList();
+    public static final List<String> KEYS =
+            Stream.concat(SOURCE_KEYS.stream(), SharedVariables.KEYS.stream()).toList();
     private static final Pattern SOURCE = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._/-]{0,199}");
 
     /** The manifest that covers this absolute folder; without any, an empty one for the folder itself. */
@@ -44,11 +45,13 @@ public static final List<String> KEYS = Stream.concat(SOURCE_KEYS.stream(), Shar
 
     /** Throws {@link Mistake} if the file is wrong. */
     public static Optional<Manifest> in(Path folder) {
-        return parse(folder).map(root -> new Manifest(folder,
-                root.find("source").map(node -> node.checked(() -> checkSource(node.text()))),
-                root.find("project").map(node -> node.checked(() -> new ProjectName(node.text()))),
-                items(root, "exclude", Manifest::exclusion),
-                items(root, "workflows", text -> folder.resolve(text).normalize())));
+        return parse(folder)
+                .map(root -> new Manifest(
+                        folder,
+                        root.find("source").map(node -> node.checked(() -> checkSource(node.text()))),
+                        root.find("project").map(node -> node.checked(() -> new ProjectName(node.text()))),
+                        items(root, "exclude", Manifest::exclusion),
+                        items(root, "workflows", text -> folder.resolve(text).normalize())));
     }
 
     /** The contents of the folder's manifest, if it has one. Throws {@link Mistake}. */

@@ -1,26 +1,26 @@
 package io.mobula.workflow.file.folder;
 
-import java.util.Set;
-import java.util.regex.Pattern;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.run.exec.LoadedDefinition;
+import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.Spelling;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlParser;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.Optional;
-import java.util.Collections;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import io.mobula.workflow.file.expression.Data;
 
 /**
  * The variables that a workflow file gets from the manifests of its folder and of the folders above it.
@@ -33,7 +33,7 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
     private static final String VARS = "vars";
     private static final String ENVIRONMENTS = "environments";
     static final List<String> KEYS = List.of(VARS, ENVIRONMENTS);
-private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
     /** Throws {@link Mistake} if a manifest is wrong, or if the manifests have environments but not this one. */
     public static SharedVariables above(Path file, Optional<String> environment) {
@@ -49,15 +49,19 @@ private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp
             }
         }
         if (environment.isPresent() && !environments.isEmpty() && !environments.containsKey(environment.get()))
-            throw environments.firstEntry().getValue().mistake("the manifest has no environment " + Mistake.quote(environment.get())
-                    + ". " + Spelling.advice(environment.get(), environments.keySet(), ENVIRONMENTS));
+            throw environments
+                    .firstEntry()
+                    .getValue()
+                    .mistake("the manifest has no environment " + Mistake.quote(environment.get()) + ". "
+                            + Spelling.advice(environment.get(), environments.keySet(), ENVIRONMENTS));
         return new SharedVariables(values, !environments.isEmpty());
     }
 
     /** The outermost comes first. Files without variables are not parsed, because they may belong to another tool. */
     private static List<YamlNode> manifests(Path file) {
         var found = new ArrayList<YamlNode>();
-        for (Path folder : Places.upToRoot(file.toAbsolutePath().normalize().resolveSibling("")).reversed()) {
+        for (Path folder : Places.upToRoot(file.toAbsolutePath().normalize().resolveSibling(""))
+                .reversed()) {
             Path manifest = folder.resolve(Manifest.FILE);
             try {
                 if (Files.isRegularFile(manifest) && !Collections.disjoint(KEYS, FileKind.keys(manifest)))
@@ -76,8 +80,9 @@ private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp
         for (YamlNode.Field variable : fields(environment, VARS)) {
             String name = variable.key().text();
             if (!defaults.containsKey(name))
-                throw variable.key().mistake("the variable " + Mistake.quote(name) + " has no default under \"vars\". "
-                        + Spelling.advice(name, defaults.keySet(), "variables"));
+                throw variable.key()
+                        .mistake("the variable " + Mistake.quote(name) + " has no default under \"vars\". "
+                                + Spelling.advice(name, defaults.keySet(), "variables"));
             values.put(name, constant(variable.value()));
         }
         return values;
@@ -106,14 +111,17 @@ private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp
     /** Puts the variables that a workflow reads among its files. A change of the others then makes no new version. */
     public void store(Set<String> usedNames, Map<String, byte[]> files) {
         values.forEach((name, value) -> {
-            if (usedNames.contains("vars." + name)) files.put(LoadedDefinition.VARIABLE + name, inOneLine(value).getBytes(UTF_8));
+            if (usedNames.contains("vars." + name))
+                files.put(LoadedDefinition.VARIABLE + name, inOneLine(value).getBytes(UTF_8));
         });
     }
 
     /** YAML that gives the same value. Numbers keep their spelling. */
     private static String inOneLine(YamlNode value) {
         if (value.isMapping())
-            return value.fields().stream().map(field -> quoted(field.key()) + ": " + inOneLine(field.value())).collect(Collectors.joining(", ", "{", "}"));
+            return value.fields().stream()
+                    .map(field -> quoted(field.key()) + ": " + inOneLine(field.value()))
+                    .collect(Collectors.joining(", ", "{", "}"));
         if (!value.isSingle())
             return value.items().stream().map(SharedVariables::inOneLine).collect(Collectors.joining(", ", "[", "]"));
         return switch (value.typed()) {
@@ -125,6 +133,8 @@ private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp
 
     /** YAML needs more characters escaped than JSON does. */
     private static String quoted(YamlNode text) {
-        return UNPRINTABLE.matcher(Data.json(text.text())).replaceAll(found -> "\\\\U%08x".formatted(found.group().codePointAt(0)));
+        return UNPRINTABLE
+                .matcher(Data.json(text.text()))
+                .replaceAll(found -> "\\\\U%08x".formatted(found.group().codePointAt(0)));
     }
 }

@@ -49,13 +49,20 @@ public record Slips(Problems problems) {
 
     /** Our expressions for Airflow's best-known variables. */
     private static final Map<String, String> AIRFLOW = Map.of(
-            "ds", "date(run.scheduled, 'yyyy-MM-dd')",
-            "ds_nodash", "date(run.scheduled, 'yyyyMMdd')",
-            "ts", "run.scheduled",
-            "logical_date", "run.scheduled",
-            "data_interval_start", "run.interval.start",
-"data_interval_end", "run.interval.end",
-"run_id", "run.id");
+            "ds",
+            "date(run.scheduled, 'yyyy-MM-dd')",
+            "ds_nodash",
+            "date(run.scheduled, 'yyyyMMdd')",
+            "ts",
+            "run.scheduled",
+            "logical_date",
+            "run.scheduled",
+            "data_interval_start",
+            "run.interval.start",
+            "data_interval_end",
+            "run.interval.end",
+            "run_id",
+            "run.id");
 
     /** Checks a text with the expression that was read from it. */
     void inText(YamlNode node, Expression value) {

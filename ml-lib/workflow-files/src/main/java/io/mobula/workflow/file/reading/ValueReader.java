@@ -81,6 +81,17 @@ public record ValueReader(Problems problems, VisibleNames names, boolean hasJoin
         throw node.mistake("this value must be known before the run. It can use only \"vars\" that are constant");
     }
 
+    /** A condition that must be known before the run. Throws {@link Mistake}. */
+    public boolean fixedFlag(YamlNode node) {
+        if (!node.text().contains("${{")) return node.flag();
+        return switch (fixed(node)) {
+            case "true" -> true;
+            case "false" -> false;
+            default ->
+                throw node.mistake("expected true or false. Compare the value, as in ${{ vars.stage == 'prod' }}");
+        };
+    }
+
     /** Any value of YAML, with expressions in its texts. */
     public Checked data(YamlNode node) {
         if (node.isSingle()) return single(node);
