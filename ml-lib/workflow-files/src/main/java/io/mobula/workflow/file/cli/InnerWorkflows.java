@@ -1,10 +1,10 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.Claim;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.workflow.file.folder.Manifest;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
 import java.util.List;
