@@ -10,6 +10,10 @@
   <name>Mobula command line</name>
   <description>The command, without what it asks a cluster: that comes through its service interfaces.</description>
 
+  <properties>
+    <test-jar.phase>package</test-jar.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>

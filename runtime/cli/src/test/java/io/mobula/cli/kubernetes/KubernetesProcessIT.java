@@ -29,9 +29,9 @@ class KubernetesProcessIT {
 
     @Test
     void theChartInstallsAndItsAccountCanStartAndStopNodes() throws Exception {
-        try (var kubernetes = new ControlPlane(Path.of(System.getProperty("tests.kubernetes")), folder)) {
-            kubernetes.start();
-            install(kubernetes);
+        try (var machine = new Machine(folder)) {
+            var kubernetes = ControlPlane.start(machine);
+            install(machine);
             assertRefused(
                     "403", () -> open(kubernetes, kubernetes.account("default")).close());
             Path account = kubernetes.account("demo-autoscaler");
@@ -42,45 +42,44 @@ class KubernetesProcessIT {
                 for (int number = 0; number < 3; number++) assertEquals(TYPE + "-" + number, pool.start(TYPE));
                 assertEquals(
                         "demo-auto-1.demo",
-                        kubernetes.run("kubectl get pod demo-auto-1 -o jsonpath={.spec.hostname}.{.spec.subdomain}"));
+                        machine.run("kubectl get pod demo-auto-1 -o jsonpath={.spec.hostname}.{.spec.subdomain}"));
             }
             try (NodeProvider.Pool next = open(kubernetes, account)) {
-                continueWithPodsOfEarlierPool(kubernetes, next);
+                continueWithPodsOfEarlierPool(machine, next);
                 Files.writeString(account.resolve("token"), "expired");
                 assertRefused("401", next::nodes);
             }
             assertRefused(
                     "at the same time",
-                    () -> kubernetes.run("helm upgrade demo ./chart --reuse-values --set image=other"));
-            kubernetes.run("helm upgrade demo ./chart --reuse-values --set image=other,holdWorkers=true");
-            kubernetes.run("helm uninstall demo");
-            kubernetes.await(PODS, String::isEmpty);
-            kubernetes.await("kubectl get pvc -o name", claims -> !claims.contains(TYPE));
+                    () -> machine.run("helm upgrade demo ./chart --reuse-values --set image=other"));
+            machine.run("helm upgrade demo ./chart --reuse-values --set image=other,holdWorkers=true");
+            machine.run("helm uninstall demo");
+            machine.await(PODS, String::isEmpty);
+            machine.await("kubectl get pvc -o name", claims -> !claims.contains(TYPE));
         }
     }
 
-    private void install(ControlPlane kubernetes) throws Exception {
+    private void install(Machine machine) throws Exception {
         Files.createSymbolicLink(
                 folder.resolve("chart"),
                 Path.of("../../cluster-config/deploy/helm").toRealPath());
-        kubernetes.run("kubectl create namespace lab");
-        kubernetes.run("kubectl label namespace lab pod-security.kubernetes.io/enforce=restricted");
-        kubernetes.run("helm install demo ./chart --set auto.max=3,auto.resources.gpu=1");
+        machine.run("kubectl label namespace lab pod-security.kubernetes.io/enforce=restricted");
+        machine.run("helm install demo ./chart --set auto.max=3,auto.resources.gpu=1");
         // Three control nodes, two workers and the autoscaler.
-        kubernetes.await(PODS, pods -> pods.lines().count() == 6);
+        machine.await(PODS, pods -> pods.lines().count() == 6);
     }
 
-    private static void continueWithPodsOfEarlierPool(ControlPlane kubernetes, NodeProvider.Pool pool)
+    private static void continueWithPodsOfEarlierPool(Machine machine, NodeProvider.Pool pool)
             throws Exception {
-        kubernetes.await("kubectl get pvc -o name", claims -> claims.contains("demo-auto-2-data"));
-        kubernetes.run("kubectl patch pod demo-auto-1 --subresource=status -p {\"status\":{\"phase\":\"Failed\"}}");
+        machine.await("kubectl get pvc -o name", claims -> claims.contains("demo-auto-2-data"));
+        machine.run("kubectl patch pod demo-auto-1 --subresource=status -p '{\"status\":{\"phase\":\"Failed\"}}'");
         // The finalizer keeps the pod, as a kubelet does while the node stops.
-        kubernetes.run("kubectl patch pod demo-auto-0 -p {\"metadata\":{\"finalizers\":[\"example.org/hold\"]}}");
+        machine.run("kubectl patch pod demo-auto-0 -p '{\"metadata\":{\"finalizers\":[\"example.org/hold\"]}}'");
         pool.stop("demo-auto-0");
         assertEquals(Map.of("demo-auto-2", TYPE), pool.nodes());
         pool.stop("demo-auto-1");
         assertEquals("demo-auto-1", pool.start(TYPE));
-        kubernetes.run("kubectl patch pod demo-auto-0 -p {\"metadata\":{\"finalizers\":null}}");
+        machine.run("kubectl patch pod demo-auto-0 -p '{\"metadata\":{\"finalizers\":null}}'");
     }
 
     private NodeProvider.Pool open(ControlPlane kubernetes, Path account) throws IOException {
