@@ -39,6 +39,11 @@ public interface TaskCode {
         return false;
     }
 
+    /** Whether the body only watches work outside its node, such as a pod. */
+    default boolean runsOffNode() {
+        return false;
+    }
+
     default Debugger debugger() {
         return Debugger.NONE;
     }

@@ -7,7 +7,9 @@ import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Request;
 import io.mobula.run.host.Hosts;
+import io.mobula.run.host.OffNodeBody;
 import io.mobula.run.host.Result;
+import io.mobula.run.host.StepBody;
 import io.mobula.run.host.StepReports;
 import io.mobula.run.host.Work;
 import io.mobula.run.log.ArtifactUse;
@@ -61,6 +63,7 @@ public final class TaskStep {
     private final AssetOutputs outputs;
     private final TaskPlaces places;
     private final TaskCache cache;
+    private final boolean runsOffNode;
 
     private TaskStep(
             Scope scope,
@@ -74,6 +77,7 @@ public final class TaskStep {
         this.run = scope.run;
         this.identity = identity;
         this.policy = policy;
+        this.runsOffNode = code.runsOffNode();
         this.code = code.save(scope, scope.effectId(identity));
         this.places = new TaskPlaces(scope, policy.assets(), inputs);
         this.cache = new TaskCache(
@@ -258,10 +262,11 @@ public final class TaskStep {
         if (!scope.join(run.writer.commit(step.began()))) throw new RunStopped();
         cache.takeWarnings().forEach(run.writer::append);
         String label = run.identity.workflow() + "/" + StepPaths.label(scope.path());
-        Demand demand = run.hooks().demand(scope.path(), scope.options.demand());
+        Demand demand = run.hooks().demand(scope.path(), demandOnNode());
+        StepBody body = run.hooks().body(scope.path(), code.method(), places.around(code.body()));
         var work = new Work(
                 label,
-                run.hooks().body(scope.path(), code.method(), places.around(code.body())),
+                runsOffNode ? new OffNodeBody(body, scope.options.amounts()) : body,
                 scope.program,
                 demand,
                 policy.timeout(),
@@ -275,8 +280,11 @@ public final class TaskStep {
 
     private StepHistory adopt(StepHistory step) {
         var progress = new Progress(step);
-        return awaitEnd(
-                step, progress, run.services.hosts().adopt(run.attempt(step), scope.options.demand(), progress));
+        return awaitEnd(step, progress, run.services.hosts().adopt(run.attempt(step), demandOnNode(), progress));
+    }
+
+    private Demand demandOnNode() {
+        return runsOffNode ? OffNodeBody.demandOnNode(scope.options.demand()) : scope.options.demand();
     }
 
     private StepHistory awaitEnd(StepHistory begun, Progress progress, CompletableFuture<Result> pending) {

@@ -6,6 +6,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Values;
 import io.mobula.run.partition.StepPartitions;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class ArtifactTracker {
     private final Map<String, VersionReport> reports = new LinkedHashMap<>();
     private boolean isResultEmpty;
     private boolean keepsAfterFailure;
+    private boolean isCalledOff;
+    private int pods;
+    private Optional<Instant> adoptedWorkBegan = Optional.empty();
 
     public ArtifactTracker(
             AttemptId attempt,
@@ -92,6 +96,29 @@ public final class ArtifactTracker {
 
     synchronized List<ArtifactUse> usesAfterFailure() {
         return keepsAfterFailure ? uses() : List.of();
+    }
+
+    synchronized void callOff() {
+        isCalledOff = true;
+    }
+
+    /** Whether the step was cancelled or has timed out. After any other interrupt, a later attempt continues the step. */
+    public synchronized boolean isCalledOff() {
+        return isCalledOff;
+    }
+
+    /** Counts the pods of this attempt, from 1. */
+    public synchronized int nextPodNumber() {
+        return ++pods;
+    }
+
+    /** Notes that this attempt has taken over work which an earlier one began at this time. */
+    public synchronized void noteAdoptedWork(Instant began) {
+        adoptedWorkBegan = Optional.of(began);
+    }
+
+    public synchronized Optional<Instant> adoptedWorkBegan() {
+        return adoptedWorkBegan;
     }
 
     public synchronized void report(String asset, UnaryOperator<VersionReport> change) {

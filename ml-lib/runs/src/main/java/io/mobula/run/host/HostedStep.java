@@ -52,6 +52,8 @@ final class HostedStep {
 
     private long stoppedMillis;
     private volatile @Nullable Thread thread;
+    private volatile @Nullable ArtifactTracker running;
+    private volatile boolean isCalledOff;
 
     /** Null unless the result waits for disk space. */
     volatile Wait.@Nullable ForDisk unsaved;
@@ -87,6 +89,8 @@ final class HostedStep {
         var masked = new MaskedStream(output);
         var tracker =
                 new ArtifactTracker(id, values, work.partitions(), work.demand().amounts(), masked);
+        running = tracker;
+        if (isCalledOff) tracker.callOff();
         Optional<ThreadUsage> before = ThreadUsage.soFar();
         try {
             Object value = OutputTap.call(masked, () -> {
@@ -144,6 +148,14 @@ final class HostedStep {
         }
     }
 
+    /** Stops the body, and also the work that it has started outside this process. */
+    void callOff(Failure why, long nowMillis) {
+        isCalledOff = true;
+        ArtifactTracker tracker = running;
+        if (tracker != null) tracker.callOff();
+        stop(why, nowMillis);
+    }
+
     void stop(Failure why, long nowMillis) {
         if (stopped != null) return;
         stopped = why;
@@ -155,7 +167,7 @@ final class HostedStep {
     Optional<Failure> check(long nowMillis) {
         work.timeout()
                 .filter(limit -> hasBegun() && nowMillis - beganMillis.getAsLong() >= limit.toMillis())
-                .ifPresent(limit -> stop(Failure.timedOut(id.path(), limit), nowMillis));
+                .ifPresent(limit -> callOff(Failure.timedOut(id.path(), limit), nowMillis));
         // The slots of a step stay taken until the processes of its command are gone.
         if (stopped != null && thread != null && ProcessGroup.isEnding(thread)) stoppedMillis = nowMillis;
         return Optional.ofNullable(stopped).filter(_ -> nowMillis - stoppedMillis >= GRACE_MILLIS);

@@ -272,7 +272,7 @@ final class StepHost implements AutoCloseable {
         @Override
         public void stop(long ticket) {
             HostedStep step = Objects.requireNonNull(steps.get(ticket));
-            step.stop(Failure.cancelled(step.id.path()), now());
+            step.callOff(Failure.cancelled(step.id.path()), now());
             if (!step.hasBegun()) steps.remove(ticket);
         }
 

@@ -1,5 +1,10 @@
 package io.mobula.run.log;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -25,6 +30,13 @@ public final class Digests {
     /** The first 16 hexadecimal digits of the SHA-256 hash. They are stored, for example as versions of assets. */
     public static String shortHex(byte[] data) {
         return HexFormat.of().formatHex(sha256(data), 0, Long.BYTES);
+    }
+
+    /** The SHA-256 of a file of any size. */
+    public static String sha256Hex(Path file) throws IOException {
+        MessageDigest digest = newSha256();
+        Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return hex(digest.digest());
     }
 
     public static MessageDigest newSha256() {
