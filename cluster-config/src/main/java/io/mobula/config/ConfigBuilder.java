@@ -263,8 +263,8 @@ final class ConfigBuilder {
         String key = "executor.container-engine";
         if (values.isAuto(key)) return Optional.empty();
         String program = values.text(key);
-        if (!program.matches("((/.*)?/)?(podman|docker|apptainer)") && !values.isRefused(key))
-            values.refuse(key, "which is not podman, docker, apptainer or the absolute path of one of them.");
+        if (!program.matches("((/.*)?/)?(podman|docker|apptainer|kubectl)") && !values.isRefused(key))
+            values.refuse(key, "which is not podman, docker, apptainer, kubectl or the absolute path of one of them.");
         return Optional.of(program);
     }
 

@@ -2,10 +2,12 @@ package io.mobula.workflow;
 
 import io.mobula.api.Secret;
 import io.mobula.api.Task;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.container.Image;
+import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.internal.MapWithContents;
 import io.mobula.workflow.internal.OutText;
 import io.mobula.workflow.io.CommandOptions;
@@ -101,6 +103,15 @@ public record Command(
         }
     }
 
+    /** Says when an image is pulled. A name with a digest is pulled at most once, and one under {@code localhost/} never. */
+    public enum Pull {
+        /** For each run, because a tag can move. */
+        ALWAYS,
+        /** Only if the machine does not have the image. */
+        MISSING,
+        NEVER
+    }
+
     public Command {
         if (words.isEmpty()) throw new IllegalArgumentException("A command needs at least the name of a program");
         words = List.copyOf(words);
@@ -123,6 +134,18 @@ public record Command(
         return new Command(List.of(words), Map.of(), Map.of(), List.of(), Map.of(), Map.of());
     }
 
+    /**
+     * Runs the entry point of an {@linkplain #image image}. Its output goes only to the log, so the text of the result is
+     * empty.
+     *
+     * @param arguments none for the default arguments of the image
+     */
+    public static Command ofImage(String name, String... arguments) {
+        return of(Stream.concat(Stream.of("entrypoint"), Stream.of(arguments)).toArray(String[]::new))
+                .image(name)
+                .imageOption(ImageOptions.ENTRYPOINT, "true");
+    }
+
     public Command environment(String name, String value) {
         var all = new HashMap<>(environment);
         all.put(name, value);
@@ -130,9 +153,9 @@ public record Command(
     }
 
     /**
-     * Runs the program in a container of this image, with the podman, docker or apptainer of the node. The container gets
-     * the program's folder, the variables and secrets of this command, and the step's CPUs, memory and GPUs. It gets no
-     * variables of the node, and the image's entry point is not used.
+     * Runs the program in a container of this image: with the podman, docker or apptainer of the node, or as a pod.
+     * The container gets the program's folder, the variables and secrets of this command, and the step's CPUs, memory
+     * and GPUs. It gets no variables of the node. Only {@link #ofImage} uses the image's entry point.
      *
      * <p>Failure: {@link IllegalArgumentException} if the text is not the name of an image. {@link #call} throws
      * {@link IOException} if the node has no engine, or cannot get the image.
@@ -142,7 +165,38 @@ public record Command(
      */
     public Command image(String name) {
         Image.checkName(name);
-        return environment(CommandOptions.IMAGE, name);
+        return environment(ImageOptions.IMAGE, name);
+    }
+
+    /**
+     * Sets the working folder in the container. The variable {@code MOBULA_STEP_FOLDER} has the path of the program's
+     * folder, with its files and outputs.
+     *
+     * @param path an absolute path, or {@code image} for the working folder of the image
+     */
+    public Command workdir(String path) {
+        return imageOption(ImageOptions.WORKDIR, path);
+    }
+
+    /** The default is {@link Pull#ALWAYS}. */
+    public Command pull(Pull policy) {
+        return imageOption(ImageOptions.PULL, policy.name());
+    }
+
+    /** Sets the size of {@code /dev/shm} in the container. Its contents count towards the step's memory. */
+    public Command sharedMemory(Bytes size) {
+        return imageOption(ImageOptions.SHARED_MEMORY, Long.toString(size.count()));
+    }
+
+    /** On Kubernetes, makes the pod from this PodTemplate, which must be open to the project. */
+    public Command pod(String template) {
+        return imageOption(ImageOptions.POD, template);
+    }
+
+    private Command imageOption(String option, String value) {
+        Command changed = environment(option, value);
+        if (CommandOptions.of(changed).image().isPresent()) return changed; // reading the options checks them
+        throw new IllegalStateException("The command has no container. Call image(name) first");
     }
 
     /** Puts a file into the program's folder. */
@@ -240,25 +294,35 @@ public record Command(
     }
 
     record WithSecrets(Command command, Map<String, String> secrets) implements Task<Result> {
-        Result call(CommandRun.FolderReader afterSuccess) throws IOException, InterruptedException {
+        /** @param folders the parts of the program's folder that the reader needs */
+        Result call(List<String> folders, CommandRun.FolderReader afterSuccess)
+                throws IOException, InterruptedException {
             Optional<StepFiles> step = StepFiles.find();
             String occasion = StepContext.occasion();
-            if (step.isEmpty()) return CommandRun.run(command, command.files, secrets, occasion, _ -> {}, afterSuccess);
+            if (step.isEmpty())
+                return CommandRun.run(
+                        command,
+                        command.files,
+                        secrets,
+                        occasion,
+                        new CommandRun.FolderUse(_ -> {}, folders, afterSuccess));
             return CommandRun.run(
                     command.environment("MOBULA_PARTITION", step.get().key()),
                     command.files,
                     secrets,
                     occasion,
-                    step.get()::prepare,
-                    folder -> {
-                        afterSuccess.read(folder);
-                        step.get().collect(folder);
-                    });
+                    new CommandRun.FolderUse(
+                            step.get()::prepare,
+                            Stream.concat(folders.stream(), Stream.of("out")).toList(),
+                            folder -> {
+                                afterSuccess.read(folder);
+                                step.get().collect(folder);
+                            }));
         }
 
         @Override
         public Result call() throws IOException, InterruptedException {
-            return call(_ -> {});
+            return call(List.of(), _ -> {});
         }
 
         @Override

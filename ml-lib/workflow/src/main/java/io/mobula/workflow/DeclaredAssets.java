@@ -158,7 +158,7 @@ record DeclaredAssets(
                 code.text(Fingerprint.texts(WiredOut::node).of(loaded.recipe()));
             else if (!(call instanceof Command)) addCapturedCode(call, code, MAX_HOLDERS);
             if (call instanceof Command command)
-                CommandOptions.of(command).image().ifPresent(code::text);
+                CommandOptions.of(command).image().ifPresent(image -> image.addCodeTo(code));
             if (call instanceof Command command)
                 code.list(command.words(), HashInput::text)
                         .map(

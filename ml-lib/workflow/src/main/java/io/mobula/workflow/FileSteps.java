@@ -145,6 +145,11 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
         }
 
         @Override
+        public boolean runsOffNode() {
+            return user.runsOffNode();
+        }
+
+        @Override
         public SetUse setUse() {
             return user.setUse();
         }

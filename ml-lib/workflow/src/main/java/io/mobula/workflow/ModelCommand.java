@@ -5,6 +5,7 @@ import io.mobula.workflow.io.MetricsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,7 +25,7 @@ public record ModelCommand(
     @Override
     public Command.Result call() throws IOException, InterruptedException {
         AssetOutput output = AssetOutput.of(model);
-        return new Command.WithSecrets(command, secrets).call(workFolder -> {
+        return new Command.WithSecrets(command, secrets).call(List.of(folder), workFolder -> {
             Path written = workFolder.resolve(folder);
             if (!Files.isDirectory(written))
                 throw new IOException(

@@ -14,6 +14,8 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.container.ImageOptions;
+import io.mobula.workflow.container.Pod;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -115,9 +117,30 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
     }
 
     @Override
+    public boolean runsOffNode() {
+        return hasImage(self()) && Pod.isEngineOfNode();
+    }
+
+    private static boolean hasImage(@Nullable Object task) {
+        return switch (task) {
+            case Command command -> command.environment().containsKey(ImageOptions.IMAGE);
+            case Command.WithSecrets secret -> hasImage(secret.command());
+            case ModelCommand model -> hasImage(model.command());
+            case LoadedBody loaded -> loaded.hasImage();
+            case null, default -> false;
+        };
+    }
+
+    /** The object that is the body; null for a lambda. */
+    private @Nullable Object self() {
+        Object only = executed.captured().length == 1 ? executed.captured()[0] : null;
+        return only != null && only.getClass().getName().equals(executed.code().ownerName()) ? only : null;
+    }
+
+    @Override
     public Debugger debugger() {
-        Object self = executed.captured().length == 1 ? executed.captured()[0] : null;
-        if (self == null || !self.getClass().getName().equals(executed.code().ownerName())) return Debugger.JAVA;
+        Object self = self();
+        if (self == null) return Debugger.JAVA;
         if (self instanceof Debuggable own) return own.debugger();
         boolean isForeign = Arrays.stream(executed.held()).anyMatch(ForeignCode.class::isInstance);
         return isForeign || SavedBody.isBuiltIn(self) ? Debugger.NONE : Debugger.JAVA;

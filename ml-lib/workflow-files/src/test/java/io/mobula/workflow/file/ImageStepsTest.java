@@ -1,12 +1,16 @@
 package io.mobula.workflow.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Bytes;
 import io.mobula.workflow.Command;
+import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImageStepsTest extends FileTests {
     private static String step(String keys) {
@@ -33,6 +39,66 @@ class ImageStepsTest extends FileTests {
                             .stream()
                             .anyMatch(change -> change.startsWith("~ a: its code")),
                     tag);
+    }
+
+    @Test
+    void theOptionsOfAnImageAreThoseOfJava() {
+        Command command = Command.ofImage("a:1")
+                .workdir("image")
+                .pull(Command.Pull.NEVER)
+                .sharedMemory(Bytes.gibi(2))
+                .pod("gpu");
+        Workflow<Void, Command.Result> inJava = Workflow.define("boxed", (w, _) -> w.task("a", command));
+        assertEquals(inJava.fingerprint().hash(), load("""
+                name: boxed
+                steps:
+                  a:
+                    image: {name: "a:1", entrypoint: true, workdir: image, pull: never, shared-memory: 2GiB, pod: gpu}
+                    command: []
+                """).fingerprint().hash());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            shell: ls, image: {pull: never}                       | "name" is missing
+            shell: ls, image: {name: a, workdir: app}             | Give an absolute path
+            shell: ls, image: {name: a, pull: daily}              | missing
+            shell: ls, image: {name: a, shared-memory: 0MiB}      | more than 0
+            shell: ls, image: {name: a, pod: --all}               | not the name of a pod template
+            shell: ls, image: {name: a, pod: '${{ input.name }}'} | must be known before the run
+            script: a.sh, image: {name: a, workdir: image}        | a script runs in the step's folder
+            command: [], image: a                                 | expected a program
+            """)
+    void aWrongOptionIsAMistake(String keys, String message) {
+        assertContains(message, mistakes(write("w.yaml", step(keys))));
+    }
+
+    @Test
+    void anEntryPointHasNoOutputToRead() {
+        String file = step("command: [], image: {name: a, entrypoint: true}") + "result: ${{ steps.a.json }}";
+        assertContains("has no field", mistakes(write("w.yaml", file)));
+    }
+
+    /** The step is too large for the node, so it begins only if it counts as a pod. */
+    @Test
+    void aPodRefusesALocalAsset() {
+        Path kubectl = write("kubectl", "#!/bin/sh\n");
+        assertTrue(kubectl.toFile().setExecutable(true));
+        var workflow = load("""
+                name: boxed
+                catalog: {assets: {sum: out/sum.txt}}
+                steps:
+                  a: {command: [python, app.py, "${{ run.id }}"], image: {name: a, workdir: /app}, produces: sum, cpus: 5000, retry: 0}
+                """);
+        System.setProperty("mobula.executor.container-engine", kubectl.toString());
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("mobula")))) {
+            Run<?> run = Workflows.on(mobula).start(workflow, Map.of());
+            assertContains(
+                    "The asset 'sum' is at",
+                    assertThrows(WorkflowException.class, run::result).getMessage());
+        } finally {
+            System.clearProperty("mobula.executor.container-engine");
+        }
     }
 
     /** The stand-in for podman writes the output, and prints its arguments. */

@@ -44,6 +44,7 @@ public record LocatedBody(StepBody body, StepLocations locations) implements Ste
         }
         Object result = locations.call(work);
         ArtifactTracker step = ArtifactTracker.find().orElseThrow();
+        step.adoptedWorkBegan().ifPresent(time -> before.replaceAll((_, files) -> files.until(time)));
         for (StepLocations.Part output : locations.outputs()) {
             if (output.location().isEmpty()) continue;
             String asset = output.use().asset();

@@ -34,6 +34,13 @@ record OldFiles(String path, Map<String, Instant> times) {
         return new OldFiles(path, times);
     }
 
+    /** Leaves out the files that were written after this time. */
+    OldFiles until(Instant time) {
+        var older = new TreeMap<>(times);
+        older.values().removeIf(time::isBefore);
+        return new OldFiles(path, older);
+    }
+
     /** The files that are still as they were. Those such as {@code .keep} count only if the step has written nothing. */
     List<String> left() throws IOException {
         if (times.isEmpty()) return List.of();

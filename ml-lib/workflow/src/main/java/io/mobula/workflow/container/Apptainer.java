@@ -6,18 +6,17 @@ import io.mobula.api.spi.AtomicFile;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.run.log.Digests;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** apptainer, whose images are files. Its containers are ordinary child processes of the node's user. */
 record Apptainer(EngineProgram program) implements Engine {
@@ -25,6 +24,9 @@ record Apptainer(EngineProgram program) implements Engine {
 
     /** The hashes of image files, which may have gigabytes. */
     private static final Map<Path, Known> HASHES = new ConcurrentHashMap<>();
+
+    /** For a program and its options for limits, the reason why it cannot set them; empty if it can. */
+    private static final Map<List<String>, Optional<String>> REFUSED_LIMITS = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Image> find(String name) throws IOException, InterruptedException {
@@ -34,9 +36,7 @@ record Apptainer(EngineProgram program) implements Engine {
         String version = facts.fileKey() + " " + facts.size() + " " + facts.lastModifiedTime();
         Known known = HASHES.get(file);
         if (known == null || !known.version().equals(version)) {
-            MessageDigest digest = Digests.newSha256();
-            Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            known = new Known(version, HexFormat.of().formatHex(digest.digest()));
+            known = new Known(version, Digests.sha256Hex(file));
             HASHES.put(file, known);
         }
         return Optional.of(new Image(name, known.sha256(), facts.size(), file.toString()));
@@ -66,17 +66,63 @@ record Apptainer(EngineProgram program) implements Engine {
     }
 
     @Override
-    public void wrap(ProcessBuilder builder, Container container) throws IOException {
+    public void wrap(ProcessBuilder builder, Container container) throws IOException, InterruptedException {
+        ImageOptions options = container.options();
+        Optional<String> chosen = options.workingFolder(container.folder());
+        String workingFolder = chosen.isPresent() ? chosen.get() : workingFolderOf(container.image());
+        String verb = options.usesEntrypoint() ? "run" : "exec";
         // Without --no-eval, a shell in the container would expand the values of the variables.
-        var words = new ArrayList<>(program.words("exec", "--containall", "--no-eval", "--pwd=" + container.folder()));
+        var words = new ArrayList<>(program.words(verb, "--containall", "--no-eval", "--pwd=" + workingFolder));
         words.add("--workdir=" + Files.createDirectory(container.folder().resolveSibling("tmp")));
         words.addAll(container.mountOptions());
-        words.addAll(container.limitOptions());
+        words.addAll(possibleLimits(container));
+        if (options.sharedMemory().isPresent())
+            System.err.println(
+                    "apptainer cannot set the size of shared memory. It allows half of the machine's memory");
         if (!container.gpus().isEmpty()) words.add("--nv");
         container.variables().forEach((name, value) -> builder.environment().put("APPTAINERENV_" + name, value));
         words.add(container.image().source());
-        words.addAll(builder.command());
+        words.addAll(options.arguments(builder.command()));
         builder.command(words);
+    }
+
+    /** Apptainer does not use the working folder of an image, but keeps it in a JSON part of the file. */
+    private String workingFolderOf(Image image) throws IOException, InterruptedException {
+        String parts = program.ask("sif", "list", image.source()).require("apptainer sif list");
+        for (String part :
+                parts.lines().filter(line -> line.contains("|JSON.Generic")).toList()) {
+            String id = part.substring(0, part.indexOf('|')).strip();
+            JsonNode json = EngineProgram.json(
+                    program.ask("sif", "dump", id, image.source()).require("apptainer sif dump"));
+            if (json.has("WorkingDir")) return json.path("WorkingDir").asString();
+        }
+        return "/";
+    }
+
+    /** Without root, limits need control groups that few shared machines give to their users. */
+    private List<String> possibleLimits(Container container) throws IOException, InterruptedException {
+        List<String> limits = container.limitOptions();
+        if (limits.isEmpty()) return limits;
+        List<String> key = program.words(limits.toArray(String[]::new));
+        if (!REFUSED_LIMITS.containsKey(key)) {
+            EngineProgram.Answer limited = probe(container.image(), limits);
+            // The image may lack the program of the probe. So only a failure that the limits cause counts.
+            if (!limited.isSuccess()
+                    && limited.reason()
+                            .equals(probe(container.image(), List.of()).reason())) return limits;
+            REFUSED_LIMITS.put(key, limited.isSuccess() ? Optional.empty() : Optional.of(limited.reason()));
+        }
+        Optional<String> refusal = REFUSED_LIMITS.getOrDefault(key, Optional.empty());
+        if (refusal.isEmpty()) return limits;
+        System.err.println(
+                "Running without limits on CPUs and memory, because apptainer cannot set them here: " + refusal.get());
+        return List.of();
+    }
+
+    private EngineProgram.Answer probe(Image image, List<String> limits) throws IOException, InterruptedException {
+        return program.download(Stream.of(List.of("exec", "--containall"), limits, List.of(image.source(), "true"))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
     }
 
     @Override

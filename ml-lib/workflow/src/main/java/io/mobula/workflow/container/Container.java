@@ -5,6 +5,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.run.host.ArtifactTracker;
+import io.mobula.run.host.OffNodeBody;
 import io.mobula.run.host.ProcessGroup;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -23,17 +24,24 @@ public final class Container {
 
     private final Engine engine;
     private final Image image;
+    private final ImageOptions options;
     private final Path folder;
     private final Map<String, String> variables;
     private final List<String> gpus;
-    private Map<String, Double> reserved =
-            ArtifactTracker.find().map(ArtifactTracker::resources).orElse(Map.of());
+    private Map<String, Double> reserved = amountsOfStep();
     private OptionalInt port = OptionalInt.empty();
 
-    Container(Engine engine, Image image, Path folder, Map<String, String> variables, List<String> gpus) {
+    Container(
+            Engine engine,
+            Image image,
+            ImageOptions options,
+            Path folder,
+            Map<String, String> variables,
+            List<String> gpus) {
         this.gpus = gpus;
         this.engine = engine;
         this.image = image;
+        this.options = options;
         this.folder = folder;
         this.variables = variables;
     }
@@ -45,14 +53,19 @@ public final class Container {
      * @param variables all that the program gets beyond those of its image
      * @param occasion the containers with the same text share one pull of a tag
      */
-    public static Container prepare(String imageName, Path folder, Map<String, String> variables, String occasion)
+    public static Container prepare(ImageOptions options, Path folder, Map<String, String> variables, String occasion)
             throws IOException, InterruptedException {
-        Image.checkName(imageName);
+        if (OffNodeBody.findAmounts().isPresent())
+            throw new IOException("The step was planned as a pod, but this node does not start pods. Set "
+                    + Engines.SETTING + " to kubectl on all nodes, or on none");
         variables.forEach(Container::checkVariable);
         Engine engine = Engines.ofNode();
-        Image image = engine.obtain(imageName, occasion);
-        ArtifactTracker.find().ifPresent(step -> step.add(image.use()));
-        return announced(engine, imageName, image, folder, variables);
+        Image image = engine.obtain(options.name(), options.pull(), occasion);
+        image.recordUse(options.pull());
+        options.podTemplate()
+                .ifPresent(template -> System.err.println(
+                        "This node starts no pods, so the pod template " + template + " is not used"));
+        return announced(engine, options, image, folder, variables);
     }
 
     /** Finds or pulls exactly this image, whatever its tag stands for now. */
@@ -60,18 +73,26 @@ public final class Container {
             throws IOException, InterruptedException {
         variables.forEach(Container::checkVariable);
         Engine engine = Engines.ofNode();
-        return announced(engine, pinned.name(), pinned.obtain(engine), folder, variables);
+        return announced(engine, ImageOptions.of(pinned.name()), pinned.obtain(engine), folder, variables);
     }
 
     private static Container announced(
-            Engine engine, String imageName, Image image, Path folder, Map<String, String> variables) {
+            Engine engine, ImageOptions options, Image image, Path folder, Map<String, String> variables) {
         System.err.println("Running in the image %s (sha256:%s) with %s"
-                .formatted(imageName, image.sha256(), engine.program().name()));
-        return new Container(engine, image, folder, variables, Gpus.current().ids());
+                .formatted(options.name(), image.sha256(), engine.program().name()));
+        return new Container(
+                engine, image, options, folder, variables, Gpus.current().ids());
+    }
+
+    /** The resources that the step on this thread has asked for. */
+    static Map<String, Double> amountsOfStep() {
+        return OffNodeBody.findAmounts()
+                .or(() -> ArtifactTracker.find().map(ArtifactTracker::resources))
+                .orElse(Map.of());
     }
 
     /** Engines read other names as comments, or as patterns for the node's variables. */
-    private static void checkVariable(String name, String value) {
+    static void checkVariable(String name, String value) {
         ProcessVariables.checkPlain(name, value);
         if (!name.matches("[\\w.-]+"))
             throw new IllegalArgumentException("'" + PrintableText.of(name)
@@ -91,7 +112,7 @@ public final class Container {
     }
 
     /** Starts the builder's words in this container, which ends with the group. */
-    public Process start(ProcessBuilder builder, ProcessGroup group) throws IOException {
+    public Process start(ProcessBuilder builder, ProcessGroup group) throws IOException, InterruptedException {
         engine.wrap(builder, this);
         return group.startEngine(builder, engine.removal(this));
     }
@@ -118,6 +139,10 @@ public final class Container {
         return image;
     }
 
+    ImageOptions options() {
+        return options;
+    }
+
     Path folder() {
         return folder;
     }
@@ -140,13 +165,13 @@ public final class Container {
     }
 
     List<String> limitOptions() {
-        var options = new ArrayList<String>();
+        var limits = new ArrayList<String>();
         // A node may offer more CPUs than its machine has, which docker refuses as a limit.
         double cpus = Math.min(
                 reserved.getOrDefault(Resources.CPU, 0.0), Runtime.getRuntime().availableProcessors());
-        if (cpus > 0) options.add("--cpus=" + BigDecimal.valueOf(cpus).toPlainString());
-        if (memoryBytes() > 0) options.addAll(List.of("--memory=" + memoryBytes(), "--memory-swap=" + memoryBytes()));
-        return options;
+        if (cpus > 0) limits.add("--cpus=" + BigDecimal.valueOf(cpus).toPlainString());
+        if (memoryBytes() > 0) limits.addAll(List.of("--memory=" + memoryBytes(), "--memory-swap=" + memoryBytes()));
+        return limits;
     }
 
     private long memoryBytes() {

@@ -1,5 +1,6 @@
 package io.mobula.workflow.container;
 
+import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,21 +24,25 @@ sealed interface Engine permits OciEngine, Apptainer {
     }
 
     /** Changes the builder so that it runs its words in the container. */
-    void wrap(ProcessBuilder builder, Container container) throws IOException;
+    void wrap(ProcessBuilder builder, Container container) throws IOException, InterruptedException;
 
     /** The words that end and remove the container; none if it ends with the processes of its command. */
     List<String> removal(Container container);
 
     /**
-     * Finds the image, and pulls it if this node does not have it, or if its tag may have moved.
+     * Finds the image, and pulls it as far as the policy says.
      *
      * @param occasion see {@link MovingTags#findCurrent}
      */
-    default Image obtain(String name, String occasion) throws IOException, InterruptedException {
-        Optional<Image> present = MovingTags.findCurrent(this, name, occasion, System.err::println);
+    default Image obtain(String name, Command.Pull policy, String occasion) throws IOException, InterruptedException {
+        Optional<Image> present = MovingTags.findCurrent(this, name, policy, occasion, System.err::println);
         if (present.isPresent()) return present.get();
         String missing = "The image " + name + " is not on this node";
-        if (Image.isFile(name) || name.startsWith("localhost/"))
+        if (policy == Command.Pull.NEVER)
+            throw new IOException(
+                    missing
+                            + ", and its step never pulls it. Put the image on each node that may run the step, or change \"pull\"");
+        if (Image.pullOf(name, policy) == Command.Pull.NEVER)
             throw new IOException(missing + ", and its name has no registry to pull it from. Check the name, or put"
                     + " the image on each node that may run the step");
         System.err.println("Pulling the image " + name + " with " + program().name());

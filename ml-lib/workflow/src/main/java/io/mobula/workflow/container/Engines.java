@@ -25,13 +25,39 @@ final class Engines {
 
     private Engines() {}
 
+    static String setting() {
+        return System.getProperty(PROPERTY, Objects.requireNonNullElse(System.getenv(VARIABLE), AUTO));
+    }
+
+    /** Never for {@value #AUTO}: the kubectl of a laptop may lead to any cluster. */
+    static boolean isKubectl(String setting) {
+        return new File(setting).getName().equals("kubectl");
+    }
+
+    /** The engine for containers on this machine. */
     static Engine ofNode() throws IOException, InterruptedException {
-        String setting = System.getProperty(PROPERTY, Objects.requireNonNullElse(System.getenv(VARIABLE), AUTO));
+        String setting = setting();
+        if (isKubectl(setting))
+            throw new IOException("This node runs images as pods, which only commands can be. Use a node whose "
+                    + SETTING + " is podman, docker or apptainer");
         Engine known = CHOSEN.get(setting);
         if (known != null) return known;
-        Engine engine = choose(setting, Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin"));
+        Engine engine = choose(setting, searchPath());
         CHOSEN.put(setting, engine);
         return engine;
+    }
+
+    static EngineProgram program(String name) throws IOException {
+        return program(name, searchPath());
+    }
+
+    private static EngineProgram program(String name, String searchPath) throws IOException {
+        return new EngineProgram(
+                SearchPath.find(name, searchPath).orElseThrow(() -> new IOException(name + " is not installed")));
+    }
+
+    private static String searchPath() {
+        return Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin");
     }
 
     /** @param searchPath folders, as in the variable {@code PATH} */
@@ -51,8 +77,7 @@ final class Engines {
     private static Engine open(String candidate, String searchPath) throws IOException, InterruptedException {
         if (!NAMES.contains(new File(candidate).getName()))
             throw new IOException(candidate + " is none of " + String.join(", ", NAMES));
-        var program = new EngineProgram(SearchPath.find(candidate, searchPath)
-                .orElseThrow(() -> new IOException(candidate + " is not installed")));
+        EngineProgram program = program(candidate, searchPath);
         return switch (program.name()) {
             case "podman" -> OciEngine.podman(program);
             case "docker" -> OciEngine.docker(program);

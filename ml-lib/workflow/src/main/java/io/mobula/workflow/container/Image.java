@@ -1,9 +1,11 @@
 package io.mobula.workflow.container;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,6 +32,9 @@ public record Image(String name, String sha256, long sizeBytes, String source) {
     /** Begins the location under which a step records an image among the artifacts that it has read. */
     private static final String LOCATION = "image:";
 
+    /** Takes the place of {@link #LOCATION} if the step does not ask the registry for a newer image. */
+    private static final String LOCATION_ON_NODE = "image-on-node:";
+
     /** Throws {@link IllegalArgumentException} for a text that an engine could take for something else than an image. */
     public static void checkName(String name) {
         if (name.length() <= MAX_NAME_CHARS
@@ -42,16 +47,35 @@ public record Image(String name, String sha256, long sizeBytes, String source) {
         return name.startsWith("/");
     }
 
-    ArtifactUse use() {
-        return new ArtifactUse(name, sha256, sizeBytes, LOCATION + name, ArtifactUse.Origin.UNKNOWN, Value.NOTHING);
+    /** The policy that holds for this name: some names have no registry, and a digest cannot move. */
+    static Command.Pull pullOf(String name, Command.Pull wanted) {
+        if (isFile(name) || name.startsWith("localhost/")) return Command.Pull.NEVER;
+        return wanted == Command.Pull.ALWAYS && name.contains("@sha256:") ? Command.Pull.MISSING : wanted;
+    }
+
+    /** Records this image as an input of the step on this thread. */
+    void recordUse(Command.Pull policy) {
+        String location = (policy == Command.Pull.ALWAYS ? LOCATION : LOCATION_ON_NODE) + name;
+        var use = new ArtifactUse(name, sha256, sizeBytes, location, ArtifactUse.Origin.UNKNOWN, Value.NOTHING);
+        ArtifactTracker.find().ifPresent(step -> step.add(use));
     }
 
     /** Whether a step has used an image whose name no longer has the same digest. The checks for one run share a pull. */
     public static boolean hasChanged(ArtifactUse use, String run) {
-        if (!use.location().equals(LOCATION + use.name())) return false;
+        boolean pulls = use.location().equals(LOCATION + use.name());
+        if (!pulls && !use.location().equals(LOCATION_ON_NODE + use.name())) return false;
         if (!isFile(use.name()) && use.name().contains("@sha256:")) return false;
+        if (Engines.isKubectl(Engines.setting())) {
+            RunWarnings.warn(
+                    LOG,
+                    "Kubernetes does not tell whether the tag " + use.name()
+                            + " has moved, so its step runs again. Write NAME@sha256:DIGEST");
+            return true;
+        }
+        Command.Pull policy = pulls ? Command.Pull.ALWAYS : Command.Pull.NEVER;
         try {
-            return !MovingTags.findCurrent(Engines.ofNode(), use.name(), run, text -> RunWarnings.warn(LOG, text))
+            return !MovingTags.findCurrent(
+                            Engines.ofNode(), use.name(), policy, run, text -> RunWarnings.warn(LOG, text))
                     .map(Image::sha256)
                     .equals(Optional.of(use.sha256()));
         } catch (IOException unknown) {

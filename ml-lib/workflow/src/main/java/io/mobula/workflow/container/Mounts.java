@@ -19,13 +19,27 @@ final class Mounts {
 
     /** @param folder the folder of the program */
     Mounts(Path folder, Map<String, String> variables) throws IOException {
-        try (Stream<Path> beside = Files.list(folder.resolveSibling(""))) {
-            // Such as the list of the step's assets.
-            beside.filter(file -> variables.containsValue(file.toString()))
-                    .forEach(file -> isWritable.put(file, false));
-        }
+        filesBeside(folder, variables).forEach(file -> isWritable.put(file, false));
         StepLocations.find().ifPresent(this::addAssets);
         isWritable.put(folder, true);
+    }
+
+    /** The files beside the program's folder that a variable names, such as the list of the step's assets. */
+    static List<Path> filesBeside(Path folder, Map<String, String> variables) throws IOException {
+        try (Stream<Path> beside = Files.list(folder.resolveSibling(""))) {
+            return beside.filter(file -> !file.equals(folder) && variables.containsValue(file.toString()))
+                    .toList();
+        }
+    }
+
+    /** The name of the asset at each local path that the step on this thread reads or writes. */
+    static Map<Path, String> localAssets() {
+        var assets = new TreeMap<Path, String>();
+        StepLocations.find().stream()
+                .flatMap(step -> Stream.concat(step.inputs().stream(), step.outputs().stream()))
+                .forEach(part -> localPath(part)
+                        .ifPresent(path -> assets.put(path, part.use().asset())));
+        return assets;
     }
 
     private void addAssets(StepLocations step) {
@@ -50,12 +64,15 @@ final class Mounts {
         return folder;
     }
 
-    /** All three engines read this option, whose value is a line of CSV. */
     List<String> options() {
         return isWritable.entrySet().stream()
-                .map(mount -> "--mount=type=bind," + field("source=" + mount.getKey()) + ","
-                        + field("destination=" + mount.getKey()) + (mount.getValue() ? "" : ",readonly"))
+                .map(mount -> option(mount.getKey(), mount.getKey()) + (mount.getValue() ? "" : ",readonly"))
                 .toList();
+    }
+
+    /** All three engines read this option, whose value is a line of CSV. */
+    static String option(Path onNode, Path inContainer) {
+        return "--mount=type=bind," + field("source=" + onNode) + "," + field("destination=" + inContainer);
     }
 
     private static String field(String text) {

@@ -1,5 +1,6 @@
 package io.mobula.workflow.container;
 
+import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,10 @@ final class MovingTags {
      * @param occasion calls with the same text share one pull, so that the items of a map do not flood the registry
      * @param log is told if the node's image is used because the pull has failed
      */
-    static Optional<Image> findCurrent(Engine engine, String name, String occasion, Consumer<String> log)
+    static Optional<Image> findCurrent(
+            Engine engine, String name, Command.Pull policy, String occasion, Consumer<String> log)
             throws IOException, InterruptedException {
-        if (Image.isFile(name) || name.startsWith("localhost/") || name.contains("@sha256:")) return engine.find(name);
+        if (Image.pullOf(name, policy) != Command.Pull.ALWAYS) return engine.find(name);
         ReentrantLock lock = LOCKS.computeIfAbsent(name, _ -> new ReentrantLock());
         lock.lockInterruptibly();
         try {

@@ -17,12 +17,10 @@ import java.util.stream.IntStream;
 /**
  * podman or docker, whose options are nearly the same.
  *
- * @param user the user and the group in the container that own files as the node's user
+ * @param user owns files in the container as the node's user; empty for the container's root, whom an engine without
+ *     privileges maps to the user who runs it
  */
-record OciEngine(EngineProgram program, String user) implements Engine {
-    /** Without privileges, an engine maps the container's root to the user who runs it. */
-    private static final String ROOT = "0:0";
-
+record OciEngine(EngineProgram program, Optional<NamedUser> user) implements Engine {
     private static final Pattern ID_AND_SIZE = Pattern.compile("(?:sha256:)?([0-9a-f]{64}) (\\d{1,18})");
     private static final Pattern NOT_FOUND = Pattern.compile("(?i)no such (image|object)|image not known");
 
@@ -30,7 +28,7 @@ record OciEngine(EngineProgram program, String user) implements Engine {
     private static final Pattern FITS_A_LINE = Pattern.compile("[^\\r\\n]{0,16000}");
 
     static OciEngine podman(EngineProgram program) {
-        return new OciEngine(program, ROOT);
+        return new OciEngine(program, Optional.empty());
     }
 
     /** Throws if the client reaches no engine. */
@@ -39,11 +37,11 @@ record OciEngine(EngineProgram program, String user) implements Engine {
         if (!version.isSuccess() || version.output().isEmpty())
             throw new IOException("the docker client reaches no engine (" + version.reason() + ")");
         if (program.ask("info", "--format", "{{.SecurityOptions}}").output().contains("rootless"))
-            return new OciEngine(program, ROOT);
+            return new OciEngine(program, Optional.empty());
         try (var group = ProcessGroup.open()) {
             Path own = group.folder();
-            return new OciEngine(
-                    program, Files.getAttribute(own, "unix:uid") + ":" + Files.getAttribute(own, "unix:gid"));
+            return new OciEngine(program, NamedUser.of((int) Files.getAttribute(own, "unix:uid"), (int)
+                    Files.getAttribute(own, "unix:gid")));
         }
     }
 
@@ -98,15 +96,26 @@ record OciEngine(EngineProgram program, String user) implements Engine {
         var words = new ArrayList<>(program.words("run", "--rm", "--pull=never", "--name=" + container.name()));
         // The output reaches the step through the client. A second copy would keep secrets and fill the disk.
         words.addAll(List.of("--log-driver=none", "--stop-timeout=0", "--security-opt=label=disable"));
-        words.addAll(List.of("--user=" + user, "--entrypoint=", "--workdir=" + container.folder()));
+        words.addAll(userOptions(container.folder()));
+        ImageOptions options = container.options();
+        if (!options.usesEntrypoint()) words.add("--entrypoint=");
+        options.workingFolder(container.folder()).ifPresent(path -> words.add("--workdir=" + path));
+        options.sharedMemory().ifPresent(size -> words.add("--shm-size=" + size.count()));
         words.addAll(container.mountOptions());
         words.addAll(container.limitOptions());
         container.port().ifPresent(port -> words.add("--publish=127.0.0.1:" + port + ":" + port));
         words.addAll(deviceOptions(container.gpus()));
         words.addAll(passVariables(container, builder.environment()));
         words.add(container.image().source());
-        words.addAll(builder.command());
+        words.addAll(options.arguments(builder.command()));
         builder.command(words);
+    }
+
+    private List<String> userOptions(Path folder) throws IOException {
+        if (user.isEmpty()) return List.of("--user=0:0");
+        return List.of(
+                "--user=" + user.get().user() + ":" + user.get().group(),
+                Mounts.option(user.get().writeBeside(folder), Path.of(NamedUser.PASSWD)) + ",readonly");
     }
 
     private List<String> deviceOptions(List<String> gpus) {
@@ -121,7 +130,7 @@ record OciEngine(EngineProgram program, String user) implements Engine {
      */
     private List<String> passVariables(Container container, Map<String, String> ofClient) throws IOException {
         var variables = new TreeMap<>(container.variables());
-        if (!user.equals(ROOT)) variables.putIfAbsent("HOME", "/tmp"); // the image does not know this user
+        if (user.isPresent()) variables.putIfAbsent("HOME", NamedUser.HOME);
         // The container sees only its own devices, and counts them from 0. Images of CUDA would ask for all.
         if (container.gpus().isEmpty()) variables.putIfAbsent("NVIDIA_VISIBLE_DEVICES", "void");
         else

@@ -1,5 +1,6 @@
 package io.mobula.workflow.container;
 
+import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,7 +18,7 @@ public record PinnedImage(String name, String sha256, Optional<String> inRegistr
      */
     public static PinnedImage current(String name, String occasion) throws IOException, InterruptedException {
         Engine engine = Engines.ofNode();
-        Image image = engine.obtain(name, occasion);
+        Image image = engine.obtain(name, Command.Pull.ALWAYS, occasion);
         boolean hasDigest = !Image.isFile(name) && name.contains("@sha256:");
         return new PinnedImage(name, image.sha256(), hasDigest ? Optional.of(name) : engine.nameInRegistry(image));
     }
@@ -28,7 +29,7 @@ public record PinnedImage(String name, String sha256, Optional<String> inRegistr
                 engine.find(name).filter(image -> image.sha256().equals(sha256));
         if (present.isEmpty()) present = engine.find("sha256:" + sha256);
         if (present.isPresent()) return present.get();
-        if (inRegistry.isPresent()) return engine.obtain(inRegistry.get(), sha256);
+        if (inRegistry.isPresent()) return engine.obtain(inRegistry.get(), Command.Pull.MISSING, sha256);
         throw new IOException("The image " + name + " is pinned to sha256:" + sha256 + ", which this node does not have"
                 + " and cannot pull. Copy that image to each node, or deploy again with NAME@sha256:DIGEST");
     }

@@ -1,6 +1,7 @@
 package io.mobula.workflow.io;
 
 import io.mobula.workflow.Command;
+import io.mobula.workflow.container.ImageOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,13 +13,12 @@ import java.util.TreeMap;
  *
  * @param variables the environment without the options
  */
-public record CommandOptions(Map<String, String> variables, Optional<String> image, boolean keepsAfterFailure) {
-    public static final String IMAGE = "=image";
+public record CommandOptions(Map<String, String> variables, Optional<ImageOptions> image, boolean keepsAfterFailure) {
     public static final String KEEP_AFTER_FAILURE = "=keep-after-failure";
 
     public static CommandOptions of(Command command) {
         var variables = new TreeMap<>(command.environment());
-        Optional<String> image = Optional.ofNullable(variables.remove(IMAGE));
+        Optional<ImageOptions> image = ImageOptions.take(variables);
         boolean keepsAfterFailure = variables.remove(KEEP_AFTER_FAILURE) != null;
         return new CommandOptions(variables, image, keepsAfterFailure);
     }

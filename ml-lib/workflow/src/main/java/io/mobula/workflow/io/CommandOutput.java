@@ -67,6 +67,11 @@ final class CommandOutput implements AutoCloseable {
         errorTail.write(bytes, offset, length);
     }
 
+    /** Takes standard error that does not come from a process of this machine. */
+    OutputStream errorSink() {
+        return shownErrors;
+    }
+
     /** The end of the standard error, for a message. */
     String lastErrors() {
         return (errorTail.dropped() > 0 ? "…" : "") + new String(errorTail.toBytes(), UTF_8);

@@ -11,15 +11,21 @@ import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.container.Container;
+import io.mobula.workflow.container.ImageOptions;
+import io.mobula.workflow.container.Pod;
+import io.mobula.workflow.container.PodRequest;
 import io.mobula.workflow.internal.MapWithContents;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +50,7 @@ public final class CommandRun {
     private static final Set<String> CREDENTIALS = Set.of(ProcessVariables.TOKEN, ProcessVariables.JOB_TOKEN);
 
     private final Command command;
+    private final CommandOptions options;
     private final String program;
     private final ProcessGroup group;
     private final Path folder;
@@ -52,6 +59,7 @@ public final class CommandRun {
 
     private CommandRun(Command command, ProcessGroup group) throws IOException {
         this.command = command;
+        this.options = CommandOptions.of(command);
         this.program = command.words().getFirst();
         this.group = group;
         this.folder = Files.createDirectory(group.folder().resolve("work"));
@@ -64,25 +72,27 @@ public final class CommandRun {
     }
 
     /**
+     * The caller's own use of the program's folder.
+     *
+     * @param resultFolders the folders in it that {@code afterSuccess} reads
+     */
+    public record FolderUse(FolderReader beforeStart, List<String> resultFolders, FolderReader afterSuccess) {}
+
+    /**
      * @param files the component of the command, whose accessor would copy large files into the heap
      * @param secrets the name of the secret for each variable
      * @param occasion the commands with the same text share one pull of an image
      */
     public static Command.Result run(
-            Command command,
-            Map<String, byte[]> files,
-            Map<String, String> secrets,
-            String occasion,
-            FolderReader beforeStart,
-            FolderReader afterSuccess)
+            Command command, Map<String, byte[]> files, Map<String, String> secrets, String occasion, FolderUse use)
             throws IOException, InterruptedException {
         try (var group = ProcessGroup.open()) {
             var run = new CommandRun(command, group);
-            beforeStart.read(run.folder);
+            use.beforeStart().read(run.folder);
             run.writeInputs(files);
             try {
-                run.execute(run.builder(secrets, occasion));
-                afterSuccess.read(run.folder);
+                run.execute(secrets, occasion, use.resultFolders());
+                use.afterSuccess().read(run.folder);
                 return run.result();
             } catch (IOException | InterruptedException failure) {
                 run.keepArtifacts(failure);
@@ -92,24 +102,43 @@ public final class CommandRun {
         }
     }
 
-    private ProcessBuilder builder(Map<String, String> secrets, String occasion)
+    private void execute(Map<String, String> secrets, String occasion, List<String> resultFolders)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(command.words()).directory(folder.toFile());
         builder.environment().keySet().removeAll(CREDENTIALS);
-        CommandOptions options = CommandOptions.of(command);
-        Optional<String> image = options.image();
+        Optional<ImageOptions> image = options.image();
+        boolean isPod = image.isPresent() && Pod.isEngineOfNode();
         Map<String, String> variables = image.isPresent() ? new TreeMap<>() : builder.environment();
         variables.putIfAbsent(
                 "PYTHONUNBUFFERED", "1"); // Python would hold its output back, and lose it when it is killed
         StepVariables.set(variables, group.folder());
-        variables.putAll(Gpus.current().environment());
+        if (image.isPresent()) variables.put("MOBULA_STEP_FOLDER", folder.toString());
+        if (!isPod) variables.putAll(Gpus.current().environment());
         variables.putAll(options.variables());
         StepVariables.setSecrets(variables, secrets);
-        if (image.isPresent()) container = Optional.of(Container.prepare(image.get(), folder, variables, occasion));
-        return builder;
+        if (isPod) runPod(image.get(), variables, resultFolders);
+        else {
+            if (image.isPresent()) container = Optional.of(Container.prepare(image.get(), folder, variables, occasion));
+            runProcess(builder);
+        }
     }
 
-    private void execute(ProcessBuilder builder) throws IOException, InterruptedException {
+    private void runPod(ImageOptions image, Map<String, String> variables, List<String> resultFolders)
+            throws IOException, InterruptedException {
+        var results = new ArrayList<>(resultFolders);
+        results.addAll(command.outputs());
+        results.addAll(command.outputArtifacts().keySet());
+        Pod pod = Pod.prepare(
+                new PodRequest(image, command.words(), variables, folder, results, options.keepsAfterFailure()));
+        var output = new CommandOutput(outputFile, InputStream.nullInputStream());
+        Pod.Exit exit;
+        try (output) {
+            exit = pod.run(new Pod.Output(outputFile, output.errorSink(), () -> show(output)));
+        }
+        if (exit.code() != 0) throw exitFailure(exit.code(), output, exit.hint());
+    }
+
+    private void runProcess(ProcessBuilder builder) throws IOException, InterruptedException {
         Optional<Path> pipe = group.makePipe();
         builder.redirectOutput(pipe.orElse(outputFile).toFile());
         try (var copy = new PipeCopy(pipe)) {
@@ -139,12 +168,17 @@ public final class CommandRun {
                                 + " instead of /dev/stdout");
             pipe.ifPresent(group::reusePipe);
             if (process.exitValue() != 0)
-                throw new IOException((program + " ended with exit code " + process.exitValue() + ". "
-                                        + output.lastErrors())
-                                .strip()
-                        + container.map(used -> used.hint(process.exitValue())).orElse("")
-                        + missingFileHint());
+                throw exitFailure(
+                        process.exitValue(),
+                        output,
+                        container.map(used -> used.hint(process.exitValue())).orElse(""));
         }
+    }
+
+    private IOException exitFailure(int code, CommandOutput output, String hint) {
+        return new IOException((program + " ended with exit code " + code + ". " + output.lastErrors()).strip()
+                + hint
+                + missingFileHint());
     }
 
     private interface End {
@@ -157,9 +191,13 @@ public final class CommandRun {
         long startNanos = System.nanoTime();
         for (Duration pause = Duration.ZERO; !end.await(pause) && System.nanoTime() - startNanos < limitNanos; ) {
             if (Thread.interrupted()) throw new InterruptedException();
-            Spool.checkRoom(outputFile, "The output of " + program);
-            pause = output.show() ? Duration.ZERO : POLL;
+            pause = show(output) ? Duration.ZERO : POLL;
         }
+    }
+
+    private boolean show(CommandOutput output) throws IOException {
+        Spool.checkRoom(outputFile, "The output of " + program);
+        return output.show();
     }
 
     private void checkWritten(PipeCopy copy) throws IOException {
@@ -173,12 +211,13 @@ public final class CommandRun {
                                 + failure.getMessage() + ". Free space there, or set java.io.tmpdir to another folder");
     }
 
-    private Process start(ProcessBuilder builder) throws IOException {
+    private Process start(ProcessBuilder builder) throws IOException, InterruptedException {
         try {
             return container.isPresent() ? container.get().start(builder, group) : group.startWithoutInput(builder);
         } catch (IOException failure) {
             String reason = String.valueOf(failure.getMessage()).strip();
             if (reason.matches("(?s).*error(=|: )7\\b.*")) throw new IOException(tooLong(), failure);
+            if (container.isPresent()) throw failure;
             String remedy = program.contains(" ")
                     ? "No shell reads the words: give each argument as a word of its own, or use Command.of(\"sh\", \"-c\", line)"
                     : "The command runs in a new folder: name a program on the node's PATH, or give an absolute path";
@@ -227,7 +266,9 @@ public final class CommandRun {
             String name = output.getKey();
             saved.put(name, output.getValue().saveFile(artifactName(name), writtenFile(name)));
         }
-        Content output = Spool.take(outputFile);
+        // A pod cannot tell the output of an entry point from its errors, and all engines give the same result.
+        boolean isOnlyLog = options.image().filter(ImageOptions::usesEntrypoint).isPresent();
+        Content output = isOnlyLog ? Content.of("") : Spool.take(outputFile);
         boolean isText = output.isSmall() && output.isText(UTF_8);
         Optional<Content> raw = isText ? Optional.empty() : Optional.of(output);
         return new Command.Result(isText ? output.text() : "", MapWithContents.of(small, large, raw), saved);
@@ -239,7 +280,7 @@ public final class CommandRun {
     }
 
     private void keepArtifacts(Exception failure) {
-        if (!CommandOptions.of(command).keepsAfterFailure()) return;
+        if (!options.keepsAfterFailure()) return;
         ArtifactTracker.find().ifPresent(ArtifactTracker::keepAfterFailure);
         command.outputArtifacts().forEach((name, store) -> {
             try {

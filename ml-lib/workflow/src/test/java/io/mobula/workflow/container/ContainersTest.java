@@ -93,7 +93,7 @@ class ContainersTest {
                 .result();
         assertEquals(" 'a' $b # |hunter2|first line\nsecond line||$(no) *\n", result.text());
         assertEquals("data", result.file("out").text());
-        String call = engine.calls(isFile ? "exec" : "run").getFirst();
+        String call = engine.calls(isFile ? "exec" : "run").getLast();
         assertContains(call, " --cpus=0.5 --memory=67108864 ", "/work,destination=");
         assertContains(call, (isFile ? image : "sha256:" + StandInEngine.digest('a')) + " sh -c ");
         assertFalse(call.contains("hunter2") || call.contains("first line"), call);
@@ -112,7 +112,10 @@ class ContainersTest {
         var image = new Image(IMAGE, "", 0, IMAGE);
         Path work = Files.createDirectory(folder.resolve("work"));
         var builder = new ProcessBuilder("sh", "-c", "echo $CUDA_VISIBLE_DEVICES");
-        engine.wrap(builder, new Container(engine, image, work, Map.of(Gpus.VARIABLE, "2,5"), List.of("2", "5")));
+        engine.wrap(
+                builder,
+                new Container(
+                        engine, image, ImageOptions.of(IMAGE), work, Map.of(Gpus.VARIABLE, "2,5"), List.of("2", "5")));
         assertContains(String.join(" ", builder.command()), options);
         Process process = builder.start();
         assertEquals(numbers, process.inputReader().readLine());
@@ -212,6 +215,47 @@ class ContainersTest {
         Path file = Path.of(Engines.ofNode().find(name).orElseThrow().source());
         assertEquals(StandInEngine.digest('d'), Files.readString(file));
         Files.delete(file);
+    }
+
+    @Test
+    void apptainerRunsWithoutTheLimitsThatItCannotSet() throws IOException {
+        engine("apptainer").refuseLimits();
+        Command command = Command.of("echo", "hello")
+                .image(Files.writeString(folder.resolve("a.sif"), "a").toString());
+        Run<Command.Result> run = start((w, _) -> w.task("a", command));
+        assertEquals("hello\n", run.result().text());
+    }
+
+    @Test
+    void thePolicyForPullingAlsoHoldsForTheCache() throws IOException {
+        StandInEngine engine = engine("podman");
+        String name = "registry.invalid/kept:latest";
+        engine.publish(name, 'c');
+        Command command = Command.of("true").image(name).pull(Command.Pull.MISSING);
+        assertContains(failure(command.pull(Command.Pull.NEVER)), "its step never pulls it");
+        for (char digitOfNode : "cde".toCharArray()) {
+            Run<Command.Result> run = start((w, _) ->
+                    w.task("kept").cache(Cache.forTime(Duration.ofDays(1))).run(command));
+            var _ = run.result();
+            engine.publish(name, 'f');
+            engine.tag(name, digitOfNode);
+        }
+        assertEquals(
+                List.of(1, 2),
+                List.of(engine.calls("pull").size(), engine.calls("run").size()));
+    }
+
+    @Test
+    void aUserWhomTheImageDoesNotKnowGetsAName() throws IOException {
+        var docker = new OciEngine(new EngineProgram(Path.of("docker")), NamedUser.of(1234, 56));
+        var builder = new ProcessBuilder("whoami");
+        var image = new Image(IMAGE, "", 0, IMAGE);
+        docker.wrap(
+                builder,
+                new Container(docker, image, ImageOptions.of(IMAGE), folder.resolve("work"), Map.of(), List.of()));
+        assertContains(
+                String.join(" ", builder.command()), "--user=1234:56", "/passwd,destination=/etc/passwd,readonly");
+        assertContains(Files.readString(folder.resolve("passwd")), "\nmobula:x:1234:56::/tmp:");
     }
 
     private static String failure(Command command) {

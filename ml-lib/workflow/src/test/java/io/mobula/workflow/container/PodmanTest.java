@@ -47,7 +47,7 @@ class PodmanTest {
             END
             chmod +x podman creating/podman
             tar -C image -cf image.tar .
-            ./podman import --quiet --change 'ENTRYPOINT=["/missing"]' image.tar localhost/busybox:1
+            ./podman import --quiet --change 'ENTRYPOINT=["/bin/sh","-c"]' --change WORKDIR=/bin image.tar localhost/busybox:1
             """;
 
     /** Podman cleans up in the background, and may still write here. */
@@ -108,5 +108,12 @@ class PodmanTest {
                 .call();
         assertEquals("/bin/sh\n", result.text());
         assertEquals("hello world\n", result.file("out").text());
+        Command.Result own = Command.ofImage(IMAGE, "echo logged; { pwd; df /dev/shm; } >$MOBULA_STEP_FOLDER/out")
+                .workdir("image")
+                .sharedMemory(Bytes.mebi(100))
+                .output("out")
+                .call();
+        assertEquals("", own.text());
+        assertContains(own.file("out").text(), "/bin\n", " 102400 ");
     }
 }

@@ -34,7 +34,8 @@ record StandInEngine(Path program) {
                 if os.path.exists(at("pid", words[-1])):
                     os.kill(int(open(at("pid", words[-1])).read()), signal.SIGKILL)
             elif words[0] == "exec":
-                os.chdir(values("--pwd")[0])
+                if values("--cpus") and os.path.exists(home + "/no-limits"): fail("rootless cgroups require cgroups v2")
+                for folder in values("--pwd"): os.chdir(folder)
                 own = {name[13:]: text for name, text in os.environ.items() if name.startswith("APPTAINERENV_")}
                 os.execvpe(program[0], program, own)
             else:
@@ -55,9 +56,13 @@ record StandInEngine(Path program) {
             """;
 
     static StandInEngine install(Path folder, String name) throws IOException {
-        Path program = Files.writeString(Files.createDirectories(folder).resolve(name), SCRIPT);
+        return new StandInEngine(script(Files.createDirectories(folder).resolve(name), SCRIPT));
+    }
+
+    static Path script(Path program, String code) throws IOException {
+        Files.writeString(program, code);
         if (!program.toFile().setExecutable(true)) throw new IOException("Cannot make " + program + " executable");
-        return new StandInEngine(program);
+        return program;
     }
 
     /** Makes this the engine of the node. */
@@ -82,6 +87,10 @@ record StandInEngine(Path program) {
 
     static String digest(char digit) {
         return String.valueOf(digit).repeat(64);
+    }
+
+    void refuseLimits() throws IOException {
+        Files.createFile(program.resolveSibling("no-limits"));
     }
 
     void stopDaemon() throws IOException {

@@ -22,6 +22,11 @@ public record ArtifactRecipe(CommandRecipe command, List<String> files, Expressi
     }
 
     @Override
+    public boolean hasImage() {
+        return command.hasImage();
+    }
+
+    @Override
     public Task<?> body(Sources sources) {
         ArtifactStore place = storeAt(store.text(sources), "artifacts");
         Command made = command.command(sources);

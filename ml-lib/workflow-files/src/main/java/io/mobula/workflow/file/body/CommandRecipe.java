@@ -4,6 +4,7 @@ import io.mobula.api.Task;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
+import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
@@ -31,6 +32,11 @@ public record CommandRecipe(
         return Stream.of(words, environment.values(), written.values())
                 .flatMap(some -> some.stream())
                 .toList();
+    }
+
+    @Override
+    public boolean hasImage() {
+        return environment.containsKey(ImageOptions.IMAGE);
     }
 
     @Override

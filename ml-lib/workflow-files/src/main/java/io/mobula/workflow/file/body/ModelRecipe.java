@@ -19,6 +19,11 @@ public record ModelRecipe(CommandRecipe command, String model, String folder, Ex
     }
 
     @Override
+    public boolean hasImage() {
+        return command.hasImage();
+    }
+
+    @Override
     public Task<?> body(Sources sources) {
         return command.command(sources)
                 .model(model, folder, ArtifactRecipe.storeAt(store.text(sources), "a model"))

@@ -23,6 +23,11 @@ public interface Recipe {
         return Expression.reads(expressions()).isEmpty();
     }
 
+    /** Whether the body is a command with an image. */
+    default boolean hasImage() {
+        return false;
+    }
+
     default Debugger debugger() {
         return Debugger.NONE;
     }

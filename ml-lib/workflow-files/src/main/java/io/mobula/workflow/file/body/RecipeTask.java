@@ -19,6 +19,11 @@ public record RecipeTask(Recipe recipe, Captured captured) implements Task<@Null
     }
 
     @Override
+    public boolean hasImage() {
+        return recipe.hasImage();
+    }
+
+    @Override
     public Debugger debugger() {
         return recipe.debugger();
     }

@@ -46,10 +46,11 @@ public final class CommandStep implements RecipeKind {
         boolean beforeScript = false;
         String interpreter = "";
         String previous = "";
-        for (YamlNode item : ProcessParts.wordsOf(node)) {
+        boolean takesAnyList = parts.usesEntrypoint() && !node.isSingle();
+        for (YamlNode item : takesAnyList ? node.items() : ProcessParts.wordsOf(node)) {
             Expression word = step.values().text(item);
             String text = word instanceof Literal(String fixed) ? fixed : "";
-            if (ProcessParts.isFromRun(word) && parts.words.isEmpty())
+            if (ProcessParts.isFromRun(word) && parts.words.isEmpty() && !parts.usesEntrypoint())
                 throw item.mistake("a value cannot choose the program. Write its name, or use steps with \"when\"");
             if (ProcessParts.isFromRun(word)
                     && afterInterpreter
@@ -66,7 +67,8 @@ public final class CommandStep implements RecipeKind {
                 step.problems()
                         .warn(item.mistake(
                                 ShellPipes.HIDDEN_FAILURE + "Run the code with [bash, -eo, pipefail, -c, CODE]"));
-            if (RUNS_CODE.matcher(previous).matches()) checkScript(parts, item, text, parts.words.size() == 1);
+            if (RUNS_CODE.matcher(previous).matches())
+                checkScript(parts, item, text, parts.words.size() == 1 && parts.startsInFolder());
             // Options that follow the name of a script belong to the script.
             afterInterpreter = RUNS_CODE.matcher(text).matches()
                     || (afterInterpreter && !ScriptStep.hasKnownEnding(text) && !text.equals("-m"));

@@ -9,6 +9,7 @@ import static io.mobula.yaml.Mistake.quote;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.Command;
+import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.file.StepSetting;
 import io.mobula.workflow.file.body.ArtifactRecipe;
 import io.mobula.workflow.file.body.CommandRecipe;
@@ -61,8 +62,7 @@ final class ProcessParts {
                             StepSetting.of("folder", TEXT, "Its name."),
                             StepSetting.of("store", TEXT, "A folder or an s3:// address."))
                     .optional(),
-            StepSetting.of("image", TEXT, "The image of a container in which the program runs.")
-                    .optional());
+            ImageKey.SETTING);
 
     static final String PASS_AS_DATA = "Pass it in \"env\", and read the variable there, as in \"$NAME\"";
 
@@ -77,6 +77,7 @@ final class ProcessParts {
     private final StepSource step;
     private final ValueReader values;
     private final Problems problems;
+    private Optional<ImageOptions> image = Optional.empty();
 
     private ProcessParts(StepSource step) {
         this.step = step;
@@ -92,7 +93,10 @@ final class ProcessParts {
     private TaskPlan plan(Consumer<ProcessParts> program) {
         YamlNode node = step.node();
         Map<String, Expression> environment = Variables.environment(step);
-        problems.read(node, "image", this::image).ifPresent(name -> environment.put(CommandOptions.IMAGE, name));
+        Optional<Command> inImage = problems.read(node, "image", value -> ImageKey.read(value, values));
+        inImage.ifPresent(
+                command -> command.environment().forEach((option, text) -> environment.put(option, new Literal(text))));
+        image = inImage.flatMap(command -> CommandOptions.of(command).image());
         problems.eachItem(node, "files", file -> {
             String name = inFolder(file);
             files.put(name, step.file().read(file, name));
@@ -105,6 +109,12 @@ final class ProcessParts {
                 problems.read(node, "model", this::model).or(() -> problems.read(node, "artifacts", this::artifacts));
         problems.check(() -> program.accept(this));
         Shape shape = Shape.command(outputs);
+        if (usesEntrypoint()) {
+            var entrypoint = new Literal(inImage.orElseThrow().words().getFirst());
+            words.addFirst(entrypoint);
+            if (!executedWords.isEmpty()) executedWords.addFirst(entrypoint);
+            shape = Shape.object(shape.fields()); // its output is no part of the result
+        }
         if (node.has("artifacts")) shape = shape.with("artifacts", Shape.object(artifacts));
         Function<List<Expression>, Recipe> recipe = all -> {
             var command =
@@ -139,10 +149,14 @@ final class ProcessParts {
         return command -> new ArtifactRecipe(command, List.copyOf(artifacts.keySet()), store, keeps);
     }
 
-    private Expression image(YamlNode node) {
-        String name = values.fixed(node);
-        var _ = node.checked(() -> Command.of("true").image(name));
-        return new Literal(name);
+    /** Whether the words are arguments of the image's entry point. */
+    boolean usesEntrypoint() {
+        return image.filter(ImageOptions::usesEntrypoint).isPresent();
+    }
+
+    /** Whether the program starts in the command's folder. */
+    boolean startsInFolder() {
+        return image.flatMap(ImageOptions::workdir).isEmpty();
     }
 
     private void write(YamlNode.Field field) {

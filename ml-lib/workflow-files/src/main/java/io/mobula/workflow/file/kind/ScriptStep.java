@@ -37,6 +37,9 @@ public final class ScriptStep implements RecipeKind {
 
     private static void addWords(StepSource step, ProcessParts parts) {
         YamlNode node = step.main();
+        if (!parts.startsInFolder())
+            throw node.mistake(
+                    "a script runs in the step's folder. Remove \"workdir\", or let the script change the folder");
         List<YamlNode> items = ProcessParts.wordsOf(node);
         YamlNode first = items.getFirst();
         String name = parts.inFolder(first);

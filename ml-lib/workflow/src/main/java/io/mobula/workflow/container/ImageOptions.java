@@ -1,0 +1,83 @@
+package io.mobula.workflow.container;
+
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.run.log.HashInput;
+import io.mobula.workflow.Command;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * An image, and the way in which a command runs it. The constants name the entries of the command's environment that hold
+ * the options. An option that is not given has no entry, so the hashes of earlier commands stay the same.
+ *
+ * @param usesEntrypoint whether the image's entry point takes the place of the command's first word
+ * @param workdir an absolute path or {@link #WORKDIR_OF_IMAGE}; empty for the command's folder
+ */
+public record ImageOptions(
+        String name,
+        boolean usesEntrypoint,
+        Optional<String> workdir,
+        Command.Pull pull,
+        Optional<Bytes> sharedMemory,
+        Optional<String> podTemplate) {
+    public static final String IMAGE = "=image";
+    public static final String ENTRYPOINT = "=entrypoint";
+    public static final String WORKDIR = "=workdir";
+    public static final String PULL = "=pull";
+    public static final String SHARED_MEMORY = "=shared-memory";
+    public static final String POD = "=pod";
+
+    public static final String WORKDIR_OF_IMAGE = "image";
+
+    public ImageOptions {
+        Image.checkName(name);
+        if (workdir.isPresent() && !workdir.get().matches(WORKDIR_OF_IMAGE + "|/\\P{Cntrl}*"))
+            throw new IllegalArgumentException(
+                    "'" + PrintableText.of(workdir.get())
+                            + "' cannot be the working folder of a container. Give an absolute path, or 'image' for the image's own");
+        if (sharedMemory.isPresent() && sharedMemory.get().count() == 0)
+            throw new IllegalArgumentException("The size of shared memory must be more than 0");
+        if (podTemplate.isPresent() && !podTemplate.get().matches("[a-z0-9][a-z0-9.-]{0,252}"))
+            throw new IllegalArgumentException(
+                    "'" + PrintableText.of(podTemplate.get())
+                            + "' is not the name of a pod template. Use a-z, 0-9, '-' and '.', and begin with a letter or a digit");
+    }
+
+    static ImageOptions of(String name) {
+        return new ImageOptions(name, false, Optional.empty(), Command.Pull.ALWAYS, Optional.empty(), Optional.empty());
+    }
+
+    /** Removes the options from a command's environment. Empty if the command has no image. */
+    public static Optional<ImageOptions> take(Map<String, String> environment) {
+        Function<String, Optional<String>> take = key -> Optional.ofNullable(environment.remove(key));
+        return take.apply(IMAGE)
+                .map(image -> new ImageOptions(
+                        image,
+                        take.apply(ENTRYPOINT).isPresent(),
+                        take.apply(WORKDIR),
+                        take.apply(PULL).map(Command.Pull::valueOf).orElse(Command.Pull.ALWAYS),
+                        take.apply(SHARED_MEMORY).map(count -> Bytes.of(Long.parseLong(count))),
+                        take.apply(POD)));
+    }
+
+    /** Adds the options that choose the code which runs. */
+    public void addCodeTo(HashInput code) {
+        code.text(name);
+        if (usesEntrypoint) code.text(ENTRYPOINT);
+        workdir.ifPresent(code::text);
+    }
+
+    /** The words of the command that the engine gets. */
+    List<String> arguments(List<String> words) {
+        return usesEntrypoint ? words.subList(1, words.size()) : words;
+    }
+
+    /** Empty for the working folder of the image. */
+    Optional<String> workingFolder(Path commandFolder) {
+        return Optional.of(workdir.orElse(commandFolder.toString())).filter(path -> !path.equals(WORKDIR_OF_IMAGE));
+    }
+}
