@@ -1,19 +1,29 @@
-# An image that runs one node. Build it in a clone:
+# An image that runs one node. Build it in a clone, and add `--target python` for the variant with Python and uv:
 #   ./mobula package /tmp/image && docker build -t mobula -f cluster-config/deploy/Dockerfile /tmp/image
-FROM eclipse-temurin:25-jdk-noble
 
+# Debian or Ubuntu, with a JDK 25 on the PATH.
+ARG BASE=docker.io/library/eclipse-temurin:25-jdk-noble
+# An image with /bin/kubectl, which runs steps as pods. It may differ from your cluster by one minor version.
+ARG KUBECTL=registry.k8s.io/kubectl:v1.34.3
+
+FROM $KUBECTL AS kubectl
+
+FROM $BASE AS node
 # As process 1, tini passes signals on and removes the ended processes of jobs.
-# XGBoost needs OpenMP, libgomp1. The versions are not pinned, because Ubuntu keeps only the latest.
+# XGBoost needs OpenMP, libgomp1. The versions are not pinned, because the distributions keep only the latest.
 # hadolint ignore=DL3008
 RUN apt-get update \
     && apt-get install -y --no-install-recommends libgomp1 tini \
     && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 mobula \
     && useradd --no-log-init --uid 10001 --gid 10001 --create-home --home-dir /var/lib/mobula mobula
+COPY --from=kubectl /bin/kubectl /usr/local/bin/kubectl
 
+# The AOT caches fit only this JDK, so they are made here.
 RUN --mount=type=bind,target=/context \
     mkdir /opt/mobula \
-    && tar -xzf /context/mobula-*.tar.gz -C /opt/mobula --strip-components 1 --no-same-owner
+    && tar -xzf /context/mobula-*.tar.gz -C /opt/mobula --strip-components 1 --no-same-owner \
+    && /opt/mobula/bin/make-aot
 
 # Mount the node's settings, token and certificates at /etc/mobula.
 ENV PATH=/opt/mobula:$PATH \
@@ -28,3 +38,20 @@ EXPOSE 7400-7402 7465 17400-17999
 STOPSIGNAL SIGTERM
 ENTRYPOINT ["tini", "--", "mobula"]
 CMD ["node"]
+
+FROM node AS python
+USER 0:0
+ENV PATH=/opt/python/bin:$PATH
+# The package mobula comes from its jar, so that programs can run in this image too.
+# hadolint ignore=DL3008,DL3013
+RUN apt-get update \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends ca-certificates python3-venv \
+    && rm -rf /var/lib/apt/lists/* \
+    && python3 -m venv /opt/python \
+    && pip install --no-cache-dir 'cloudpickle>=3' 'uv>=0.13' \
+    && jar --extract --file /opt/mobula/dist/lib/mobula-python-*.jar --dir /opt/python/lib/python3*/site-packages mobula \
+    && /opt/python/bin/python -m compileall -q /opt/python/lib
+USER 10001:10001
+
+# The last stage is the default.
+FROM node

@@ -19,11 +19,12 @@ enum Part {
     PIPELINE_DRILLS,
     CONSOLE,
     MODELS,
-    DELIVERY;
+    DELIVERY,
+    MACHINES;
 
     /** Each has one day. */
     static final List<Part> IN_TURN =
-            List.of(NETWORKS, LIBRARIES, PIPELINES, CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY);
+            List.of(CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY, MACHINES, NETWORKS, LIBRARIES, PIPELINES);
 
     static Part named(String name) {
         return Stream.of(values())

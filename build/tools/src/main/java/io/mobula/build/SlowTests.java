@@ -16,7 +16,7 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
             List.of("fuzz", "python", "ray", "traces", "exports", "lineage", "prometheus", "alerts");
 
     private static final List<String> KUBERNETES =
-            List.of("etcd", "kubernetes-client", "kubernetes-helm", "kubernetes-server");
+            List.of("coredns", "etcd", "kubernetes-client", "kubernetes-helm", "kubernetes-node", "kubernetes-server");
 
     void run(Part part) {
         var checks = new Checks(checkout, stages, tests);
@@ -55,11 +55,10 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
             case DELIVERY -> {
                 delivery();
                 clients(List.of());
-                stages.run("the chart on Kubernetes", this::testKubernetes);
                 stages.run("the site with Javadoc", () -> Site.build(checkout, List.of("--java")));
-                if (System.getProperty("user.name").equals("root")) stages.run(ACCOUNT_STAGE, this::testAccounts);
-                else stages.skip(ACCOUNT_STAGE, "they need root.");
+                asRoot(ACCOUNT_STAGE, this::testAccounts);
             }
+            case MACHINES -> asRoot("hosts, Slurm, containers, pods", this::testMachines);
         }
     }
 
@@ -94,8 +93,13 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
         stages.run("clients of others", () -> testProduct("ClientsIT" + methods, "-Dtests.clients=true"));
     }
 
+    private void asRoot(String stage, Work work) {
+        if (System.getProperty("user.name").equals("root")) stages.run(stage, work);
+        else stages.skip(stage, "they need root.");
+    }
+
     private void tagged(String stage, String tags, Object... options) {
-        stages.run(stage, () -> tests.runTagged(tags, options));
+        stages.run(stage, () -> tests.runTagged("(" + tags + ") & !machines", options));
     }
 
     private void testProduct(String test, String property) throws IOException {
@@ -109,9 +113,14 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
                         "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
     }
 
-    private void testKubernetes() throws IOException {
+    private void testMachines() throws IOException {
         Path programs = CondaPrograms.install(KUBERNETES);
-        ModuleTests.run(checkout, List.of("KubernetesProcessIT", "-Dtests.kubernetes=" + programs));
+        Path context = Cleanup.temporaryFolder("context");
+        Archive.run(checkout, List.of(context.toString()));
+        var images = new TestImages(Cleanup.temporaryFolder("images"));
+        images.importBase(programs.resolve("kubectl"));
+        tests.runTagged(
+                "slow & machines", "-Dtests.kubernetes=" + programs, "-Dtests.images=" + images.build(checkout, context));
     }
 
     private void testAccounts() throws IOException {

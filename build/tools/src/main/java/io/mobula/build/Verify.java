@@ -27,8 +27,9 @@ final class Verify {
                                            killed clusters under workflows and triggers, and searches for wrong results
                                 console    the control API, backups, the demo, the guides, and --browser
                                 models     --models and --python
-                                delivery   --delivery, --clients, the chart on Kubernetes' API server, mobula site --java, and
-                                           accounts for projects. As root, it makes two accounts, and removes them afterwards
+                                delivery   --delivery, --clients, mobula site --java, and accounts for projects. As root, it
+                                           makes two accounts, and removes them afterwards
+                                machines   hosts over SSH, Slurm, the image, and pods on Kubernetes. It needs root
                               The part upgrade moves clusters to a later release under load. It needs the history of this repository.
                   --drills    Run the parts upgrade, drills, pipeline-drills and console.
                   --all       Run --full with the larger sizes of --long, and then every part, also after a failure. Run it

@@ -73,6 +73,6 @@ class StagesTest {
     @Test
     void theDayInUtcChoosesThePart() {
         assertEquals(Part.DELIVERY, Part.at(Instant.parse("2027-01-07T23:59:59Z")));
-        assertEquals(Part.NETWORKS, Part.at(Instant.parse("2027-01-08T00:00:00Z")));
+        assertEquals(Part.MACHINES, Part.at(Instant.parse("2027-01-08T00:00:00Z")));
     }
 }

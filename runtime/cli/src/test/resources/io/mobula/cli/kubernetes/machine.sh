@@ -16,10 +16,13 @@ make_groups() {
     mkdir "$parent/mobula-test-$$"
     groups+=("$parent/mobula-test-$$")
     [[ $controller != cpuset ]] || cp "$parent"/cpuset.{cpus,mems} "${groups[-1]}"
+    # By default, all processes of a group together would get the CPU time of one thread on a busy host.
+    [[ $controller != cpu ]] || echo 8192 >"${groups[-1]}/cpu.shares"
   done < <(hierarchies)
 }
 
 if (($$ != 1)); then
+  [[ -d /sys/fs/cgroup/memory ]] || { echo 'These tests need a host with cgroup v1.' && exit 1; }
   groups=()
   trap 'for group in "${groups[@]}"; do find "$group" -depth -type d -delete; done' EXIT
   make_groups
