@@ -2,24 +2,49 @@
 image: mobula:0.1.0-SNAPSHOT
 imagePullSecrets: []
 
-# The Secret with the files of `mobula cluster init`: cluster.conf, token, ca.crt, and NODE.crt and NODE.key for each pod.
+# The Secret with the cluster's id, token and CA. It is made if it does not exist, and stays after `helm uninstall`.
 secretName: mobula
 
 clusterDomain: cluster.local
 
 # Longest time that a pod waits for its work to move before it stops.
 drainSeconds: 300
-# Keeps the workers' pods as they are. An upgrade that changes all pods runs once with true, and then with false.
+# In an upgrade, the time for which a new pod must be ready before the next one stops.
+settleSeconds: 60
+# Upgrades only the control nodes.
 holdWorkers: false
 
 # Further settings for all nodes, as in docs/configuration.md. Example: "jobs.kept = 20".
 settings: ""
 
+# These go into the pods of all nodes, in the forms of Kubernetes. `control`, `worker` and `auto` may each add their own.
+env: []
+envFrom: []
+volumes: []
+volumeMounts: []
+podAnnotations: {}
+podLabels: {}
+
+# The service account of the nodes.
+serviceAccount:
+  # An account that exists. Empty: the chart makes RELEASE-node, with these annotations.
+  name: ""
+  annotations: {}
+
+steps:
+  # Whether steps with an image run as pods. If not, the nodes get no rights in Kubernetes.
+  enabled: true
+  # A namespace that exists. Empty: the chart makes NAMESPACE-RELEASE-steps.
+  namespace: ""
+
 control:
   # 1, 3 or 5. It cannot be changed by this value after the first start.
   replicas: 3
-  cpus: 2
-  memory: 4Gi
+  # Such as 4, 0.5 or 3500m. A node with less than 1 gets no tasks of the usual size.
+  cpus: 500m
+  memory: 2Gi
+  # The room that is reserved for /tmp on the machine's disk. For much more, mount a volume at /tmp.
+  tmp: 1Gi
   storage: 20Gi
   # Empty: the default storage class.
   storageClass: ""
@@ -32,8 +57,9 @@ control:
 
 worker:
   replicas: 2
-  cpus: 4
-  memory: 8Gi
+  cpus: 1
+  memory: 2Gi
+  tmp: 4Gi
   storage: 50Gi
   storageClass: ""
   limits: {}
@@ -51,9 +77,10 @@ auto:
   # The settings node.resources and node.labels, such as { gpu: 1 }. The autoscaler does not see those in `settings`.
   resources: {}
   labels: {}
-  cpus: 4
+  cpus: 1
   # A whole number of Mi or Gi.
-  memory: 8Gi
+  memory: 2Gi
+  tmp: 4Gi
   storage: 50Gi
   storageClass: ""
   limits: {}
@@ -61,5 +88,15 @@ auto:
   nodeSelector: {}
   tolerations: []
 
+# The Service RELEASE-api, for the control API and the dashboard.
 api:
   serviceType: ClusterIP
+  annotations: {}
+  # Further host names or addresses for the certificates of control nodes, such as that of a load balancer.
+  hosts: []
+
+# The Service RELEASE-serve, for models. It leads to the listeners on this port.
+serve:
+  port: 8000
+  serviceType: ClusterIP
+  annotations: {}

@@ -1,3 +1,5 @@
+{{/* With --reuse-values, a release of an earlier chart lacks the newer values. So each of those may be missing. */}}
+
 {{/* The labels that select all nodes of this release. */}}
 {{- define "mobula.labels" -}}
 app.kubernetes.io/name: mobula
@@ -9,7 +11,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ .Release.Name }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* Not empty if the release has an autoscaler. With --reuse-values, an earlier release has no `auto`. */}}
+{{/* Not empty if the release has an autoscaler. */}}
 {{- define "mobula.autoscales" -}}
 {{- if int (.Values.auto).max }}true{{ end -}}
 {{- end }}
@@ -22,13 +24,17 @@ mobula {
   profile = lan
   tls.mode = on
   api { host = "0.0.0.0", port = 7465 }
-  node.cpus = {{ $values.cpus }}
+  node.cpus = {{ include "mobula.cpus" . }}
+  node.termination-grace = {{ add .root.Values.drainSeconds 10 }} s
   {{- if eq .role "auto" }}
   node.resources = {{ toJson $values.resources }}
   node.labels = {{ toJson $values.labels }}
   {{- end }}
   # At its memory limit a container loses all its processes, so the node must end a job well before.
   executor.memory-floor = 0.1
+  {{- if include "mobula.stepNamespace" .root }}
+  executor.container-engine = kubectl
+  {{- end }}
   control.nodes = [
     {{- range until (int .root.Values.control.replicas) }}
     {{- $name := printf "%s-control-%d" $.root.Release.Name . }}
@@ -41,19 +47,34 @@ mobula {
 }
 {{- end }}
 
-{{/* Changes when the pods of one role must restart. Takes `root` and `role`. */}}
-{{- define "mobula.podsChecksum" -}}
-{{- $all := pick .root.Values "image" "imagePullSecrets" "secretName" "drainSeconds" -}}
-{{- $own := pick (index .root.Values .role) "cpus" "memory" "limits" "nodeSelector" "tolerations" -}}
-{{- list $all $own (include "mobula.settings" .) .root.Chart.Version | toJson | sha256sum -}}
+{{/* The CPUs of one role as a number. Takes `root` and `role`. */}}
+{{- define "mobula.cpus" -}}
+{{- $text := toString (index .root.Values .role).cpus -}}
+{{- $cpus := divf (trimSuffix "m" $text | float64) (hasSuffix "m" $text | ternary 1000 1) -}}
+{{- if or (lt $cpus 0.01) (gt $cpus 4096.0) -}}
+{{- fail (printf "%s.cpus is %q. Use 0.01 to 4096 CPUs, such as 4, 0.5 or 3500m" .role $text) -}}
+{{- end -}}
+{{- $cpus -}}
 {{- end }}
 
-{{/* Not empty if the pods of one role are being replaced in the cluster, or this upgrade would replace them. */}}
-{{- define "mobula.restarts" -}}
-{{- $live := lookup "apps/v1" "StatefulSet" .root.Release.Namespace (printf "%s-%s" .root.Release.Name .role) -}}
-{{- if and $live (dig "spec" "replicas" 0 $live) -}}
-{{- $changes := ne (dig "metadata" "annotations" "checksum/pods" "" $live) (include "mobula.podsChecksum" .) -}}
-{{- $unfinished := ne (dig "status" "currentRevision" "" $live) (dig "status" "updateRevision" "" $live) -}}
-{{- if or $changes $unfinished }}true{{ end -}}
+{{/* The addresses of the control nodes, with commas. */}}
+{{- define "mobula.addresses" -}}
+{{- range until (int .Values.control.replicas) -}}
+{{ if . }},{{ end }}{{ $.Release.Name }}-control-{{ . }}.{{ include "mobula.domain" $ }}:7400
+{{- end -}}
+{{- end }}
+
+{{- define "mobula.nodeAccount" -}}
+{{ (.Values.serviceAccount).name | default (print .Release.Name "-node") }}
+{{- end }}
+
+{{- define "mobula.servePort" -}}
+{{ (.Values.serve).port | default 8000 }}
+{{- end }}
+
+{{/* The namespace for the pods of steps. Empty if steps do not run as pods. */}}
+{{- define "mobula.stepNamespace" -}}
+{{- if (.Values.steps).enabled -}}
+{{ .Values.steps.namespace | default (printf "%s-%s-steps" .Release.Namespace .Release.Name) }}
 {{- end -}}
 {{- end }}

@@ -3,11 +3,24 @@
 {{- $root := .root -}}
 {{- $role := .role -}}
 {{- $values := index $root.Values $role -}}
+{{- $steps := include "mobula.stepNamespace" $root -}}
+{{- /* The user's additions for all nodes, and then those for this role. */ -}}
+{{- $own := dict -}}
+{{- range list "env" "envFrom" "volumes" "volumeMounts" -}}
+{{- $_ := set $own . (concat (get $root.Values . | default list) (get $values . | default list)) -}}
+{{- end -}}
+{{- range list "podAnnotations" "podLabels" -}}
+{{- $_ := set $own . (mergeOverwrite dict (get $root.Values . | default dict) (get $values . | default dict)) -}}
+{{- end -}}
+{{- $mountsTmp := false -}}
+{{- range $own.volumeMounts }}{{ $mountsTmp = or $mountsTmp (eq .mountPath "/tmp") }}{{ end -}}
 metadata:
   labels:
     {{- include "mobula.labels" $root | nindent 4 }}
     app.kubernetes.io/component: {{ $role }}
+    {{- with $own.podLabels }}{{ include "mobula.texts" . | trim | nindent 4 }}{{ end }}
   annotations:
+    {{- with $own.podAnnotations }}{{ include "mobula.texts" . | trim | nindent 4 }}{{ end }}
     checksum/settings: {{ include "mobula.settings" (dict "root" $root "role" $role) | sha256sum }}
 spec:
   {{- if eq $role "auto" }}
@@ -15,7 +28,8 @@ spec:
   restartPolicy: OnFailure
   subdomain: {{ $root.Release.Name }}
   {{- end }}
-  automountServiceAccountToken: false
+  serviceAccountName: {{ include "mobula.nodeAccount" $root }}
+  automountServiceAccountToken: {{ not (empty (or $steps ($root.Values.serviceAccount).name)) }}
   # The variables for services, such as MOBULA_API_PORT, would be read as settings.
   enableServiceLinks: false
   terminationGracePeriodSeconds: {{ add $root.Values.drainSeconds 30 }}
@@ -50,9 +64,9 @@ spec:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   initContainers:
-    # A node needs its token and key with mode 0600, and its tasks must not see the keys of other nodes.
+    # A node needs its token and key with mode 0600, and its tasks must not see the key of the CA.
     - name: files
-      image: {{ $root.Values.image | quote }}
+      {{- include "mobula.commandContainer" $root | nindent 6 }}
       command:
         - sh
         - -ec
@@ -60,30 +74,35 @@ spec:
           cd /mnt/secret
           mkdir -p /etc/mobula/tls
           install -m 600 cluster.conf token /etc/mobula
-          install -m 600 ca.crt "$MOBULA_NODE_NAME.crt" "$MOBULA_NODE_NAME.key" /etc/mobula/tls
+          install -m 600 ca.crt /etc/mobula/tls
           install -m 600 /mnt/settings/{{ $role }}.conf /etc/mobula/node.conf
+          if [ -e ca.key ] && [ ! -e "$NAME.crt" ]; then
+            ln -sf /mnt/secret/ca.key /etc/mobula/tls
+            mobula cluster cert "$NAME" --renew --host "$HOST" "$@"
+            rm /etc/mobula/tls/ca.key
+          else
+            install -m 600 "$NAME.crt" "$NAME.key" /etc/mobula/tls
+          fi
+          echo "Waiting until DNS gives $ADDRESS for $HOST."
+          until getent ahosts "$HOST" | grep -qwF "$ADDRESS"; do sleep 1; done
+        - sh
+        {{- if eq $role "control" }}
+        {{- $api := printf "%s-api.%s.svc" $root.Release.Name $root.Release.Namespace }}
+        {{- range concat (list "localhost" $api (print $api "." $root.Values.clusterDomain)) ($root.Values.api.hosts | default list) }}
+        - {{ print "--host=" . | quote }}
+        {{- end }}
+        {{- end }}
       env:
-        - name: MOBULA_NODE_NAME
-          valueFrom:
-            fieldRef:
-              fieldPath: metadata.name
-      resources:
-        requests:
-          cpu: 10m
-        limits:
-          memory: 64Mi
-      securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities:
-          drop: [ALL]
+        - { name: NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+        - { name: ADDRESS, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+        - { name: HOST, value: $(NAME).{{ include "mobula.domain" $root }} }
       volumeMounts:
         - { name: secret, mountPath: /mnt/secret, readOnly: true }
         - { name: settings, mountPath: /mnt/settings, readOnly: true }
         - { name: files, mountPath: /etc/mobula }
   containers:
     - name: node
-      image: {{ $root.Values.image | quote }}
+      {{- include "mobula.container" $root | nindent 6 }}
       env:
         - name: MOBULA_NODE_NAME
           valueFrom:
@@ -91,6 +110,17 @@ spec:
               fieldPath: metadata.name
         - name: MOBULA_NODE_HOST
           value: $(MOBULA_NODE_NAME).{{ include "mobula.domain" $root }}
+        {{- with $steps }}
+        # kubectl starts the pods of steps there.
+        - { name: POD_NAMESPACE, value: {{ quote . }} }
+        {{- end }}
+        {{- with $own.env }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with $own.envFrom }}
+      envFrom:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       ports:
         - { name: node, containerPort: 7400 }
         - { name: membership, containerPort: 7401 }
@@ -112,32 +142,25 @@ spec:
         tcpSocket:
           port: node
         failureThreshold: 6
-      lifecycle:
-        preStop:
-          exec:
-            {{- $node := printf "\"$MOBULA_NODE_NAME\" --deadline %ds" (int $root.Values.drainSeconds) }}
-            {{- if and (eq $role "control") (eq (int $values.replicas) 1) }}
-            # The only control node may not leave its workers. A restart moves its work, too.
-            command: [sh, -c, 'mobula drain {{ $node }} || mobula cluster restart --node {{ $node }}']
-            {{- else }}
-            command: [sh, -c, 'mobula drain {{ $node }}']
-            {{- end }}
       resources:
         requests:
           cpu: {{ $values.cpus | quote }}
           memory: {{ $values.memory | quote }}
+          {{- if and $values.tmp (not $mountsTmp) (not (hasKey $values.limits "ephemeral-storage")) }}
+          ephemeral-storage: {{ $values.tmp | quote }}
+          {{- end }}
         limits:
           {{- merge (dict "memory" $values.memory) $values.limits | toYaml | nindent 10 }}
-      securityContext:
-        allowPrivilegeEscalation: false
-        readOnlyRootFilesystem: true
-        capabilities:
-          drop: [ALL]
       volumeMounts:
         - { name: files, mountPath: /etc/mobula, readOnly: true }
         - { name: data, mountPath: /var/lib/mobula }
         - { name: objects, mountPath: /dev/shm }
+        {{- if not $mountsTmp }}
         - { name: tmp, mountPath: /tmp }
+        {{- end }}
+        {{- with $own.volumeMounts }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
   volumes:
     - name: secret
       secret:
@@ -151,8 +174,13 @@ spec:
     - name: objects
       emptyDir:
         medium: Memory
+    {{- if not $mountsTmp }}
     - name: tmp
       emptyDir: {}
+    {{- end }}
+    {{- with $own.volumes }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
     {{- if eq $role "auto" }}
     # It is deleted with the pod. A drain moves its saved values first.
     - name: data

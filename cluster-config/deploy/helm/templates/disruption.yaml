@@ -1,13 +1,11 @@
 # One budget for all nodes, because a saved value has its two copies on any two of them.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
-metadata:
-  name: {{ .Release.Name }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "mobula.labels" . | nindent 4 }}
+{{ include "mobula.metadata" (dict "root" $ "name" .Release.Name) }}
 spec:
   maxUnavailable: 1
+  # A pod that is down may always be replaced.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       {{- include "mobula.labels" . | nindent 6 }}

@@ -1,30 +1,22 @@
-{{- /* Kubernetes rolls each StatefulSet by itself, and a saved value has its two copies on any two nodes. */}}
-{{- if and (not .Values.holdWorkers) (include "mobula.restarts" (dict "root" $ "role" "control")) (include "mobula.restarts" (dict "root" $ "role" "worker")) }}
-{{- fail "This upgrade would restart a control node and a worker at the same time. Run it with --set holdWorkers=true --wait, and then with --set holdWorkers=false" }}
-{{- end }}
 {{- range $role := list "control" "worker" }}
 {{- $values := index $.Values $role }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
-metadata:
-  name: {{ $.Release.Name }}-{{ $role }}
-  namespace: {{ $.Release.Namespace }}
-  labels:
-    {{- include "mobula.labels" $ | nindent 4 }}
-  annotations:
-    checksum/pods: {{ include "mobula.podsChecksum" (dict "root" $ "role" $role) }}
+{{ include "mobula.metadata" (dict "root" $ "name" (print $.Release.Name "-" $role)) }}
+  {{- if and (eq $role "worker") $.Values.holdWorkers }}
+  annotations: { mobula/hold: "true" }
+  {{- end }}
 spec:
   serviceName: {{ $.Release.Name }}
   replicas: {{ $values.replicas }}
   # At the first start, each node waits for all control nodes.
   podManagementPolicy: Parallel
   # Lets a restarted node catch up before the next one stops.
-  minReadySeconds: 60
+  minReadySeconds: {{ hasKey $.Values "settleSeconds" | ternary $.Values.settleSeconds 60 }}
+  # The operator replaces outdated pods. Kubernetes would stop one even while another is down.
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      partition: {{ if and (eq $role "worker") $.Values.holdWorkers }}{{ $values.replicas }}{{ else }}0{{ end }}
+    type: OnDelete
   selector:
     matchLabels:
       {{- include "mobula.labels" $ | nindent 6 }}

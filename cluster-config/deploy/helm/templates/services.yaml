@@ -1,11 +1,7 @@
 # Gives each pod a stable host name. Nodes must find each other before they are ready.
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ .Release.Name }}
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "mobula.labels" . | nindent 4 }}
+{{ include "mobula.metadata" (dict "root" $ "name" .Release.Name) }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -18,11 +14,7 @@ spec:
 # The control API and the dashboard.
 apiVersion: v1
 kind: Service
-metadata:
-  name: {{ .Release.Name }}-api
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "mobula.labels" . | nindent 4 }}
+{{ include "mobula.metadata" (dict "root" $ "name" (print .Release.Name "-api") "annotations" .Values.api.annotations) }}
 spec:
   type: {{ .Values.api.serviceType }}
   sessionAffinity: ClientIP
@@ -33,3 +25,16 @@ spec:
     - name: api
       port: 7465
       targetPort: api
+---
+# The deployed models. The operator labels the pods that have a listener.
+apiVersion: v1
+kind: Service
+{{ include "mobula.metadata" (dict "root" $ "name" (print .Release.Name "-serve") "annotations" (.Values.serve).annotations) }}
+spec:
+  type: {{ (.Values.serve).serviceType | default "ClusterIP" }}
+  selector:
+    {{- include "mobula.labels" . | nindent 4 }}
+    mobula/listens: "true"
+  ports:
+    - name: serve
+      port: {{ include "mobula.servePort" . }}

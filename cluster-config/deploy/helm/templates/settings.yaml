@@ -3,11 +3,7 @@
 {{- end -}}
 apiVersion: v1
 kind: ConfigMap
-metadata:
-  name: {{ .Release.Name }}-settings
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "mobula.labels" . | nindent 4 }}
+{{ include "mobula.metadata" (dict "root" $ "name" (print .Release.Name "-settings")) }}
 data:
   {{- $roles := list "control" "worker" }}
   {{- if include "mobula.autoscales" . }}{{ $roles = append $roles "auto" }}{{ end }}

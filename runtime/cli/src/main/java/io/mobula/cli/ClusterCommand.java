@@ -3,6 +3,7 @@ package io.mobula.cli;
 import io.mobula.cli.control.ControlCommand;
 import io.mobula.cli.control.RestartCommand;
 import io.mobula.cli.control.UpgradeCommand;
+import io.mobula.cli.kubernetes.OperatorCommand;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -18,6 +19,7 @@ import picocli.CommandLine.Command;
             RestartCommand.class,
             UpgradeCommand.class,
             ControlCommand.class,
+            OperatorCommand.class,
             ClusterBackup.class,
             ClusterRestore.class
         })

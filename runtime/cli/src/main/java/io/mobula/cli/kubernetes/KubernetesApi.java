@@ -1,10 +1,13 @@
 package io.mobula.cli.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,11 +23,16 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Requests to the API server, for the core objects of one namespace.
+ * Requests to the API server, for the objects of one namespace.
  *
  * @param tokenFile read for each request, because Kubernetes replaces the token
  */
 record KubernetesApi(HttpClient http, URI namespace, Path tokenFile) implements AutoCloseable {
+    /** The API server and the folder of the service account, as a pod sees them. */
+    static final String OWN_SERVER = "https://kubernetes.default.svc";
+
+    static final String OWN_ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** @param account a folder with the files of a service account */
@@ -54,8 +62,26 @@ record KubernetesApi(HttpClient http, URI namespace, Path tokenFile) implements 
         return body(send("GET", path, ""));
     }
 
-    void create(String path, JsonNode object) throws IOException {
-        body(send("POST", path, object.toString()));
+    boolean exists(String path) throws IOException {
+        HttpResponse<String> answer = send("GET", path, "");
+        return answer.statusCode() != 404 && body(answer).has("metadata");
+    }
+
+    Stream<JsonNode> list(String path, String labelSelector) throws IOException {
+        return get(path + "?labelSelector=" + URLEncoder.encode(labelSelector, UTF_8)).path("items").valueStream();
+    }
+
+    /** The path for objects outside the core group. */
+    String inGroup(String group, String path) {
+        return namespace.getPath().replace("/api/v1/", "/apis/" + group + "/v1/") + path;
+    }
+
+    void create(String path, Object object) throws IOException {
+        body(send("POST", path, JsonMapper.shared().writeValueAsString(object)));
+    }
+
+    void patch(String path, Object changes) throws IOException {
+        body(send("PATCH", path, JsonMapper.shared().writeValueAsString(changes)));
     }
 
     /** Does nothing if the object is gone. */
@@ -68,7 +94,7 @@ record KubernetesApi(HttpClient http, URI namespace, Path tokenFile) implements 
         HttpRequest request = HttpRequest.newBuilder(namespace.resolve(path))
                 .method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header("Authorization", "Bearer " + Files.readString(tokenFile).strip())
-                .header("Content-Type", "application/json")
+                .header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
                 .build();
         // The timeout of a request would not cover the body of its answer.
         var answer = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());

@@ -25,12 +25,12 @@ public final class KubernetesNodeProvider implements NodeProvider {
         if (!templates.stream().allMatch(name -> name.matches("[a-z0-9][-a-z0-9]{0,57}")))
             throw new IllegalArgumentException(
                     "The provider kubernetes needs --set templates=NAME,NAME with the names of PodTemplates: up to 58 small letters, digits and hyphens each.");
-        String server = settings.getOrDefault("server", "https://kubernetes.default.svc");
+        String server = settings.getOrDefault("server", KubernetesApi.OWN_SERVER);
         if (!server.startsWith("https://"))
             throw new IllegalArgumentException(
                     "The setting server must begin with https://, because requests carry a token.");
         var api = KubernetesApi.connect(
-                server, Path.of(settings.getOrDefault("account", "/var/run/secrets/kubernetes.io/serviceaccount")));
+                server, Path.of(settings.getOrDefault("account", KubernetesApi.OWN_ACCOUNT)));
         try {
             return new PodPool(api, templates);
         } catch (IOException | RuntimeException failure) {

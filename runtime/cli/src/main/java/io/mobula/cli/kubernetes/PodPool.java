@@ -1,11 +1,8 @@
 package io.mobula.cli.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.api.resource.Resources;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One pod for each node, and one PodTemplate for each type. The pods are {@code TEMPLATE-0} and so on, with the lowest free
- * number, because each name needs a certificate. The pool keeps no state, so another autoscaler can continue.
+ * number, because a Secret may have certificates only for those. The pool keeps no state, so another autoscaler can continue.
  */
 final class PodPool implements NodeProvider.Pool {
     /** The label of a pod with the name of its template. */
@@ -28,15 +25,13 @@ final class PodPool implements NodeProvider.Pool {
     /** The annotation of a template with the resources and labels of its nodes, as JSON. */
     private static final String OFFERS = "mobula/offers";
 
-    private record Pod(String name, String type, boolean hasEnded, boolean isBeingDeleted) {}
-
     private final KubernetesApi api;
     private final List<NodeProvider.NodeType> types = new ArrayList<>();
     private final String selector;
 
     PodPool(KubernetesApi api, List<String> templates) throws IOException {
         this.api = api;
-        this.selector = URLEncoder.encode(TYPE + " in (" + String.join(",", templates) + ")", UTF_8);
+        this.selector = TYPE + " in (" + String.join(",", templates) + ")";
         for (String name : templates) types.add(type(name, api.get("podtemplates/" + name)));
     }
 
@@ -68,30 +63,17 @@ final class PodPool implements NodeProvider.Pool {
     @Override
     public Map<String, String> nodes() throws IOException {
         var nodes = new TreeMap<String, String>();
-        for (Pod pod : pods()) {
+        for (Pod pod : Pod.list(api, selector)) {
             if (pod.isBeingDeleted()) continue;
             if (pod.hasEnded()) stop(pod.name());
-            else nodes.put(pod.name(), pod.type());
+            else nodes.put(pod.name(), pod.label(TYPE).orElseThrow());
         }
         return nodes;
     }
 
-    private List<Pod> pods() throws IOException {
-        return api.get("pods?labelSelector=" + selector)
-                .path("items")
-                .valueStream()
-                .map(pod -> new Pod(
-                        pod.at("/metadata/name").asString(),
-                        pod.at("/metadata/labels").path(TYPE).asString(),
-                        List.of("Succeeded", "Failed")
-                                .contains(pod.at("/status/phase").asString("")),
-                        pod.path("metadata").has("deletionTimestamp")))
-                .toList();
-    }
-
     @Override
     public String start(String type) throws IOException {
-        Set<String> taken = pods().stream().map(Pod::name).collect(Collectors.toSet());
+        Set<String> taken = Pod.list(api, selector).stream().map(Pod::name).collect(Collectors.toSet());
         int number = 0;
         while (taken.contains(type + "-" + number)) number++;
         String name = type + "-" + number;

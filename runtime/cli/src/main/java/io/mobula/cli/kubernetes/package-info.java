@@ -1,4 +1,4 @@
-/** The autoscaler's provider for Kubernetes. It needs four requests, so it uses no client library. */
+/** The autoscaler's provider for Kubernetes, and the chart's operator. They need few requests, so they use no client library. */
 @NullMarked
 package io.mobula.cli.kubernetes;
 

@@ -74,6 +74,22 @@ public final class ControlPlane {
         machine.run("ctr --namespace k8s.io images import '" + archive + "'");
     }
 
+    /** Adds a volume on the node, for a claim without a storage class. */
+    public void addVolume(String name) throws IOException, InterruptedException {
+        machine.run("""
+                mkdir /var/lib/%1$s
+                kubectl create -f - <<END
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: %1$s}
+                spec:
+                  accessModes: [ReadWriteOnce]
+                  capacity: {storage: 1Ti}
+                  local: {path: /var/lib/%1$s}
+                  nodeAffinity: {required: {nodeSelectorTerms: [matchExpressions: [{key: kubernetes.io/os, operator: Exists}]]}}
+                END""".formatted(name));
+    }
+
     /** The API server, as the test's own process reaches it. */
     public String url() {
         return "https://localhost:" + port;

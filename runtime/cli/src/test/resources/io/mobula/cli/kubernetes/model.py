@@ -1,0 +1,6 @@
+import os
+
+
+class Model:
+    def stage(self):
+        return os.environ["STAGE"]
