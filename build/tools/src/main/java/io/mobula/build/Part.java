@@ -23,8 +23,8 @@ enum Part {
     MACHINES;
 
     /** Each has one day. */
-    static final List<Part> IN_TURN =
-            List.of(CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY, MACHINES, NETWORKS, LIBRARIES, PIPELINES);
+    static final List<Part> IN_TURN = List.of(
+            CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY, MACHINES, NETWORKS, LIBRARIES, PIPELINES);
 
     static Part named(String name) {
         return Stream.of(values())

@@ -120,7 +120,9 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
         var images = new TestImages(Cleanup.temporaryFolder("images"));
         images.importBase(programs.resolve("kubectl"));
         tests.runTagged(
-                "slow & machines", "-Dtests.kubernetes=" + programs, "-Dtests.images=" + images.build(checkout, context));
+                "slow & machines",
+                "-Dtests.kubernetes=" + programs,
+                "-Dtests.images=" + images.build(checkout, context));
     }
 
     private void testAccounts() throws IOException {

@@ -40,9 +40,12 @@ final class TestImages {
     }
 
     void importBase(Path kubectl) throws IOException {
-        Path debian = UserCache.installed("debian", DEBIAN, folder -> Command.of("unshare", "--mount", "debootstrap")
-                .with("--variant=minbase", DEBIAN, folder)
-                .run());
+        Path debian = UserCache.installed(
+                "debian",
+                DEBIAN,
+                folder -> Command.of("unshare", "--mount", "debootstrap")
+                        .with("--variant=minbase", DEBIAN, folder)
+                        .run());
         Path base = work.resolve("base.tar");
         Command.of("tar", "-cf", base, "--exclude=*.deb", "-C", debian, ".").run();
         append(base, Path.of(System.getProperty("java.home")), "opt/java");

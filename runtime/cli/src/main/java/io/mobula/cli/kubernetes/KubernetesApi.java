@@ -68,7 +68,9 @@ record KubernetesApi(HttpClient http, URI namespace, Path tokenFile) implements 
     }
 
     Stream<JsonNode> list(String path, String labelSelector) throws IOException {
-        return get(path + "?labelSelector=" + URLEncoder.encode(labelSelector, UTF_8)).path("items").valueStream();
+        return get(path + "?labelSelector=" + URLEncoder.encode(labelSelector, UTF_8))
+                .path("items")
+                .valueStream();
     }
 
     /** The path for objects outside the core group. */

@@ -29,8 +29,7 @@ public final class KubernetesNodeProvider implements NodeProvider {
         if (!server.startsWith("https://"))
             throw new IllegalArgumentException(
                     "The setting server must begin with https://, because requests carry a token.");
-        var api = KubernetesApi.connect(
-                server, Path.of(settings.getOrDefault("account", KubernetesApi.OWN_ACCOUNT)));
+        var api = KubernetesApi.connect(server, Path.of(settings.getOrDefault("account", KubernetesApi.OWN_ACCOUNT)));
         try {
             return new PodPool(api, templates);
         } catch (IOException | RuntimeException failure) {

@@ -47,10 +47,14 @@ record Operator(KubernetesApi api, String release) {
         api.create(
                 "pods/" + pod.name() + "/eviction",
                 Map.of(
-                        "apiVersion", "policy/v1",
-                        "kind", "Eviction",
-                        "metadata", Map.of("name", pod.name()),
-                        "deleteOptions", Map.of("preconditions", Map.of("uid", pod.uid()))));
+                        "apiVersion",
+                        "policy/v1",
+                        "kind",
+                        "Eviction",
+                        "metadata",
+                        Map.of("name", pod.name()),
+                        "deleteOptions",
+                        Map.of("preconditions", Map.of("uid", pod.uid()))));
     }
 
     /** Marks the pods that accept connections at this port. A listener runs on one node, and may move to another. */

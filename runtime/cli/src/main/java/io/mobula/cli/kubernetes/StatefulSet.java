@@ -35,7 +35,9 @@ record StatefulSet(String name, int replicas, Optional<String> revision, Duratio
     }
 
     List<String> podNames() {
-        return IntStream.range(0, replicas).mapToObj(number -> name + "-" + number).toList();
+        return IntStream.range(0, replicas)
+                .mapToObj(number -> name + "-" + number)
+                .toList();
     }
 
     boolean mustReplace(Pod pod) {

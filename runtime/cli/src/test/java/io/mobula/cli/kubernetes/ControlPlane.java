@@ -59,7 +59,8 @@ public final class ControlPlane {
                 install -d -m 1777 busybox/tmp
                 chroot busybox /bin/busybox --install -s /bin
                 tar -C busybox -c . | podman import --change 'CMD=["/bin/sleep","inf"]' --change ENV=PATH=/bin - %1$s
-                podman save --output busybox.tar %1$s""".formatted(BUSYBOX));
+                podman save --output busybox.tar %1$s
+                rm -r busybox""".formatted(BUSYBOX));
         machine.await("ctr version", _ -> true);
         load(machine.folder().resolve("busybox.tar"));
         machine.serve("kubelet --kubeconfig=config --config=kubelet.yaml --node-ip=" + Machine.ADDRESS);

@@ -83,7 +83,9 @@ class KubernetesProcessIT {
                     kubectl wait statefulsets --all --for=jsonpath={.status.observedGeneration}=2 --timeout=5m""");
             try (var api = KubernetesApi.connect(kubernetes.url(), kubernetes.account("demo-operator"))) {
                 var operator = new Operator(api, "demo");
-                assertRefused("would not fit", () -> new ClusterSecret(api, "mobula").createIfMissing(operator.pods(), folder));
+                assertRefused(
+                        "would not fit",
+                        () -> new ClusterSecret(api, "mobula").createIfMissing(operator.pods(), folder));
                 replaceTwoPods(machine, operator);
             }
         }
@@ -136,8 +138,7 @@ class KubernetesProcessIT {
         assertEquals("r", machine.run("kubectl get serviceaccount demo-node -o jsonpath={..annotations.role}"));
     }
 
-    private static void continueWithPodsOfEarlierPool(Machine machine, NodeProvider.Pool pool)
-            throws Exception {
+    private static void continueWithPodsOfEarlierPool(Machine machine, NodeProvider.Pool pool) throws Exception {
         machine.await("kubectl get pvc -o name", claims -> claims.contains("demo-auto-2-data"));
         machine.run("kubectl patch pod demo-auto-1 --subresource=status -p '{\"status\":{\"phase\":\"Failed\"}}'");
         // The finalizer keeps the pod, as a kubelet does while the node stops.

@@ -124,6 +124,7 @@ public final class Machine implements AutoCloseable {
     public void close() throws IOException {
         init.getOutputStream().close();
         init.onExit().join();
-        for (Process server : serverLogs.keySet()) server.destroyForcibly().onExit().join();
+        for (Process server : serverLogs.keySet())
+            server.destroyForcibly().onExit().join();
     }
 }

@@ -24,7 +24,7 @@ make_groups() {
 if (($$ != 1)); then
   [[ -d /sys/fs/cgroup/memory ]] || { echo 'These tests need a host with cgroup v1.' && exit 1; }
   groups=()
-  trap 'for group in "${groups[@]}"; do find "$group" -depth -type d -delete; done' EXIT
+  trap 'for group in "${groups[@]}"; do find "$group" -depth -type d -delete; done; rm -rf disk' EXIT
   make_groups
   (
     for group in "${groups[@]}"; do echo 0 >"$group/cgroup.procs"; done
@@ -57,7 +57,7 @@ for setting in /proc/sys/{vm/{overcommit_memory,panic_on_oom},kernel/{panic,pani
 done
 
 for folder in /run /dev/shm; do mount -t tmpfs tmpfs $folder; done
-for folder in /var/lib /var/log; do mkdir -p .$folder && mount --bind .$folder $folder; done
+for folder in /var/lib /var/log; do mkdir -p disk$folder && mount --bind disk$folder $folder; done
 echo 'nameserver 10.77.0.1' >resolv.conf
 printf '127.0.0.1 localhost\n10.77.0.1 machine\n' >hosts
 for file in resolv.conf hosts; do mount --bind $file /etc/$file; done
