@@ -92,7 +92,18 @@ public final class Body {
 
     /** The name of a task with this body, unless its caller gives one. */
     public String taskName() {
-        return value != null && self() instanceof NamedBody named ? named.taskName() : code().taskName();
+        if (value == null) return code().taskName();
+        return self() instanceof NamedBody named ? named.taskName() : value.taskName;
+    }
+
+    /** Whether the compiler has named the code, so that the name may stand for other code in the next build. */
+    public boolean isLambda() {
+        return value == null ? BodyFacts.isLambda(code()) : value.isLambda;
+    }
+
+    /** For a reference to a method or to a property of Kotlin, its name: {@code rate} for {@code Config::rate}. */
+    public String memberName() {
+        return KotlinLambdas.propertyName(held()).orElse(code().name());
     }
 
     /** Facts from the class file, for messages. The file is read at the first call. */
@@ -165,7 +176,8 @@ public final class Body {
         return resolved;
     }
 
-    boolean isValue() {
+    /** Whether the only captured value is the body itself, as for a record. */
+    public boolean isValue() {
         return value != null;
     }
 

@@ -16,6 +16,7 @@ sealed interface BodyClass permits LambdaClass, ValueClass, FunctionClass {
             if (type.isRecord() || Enum.class.isAssignableFrom(type)) return ValueClass.of(type);
             if (type.isHidden()) return LambdaClass.of(type);
             if (Proxy.isProxyClass(type)) return new FunctionClass();
+            if (KotlinLambdas.isClass(type)) return ValueClass.of(type);
             throw BodyErrors.notALambda(type);
         }
     };

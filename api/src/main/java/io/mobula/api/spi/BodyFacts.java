@@ -53,7 +53,7 @@ public record BodyFacts(String title, List<String> captureNames, List<String> th
     }
 
     static boolean isLambda(BodyCode code) {
-        return code.name().startsWith(LAMBDA);
+        return code.name().startsWith(LAMBDA) || KotlinLambdas.isMethod(code);
     }
 
     static BodyFacts read(Class<?> owner, BodyCode code) {
@@ -81,6 +81,7 @@ public record BodyFacts(String title, List<String> captureNames, List<String> th
         String owner = code.owner()
                 .substring(Math.max(code.owner().lastIndexOf('/'), code.owner().lastIndexOf('$')) + 1);
         if (!isLambda(code)) return owner + "." + code.name();
+        if (KotlinLambdas.isMethod(code)) return owner + "." + KotlinLambdas.functionAround(code);
         Matcher named = JAVAC.matcher(code.name());
         if (!named.matches()) return owner;
         String method = switch (named.group(1)) {
@@ -117,7 +118,7 @@ public record BodyFacts(String title, List<String> captureNames, List<String> th
         }
         for (ClassDesc parameter : method.methodTypeSymbol().parameterList()) {
             if (!slots.containsKey(slot)) break; // a later name would be taken for this value
-            names.add(slots.get(slot));
+            names.add(KotlinLambdas.isMethod(code) ? KotlinLambdas.variable(slots.get(slot)) : slots.get(slot));
             slot += parameter.descriptorString().equals("J")
                             || parameter.descriptorString().equals("D")
                     ? 2

@@ -96,7 +96,8 @@ public final class CaptureErrors {
         if (!body.isValue()) return body.facts().title();
         return switch (body.self()) {
             case Enum<?> constant -> "Constant " + constant.getDeclaringClass().getSimpleName() + "." + constant.name();
-            case Object record -> "Record " + record.getClass().getSimpleName();
+            case Record record -> "Record " + record.getClass().getSimpleName();
+            case Object lambda -> "Lambda in " + KotlinLambdas.place(lambda.getClass());
         };
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.lang.reflect.Field;
 import io.mobula.api.Action;
 import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits records and enum constants that are bodies. The captured value is the object itself, the held values are the
- * components of the record.
+ * components of the record. A {@linkplain KotlinLambdas class that Kotlin has made for a lambda} counts as a record.
  */
 final class ValueClass implements BodyClass {
     private static final List<Class<?>> FUNCTION_TYPES = List.of(
@@ -41,6 +42,9 @@ final class ValueClass implements BodyClass {
     /** The record's constructor, as a handle of type {@code (Object[]) -> Object}. Null for an enum. */
     private final @Nullable MethodHandle constructor;
 
+    final boolean isLambda;
+    final String taskName;
+
     private ValueClass(
             ResolvedCode resolved,
             Class<?> functionType,
@@ -50,10 +54,12 @@ final class ValueClass implements BodyClass {
         this.functionType = functionType;
         this.components = components;
         this.constructor = constructor;
+        this.isLambda = constructor != null && !resolved.owner.isRecord();
+        this.taskName = isLambda ? "lambda in " + KotlinLambdas.place(resolved.owner) : resolved.code.taskName();
     }
 
     static boolean isBody(Object value) {
-        return (value instanceof Record || value instanceof Enum<?>)
+        return (value instanceof Record || value instanceof Enum<?> || KotlinLambdas.isClass(value.getClass()))
                 && switch (value) {
                     case Task<?> _, Action _, Fn<?, ?> _, StreamTask<?> _ -> true;
                     case ActorCall<?, ?> _, ActorAction<?> _, ActorStream<?, ?> _, ActorFactory<?> _ -> true;
@@ -65,7 +71,8 @@ final class ValueClass implements BodyClass {
         Class<?> functionType = functionType(type);
         try {
             ResolvedCode resolved = ResolvedCode.load(code(type, functionType), type.getClassLoader());
-            if (!type.isRecord()) return new ValueClass(resolved, functionType, new MethodHandle[0], null);
+            if (Enum.class.isAssignableFrom(type)) return new ValueClass(resolved, functionType, new MethodHandle[0], null);
+            if (!type.isRecord()) return ofKotlinLambda(resolved, functionType);
             RecordComponent[] parts = type.getRecordComponents();
             Class<?>[] types = new Class<?>[parts.length];
             var getters = new MethodHandle[parts.length];
@@ -78,6 +85,14 @@ final class ValueClass implements BodyClass {
         } catch (ReflectiveOperationException | InaccessibleObjectException closed) {
             throw BodyErrors.packageClosed(type, closed);
         }
+    }
+
+    private static ValueClass ofKotlinLambda(ResolvedCode resolved, Class<?> functionType) throws ReflectiveOperationException {
+        List<Field> fields = KotlinLambdas.capturedFields(resolved.owner);
+        Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
+        var getters = new MethodHandle[types.length];
+        for (int i = 0; i < types.length; i++) getters[i] = UserCode.field(resolved.owner, fields.get(i).getName(), types[i]);
+        return new ValueClass(resolved, functionType, getters, UserCode.constructor(resolved.owner.getDeclaredConstructor(types)));
     }
 
     /**

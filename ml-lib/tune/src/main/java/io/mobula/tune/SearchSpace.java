@@ -118,7 +118,7 @@ public final class SearchSpace<C> {
 
     /** Returns a copy with a domain for a component of an inner record, as in {@code with(Adam.class, Adam::epsilon, …)}. */
     public <R, V> SearchSpace<C> with(Class<R> record, Fn<R, V> component, Domain<V> domain) {
-        String name = Body.of(component).code().name();
+        String name = Body.of(component).memberName();
         RecordComponent known = Stream.of(record.isRecord() ? record.getRecordComponents() : new RecordComponent[0])
                 .filter(candidate -> candidate.getName().equals(name))
                 .findFirst()

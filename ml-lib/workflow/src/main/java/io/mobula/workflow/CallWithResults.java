@@ -25,7 +25,7 @@ record CallWithResults(BodyCode code, Class<?> functionType, List<@Nullable Obje
         List<@Nullable Object> captured = Arrays.stream(body.captured())
                 .<@Nullable Object>map(held -> held instanceof Serializable inner
                                 && Body.isBody(inner)
-                                && !(held instanceof Record || held instanceof Enum)
+                                && !Body.of(inner).isValue()
                         ? of(inner)
                         : held)
                 .toList();

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /** Options of the calls made through one handle, cached for each body. */
 final class CallOptions {
     private static final int MOST_KEPT = 256;
-    private static final String LAMBDA = "lambda$";
 
     private record Key(BodyCode code, String taskName, InheritedSettings inherited) {}
 
@@ -44,16 +43,16 @@ final class CallOptions {
         if (options == null) {
             caller.runtime().warnings().check(body);
             if (known.size() >= MOST_KEPT) known.clear();
-            options = make(key);
+            options = make(key, body);
             known.put(key, options);
         }
         last = new Entry(key, options);
         return options;
     }
 
-    private TaskOptions make(Key key) {
+    private TaskOptions make(Key key, Body body) {
         return new TaskOptions(
-                name(key),
+                name(body),
                 lane.shape,
                 spec.policy().maxTaskRetries(),
                 settings.retry(),
@@ -65,14 +64,15 @@ final class CallOptions {
      * The name of the call, for example {@code hits.increment} for a method reference and {@code hits.(lambda in run)}
      * for a lambda.
      */
-    private String name(Key key) {
-        boolean namesItself = !key.taskName.equals(key.code.taskName());
-        String method = namesItself ? key.taskName : key.code.name();
-        if (method.startsWith(LAMBDA)) {
-            String rest = method.substring(LAMBDA.length());
-            int end = rest.indexOf('$');
-            method = "(lambda in " + (end < 0 ? rest : rest.substring(0, end)) + ")";
-        }
+    private String name(Body body) {
+        String method = body.taskName();
+        if (body.isLambda()) method = "(lambda in " + methodAround(body) + ")";
         return ActorNames.shown(spec) + "." + method;
+    }
+
+    /** The name of a lambda's task ends with it, as in {@code lambda in Main.run}; with some compilers, only with the class. */
+    private static String methodAround(Body lambda) {
+        String name = lambda.taskName();
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf(' ')) + 1);
     }
 }

@@ -32,7 +32,7 @@ final class OutboxCall {
     static long lambdaHash(ShardRequest.InTurn request) {
         if (!(request instanceof ShardRequest.Call call)) return 0;
         Body body = Body.of(call.body());
-        return body.code().name().startsWith("lambda$") ? CodeHash.ofOwnCode(body) : 0;
+        return body.isLambda() ? CodeHash.ofOwnCode(body) : 0;
     }
 
     OutboxCallProto fields() {
