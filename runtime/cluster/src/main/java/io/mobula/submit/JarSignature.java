@@ -30,7 +30,7 @@ final class JarSignature {
      */
     static Path withoutInvalidSignatures(Path jar) throws IOException {
         if (!hasInvalidSignatures(jar)) return jar;
-        Path copy = Scratch.folder().resolve(jar.getFileName());
+        Path copy = Scratch.folder().file(jar.getFileName().toString());
         try (OutputStream out = Files.newOutputStream(copy)) { // a writable copy, even if the jar is not writable
             Files.copy(jar, out);
         }

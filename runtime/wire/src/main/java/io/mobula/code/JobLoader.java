@@ -88,9 +88,9 @@ public final class JobLoader extends ClassLoader implements Closeable {
     public static JobLoader ofThisJvm(String job, ClassLoader program) throws IOException {
         var entries = new ArrayList<Path>();
         Optional<byte[]> shell = JShellCode.jar(program);
-        if (shell.isPresent()) entries.add(Files.write(Scratch.folder().resolve("jshell.jar"), shell.get()));
+        if (shell.isPresent()) entries.add(Files.write(Scratch.folder().file("jshell.jar"), shell.get()));
         Optional<byte[]> source = SourceLaunch.jar();
-        if (source.isPresent()) entries.add(Files.write(Scratch.folder().resolve("source file.jar"), source.get()));
+        if (source.isPresent()) entries.add(Files.write(Scratch.folder().file("source file.jar"), source.get()));
         entries.addAll(ClassPathScan.ofThisJvm(program));
         return ofPaths(job, entries);
     }

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +28,11 @@ final class NestedJars {
     private static final Attributes.Name CLASSES = new Attributes.Name("Spring-Boot-Classes");
     private static final Attributes.Name LIBRARIES = new Attributes.Name("Spring-Boot-Lib");
     private static final String PROVIDED = "-provided/";
+    /**
+     * The program's resources in META-INF stay at the top of the archive. The manifest, the signature and the services
+     * there belong to the launcher.
+     */
+    private static final Pattern RESOURCE_AT_TOP = Pattern.compile("META-INF/(?!MANIFEST\\.MF$|[^/]*\\.(SF|RSA|DSA|EC)$|services/).*[^/]");
 
     private record Unpacked(FileTime modified, long sizeBytes, List<Path> parts) {}
 
@@ -56,14 +62,14 @@ final class NestedJars {
 
     private static List<Path> unpack(ZipFile zip, String name, String classes, String libraries) throws IOException {
         String provided = libraries.substring(0, libraries.length() - 1) + PROVIDED;
-        Path folder = Scratch.folder();
+        Scratch folder = Scratch.folder();
         var parts = new ArrayList<Path>();
-        parts.add(classes(zip, classes, folder.resolve("classes of " + name)));
+        parts.add(classes(zip, classes, folder.file("classes of " + name)));
         for (ZipEntry entry : zip.stream().map(ZipEntry.class::cast).toList()) {
             String path = entry.getName();
             boolean isLibrary = path.startsWith(libraries) || path.startsWith(provided);
             if (!isLibrary || !path.endsWith(".jar")) continue;
-            Path library = folder.resolve(path.substring(path.lastIndexOf('/') + 1));
+            Path library = folder.file(path.substring(path.lastIndexOf('/') + 1));
             try (InputStream in = zip.getInputStream(entry)) {
                 Files.copy(in, library);
             }
@@ -74,6 +80,7 @@ final class NestedJars {
 
     private static Path classes(ZipFile zip, String prefix, Path jar) throws IOException {
         SortedMap<String, ZipEntry> files = new TreeMap<>();
+        zip.stream().filter(entry -> RESOURCE_AT_TOP.matcher(entry.getName()).matches()).forEach(entry -> files.put(entry.getName(), entry));
         zip.stream()
                 .filter(entry -> !entry.isDirectory() && entry.getName().startsWith(prefix))
                 .forEach(entry -> files.put(entry.getName().substring(prefix.length()), entry));

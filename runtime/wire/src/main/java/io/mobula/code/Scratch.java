@@ -1,27 +1,31 @@
 package io.mobula.code;
 
-import io.mobula.system.FileTrees;
-import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Creates folders for files that this JVM needs until it ends. */
+/**
+ * A folder for files that this JVM needs until it ends. They are deleted after all shutdown hooks have run, because an
+ * application may still finish its work in one.
+ */
 public final class Scratch {
-    private Scratch() {}
+    private final Path folder;
 
-    /** Creates an empty folder that is deleted when the JVM ends normally. */
-    public static Path folder() throws IOException {
-        Path folder = Files.createTempDirectory("mobula-code-");
-        Runtime.getRuntime().addShutdownHook(Threads.platform("mobula-scratch").unstarted(() -> delete(folder)));
-        return folder;
+    private Scratch(Path folder) {
+        this.folder = folder;
     }
 
-    private static void delete(Path folder) {
-        try {
-            FileTrees.delete(folder);
-        } catch (IOException left) {
-            // The system clears its folder of temporary files itself.
-        }
+    public static Scratch folder() throws IOException {
+        return new Scratch(deletedAtExit(Files.createTempDirectory("mobula-code-")));
+    }
+
+    /** The path for a new file in this folder. */
+    public Path file(String name) {
+        return deletedAtExit(folder.resolve(name));
+    }
+
+    private static Path deletedAtExit(Path path) {
+        path.toFile().deleteOnExit();
+        return path;
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
 import io.mobula.api.Mobula;
 import java.io.File;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class ClassPathScanTest {
     @Test
     void unpacksAProgramThatHasItsLibrariesAsJarsInside() throws IOException {
         Path library = Sources.jar(folderWith("b/B.class"), dir.resolve("lib.jar"), Map.of());
-        Path layout = folderWith("BOOT-INF/classes/a/A.class", "org/springframework/boot/loader/Launcher.class");
+        Path layout = folderWith("BOOT-INF/classes/a/A.class", "META-INF/rates.csv", "META-INF/services/of.Launcher", "org/springframework/boot/loader/Launcher.class");
         Files.createDirectories(layout.resolve("BOOT-INF/lib"));
         Files.copy(library, layout.resolve("BOOT-INF/lib/lib.jar"));
         Path boot = Sources.jar(
@@ -76,6 +77,8 @@ class ClassPathScanTest {
                 parts.stream().map(part -> part.getFileName().toString()).toList());
         try (JobLoader loader = JobLoader.ofPaths("driver-1", parts)) {
             assertEquals("BOOT-INF/classes/a/A.class", read(loader, "a/A.class"));
+            assertEquals("META-INF/rates.csv", read(loader, "META-INF/rates.csv"));
+            assertNull(loader.getResource("META-INF/services/of.Launcher"));
             assertEquals("b/B.class", read(loader, "b/B.class"));
         }
         assertEquals(parts, scan(boot));

@@ -20,6 +20,7 @@ final class ProcessBoundTypes {
     private static final String INSIDE = "Open it inside the body, and pass only the data needed for that";
     private static final String LOGGER = "Hold it in a static field, or get it inside the body";
 
+    private static final String SPRING = "Spring does not run in tasks. Call the bean outside the body, and capture its result";
     private static final Map<String, String> BOUND = Map.ofEntries(
             Map.entry("io.mobula.api.Secret", "Pass its name, and call Secret.read(name) where the value is needed"),
             Map.entry("io.mobula.api.Secrets", "Call Secret.read(name) inside the body"),
@@ -64,6 +65,9 @@ final class ProcessBoundTypes {
             Map.entry("org.slf4j.Logger", LOGGER),
             Map.entry("org.apache.logging.log4j.Logger", LOGGER),
             Map.entry("org.apache.commons.logging.Log", LOGGER),
+            Map.entry("org.springframework.aop.SpringProxy", SPRING),
+            Map.entry("org.springframework.beans.factory.BeanFactory", SPRING),
+            Map.entry("org.springframework.core.env.PropertyResolver", SPRING),
             Map.entry("java.util.concurrent.Executor", INSIDE),
             Map.entry("java.util.concurrent.Future", "Wait for it first, or submit its work as a task"),
             Map.entry("java.util.concurrent.CountDownLatch", "Tasks share no memory: pass an ObjectRef to wait for"),
