@@ -59,8 +59,8 @@ final class ValueClass implements BodyClass {
     }
 
     static boolean isBody(Object value) {
-        return (value instanceof Record || value instanceof Enum<?> || KotlinLambdas.isClass(value.getClass()))
-                && switch (value) {
+        if (!(value instanceof Record || value instanceof Enum<?>)) return KotlinLambdas.isClass(value.getClass());
+        return switch (value) {
                     case Task<?> _, Action _, Fn<?, ?> _, StreamTask<?> _ -> true;
                     case ActorCall<?, ?> _, ActorAction<?> _, ActorStream<?, ?> _, ActorFactory<?> _ -> true;
                     default -> false;
@@ -100,6 +100,7 @@ final class ValueClass implements BodyClass {
      * more than one, because then it is not clear which method to run.
      */
     private static Class<?> functionType(Class<?> type) {
+        if (KotlinLambdas.isClass(type)) return type.getInterfaces()[0];
         List<Class<?>> functionTypes = FUNCTION_TYPES.stream()
                 .filter(functionType -> functionType.isAssignableFrom(type))
                 .toList();
