@@ -69,6 +69,7 @@
     <version.ratis>3.3.0</version.ratis>
     <version.scala>2.13</version.scala>
     <version.slf4j>2.0.20</version.slf4j>
+    <version.spring-boot>4.2.0</version.spring-boot>
     <version.sqlite>3.50.3.0</version.sqlite>
     <version.xgboost>3.4.0</version.xgboost>
 

@@ -25,6 +25,7 @@
     <module>workflow-ml</module>
     <module>all</module>
     <module>testkit</module>
+    <module>spring</module>
     <module>s3</module>
     <module>xgboost</module>
     <module>djl</module>

@@ -50,6 +50,11 @@
       </dependency>
       <dependency>
         <groupId>io.mobula</groupId>
+        <artifactId>mobula-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
         <artifactId>mobula-s3</artifactId>
         <version>${project.version}</version>
       </dependency>

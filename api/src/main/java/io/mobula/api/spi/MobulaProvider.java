@@ -146,6 +146,16 @@ public interface MobulaProvider {
     /** Returns when this program has shown the lines that its tasks have printed so far, or after a few seconds. */
     default void awaitOutput(Mobula session) {}
 
+    /** Why the session takes no more work: it was closed, or its cluster has given it up. Empty while it works. */
+    default Optional<String> endReason(Mobula session) {
+        return Optional.empty();
+    }
+
+    /** The number of tasks and calls that {@link Mobula#close} would cancel now. */
+    default long unfinishedTasks(Mobula session) {
+        return 0;
+    }
+
     /** Takes a reason, and kills the actor. Unlike the handle, the runtime's result does not keep the actor alive. */
     default Consumer<String> actorKiller(ActorHandle<?> actor) {
         return _ -> actor.kill();

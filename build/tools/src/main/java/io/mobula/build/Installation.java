@@ -10,14 +10,14 @@ final class Installation {
             Usage: mobula install [MAVEN OPTION ...]
 
             Builds Mobula and installs it in the local Maven repository: io.mobula:mobula-api, mobula-ml, mobula-runtime,
-            mobula-control-api, mobula-kryo, mobula-s3, mobula-xgboost, mobula-djl and mobula-testkit with sources and Javadoc,
-            and the BOM mobula-bom.
+            mobula-control-api, mobula-kryo, mobula-s3, mobula-xgboost, mobula-djl, mobula-testkit and
+            mobula-spring-boot-starter with sources and Javadoc, and the BOM mobula-bom.
             docs/maven.md shows how to use them.
 
             All options go to Maven. For example, -Dmaven.repo.local=FOLDER selects another repository.
             """;
     private static final List<String> ARTIFACTS =
-            List.of("api", "ml", "runtime", "control-api", "djl", "kryo", "s3", "xgboost", "testkit", "bom");
+            List.of("api", "ml", "runtime", "control-api", "djl", "kryo", "s3", "xgboost", "testkit", "spring-boot-starter", "bom");
 
     private Installation() {}
 

@@ -143,6 +143,16 @@ public final class RuntimeProvider implements MobulaProvider {
     }
 
     @Override
+    public Optional<String> endReason(Mobula session) {
+        return session instanceof MobulaSession own ? own.lifecycle().endReason() : Optional.empty();
+    }
+
+    @Override
+    public long unfinishedTasks(Mobula session) {
+        return session instanceof MobulaSession own ? own.lifecycle().unfinishedTasks() : 0;
+    }
+
+    @Override
     public Consumer<String> actorKiller(ActorHandle<?> actor) {
         return ((ActorRef<?>) actor).killer();
     }

@@ -144,6 +144,10 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
                 scope.openChildren));
     }
 
+    public SessionLifecycle lifecycle() {
+        return scope.closing();
+    }
+
     public void checkOpen() {
         scope.closing().checkOpen();
     }

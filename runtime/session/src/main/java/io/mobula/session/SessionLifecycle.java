@@ -45,6 +45,20 @@ public final class SessionLifecycle {
         readOnly = true;
     }
 
+    /** Empty while the session takes work. */
+    public Optional<String> endReason() {
+        return closed ? Optional.of("The session was closed") : Optional.ofNullable(loss);
+    }
+
+    /** The number of tasks and calls that closing would cancel. */
+    public long unfinishedTasks() {
+        return process.isEmpty() || endReason().isPresent() ? 0 : unended(process.get());
+    }
+
+    private static long unended(LocalProcess process) {
+        return process.openTasks() == 0 ? 0 : process.reports().unended();
+    }
+
     void checkOpen() {
         if (readOnly)
             throw new ConnectionException(
@@ -79,8 +93,7 @@ public final class SessionLifecycle {
             if (closed) return;
             closed = true;
         }
-        long unended =
-                process.get().openTasks() == 0 ? 0 : process.get().reports().unended();
+        long unended = unended(process.get());
         if (unended > 0) LazyLogger.of(SessionLifecycle.class).warn(warning(unended, name));
         end.run();
     }
