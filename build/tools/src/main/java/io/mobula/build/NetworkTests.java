@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Runs the tests of faulty networks in namespaces of their own. So they need no root, and leave the machine alone. */
 final class NetworkTests {
-    private static final List<String> ISOLATED = List.of("unshare", "--user", "--map-root-user", "--net");
+    static final List<String> ISOLATED = List.of("unshare", "--user", "--map-root-user", "--net");
     private static final String DEVICES = "ip link add name one type veth peer name other;"
             + " ip rule add ipproto tcp dport 1 blackhole; ip tuntap add slow mode tun";
     private static final String STALL = "stall: ";

@@ -82,7 +82,7 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
     }
 
     void delivery() {
-        stages.run("archive, wheel, Maven artifacts", () -> testProduct("DeliveryIT", "-Dtests.delivery=true"));
+        stages.run("archive, wheel, Maven artifacts", () -> testProduct("-Dtests.delivery=true", "DeliveryIT", "ApplicationsIT"));
     }
 
     /** @param names none selects all */
@@ -90,7 +90,7 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
         for (String name : names)
             if (!CLIENTS.contains(name)) throw Help.refusal("verify", "There is no test of a client " + name);
         String methods = names.isEmpty() ? "" : "#" + String.join("*+", names) + "*";
-        stages.run("clients of others", () -> testProduct("ClientsIT" + methods, "-Dtests.clients=true"));
+        stages.run("clients of others", () -> testProduct("-Dtests.clients=true", "ClientsIT" + methods));
     }
 
     private void asRoot(String stage, Work work) {
@@ -102,15 +102,11 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
         stages.run(stage, () -> tests.runTagged("(" + tags + ") & !machines", options));
     }
 
-    private void testProduct(String test, String property) throws IOException {
+    private void testProduct(String property, String... classes) throws IOException {
         checkout.buildJars();
-        ModuleTests.run(
-                checkout,
-                List.of(
-                        test,
-                        property,
-                        "-Dsurefire.timeout=5400",
-                        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
+        var words = new ArrayList<>(List.of(classes));
+        words.addAll(List.of(property, "-Dsurefire.timeout=5400", "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
+        ModuleTests.run(checkout, words);
     }
 
     private void testMachines() throws IOException {

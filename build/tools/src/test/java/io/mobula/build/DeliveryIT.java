@@ -43,19 +43,14 @@ class DeliveryIT {
                 print(line)
             """;
 
-    private static Path delivered;
+    private static Delivered delivered;
 
     private Outside outside;
 
     @BeforeAll
     @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
     static void packAndInstall() throws IOException {
-        IO.println("Making the archive, and installing the artifacts ...");
-        delivered = Outside.create().folder();
-        String archive = CHECKOUT.mobula("package", delivered).output();
-        Files.createDirectory(delivered.resolve("archive"));
-        Outside.run(Command.of("tar", "-xzf", archive, "-C", delivered.resolve("archive"), "--strip-components", 1));
-        Outside.run(CHECKOUT.mobula("install", repository()));
+        delivered = Delivered.get();
     }
 
     @BeforeEach
@@ -74,7 +69,7 @@ class DeliveryIT {
         String licences = licencesOfArchive();
         for (String library : List.of("pekko-actor", "esotericsoftware:kryo", "(MIT) react "))
             assertTrue(licences.contains(library), library);
-        outside.run(unpacked(), "demo", "--small");
+        outside.run(delivered.mobula(), "demo", "--small");
     }
 
     @Test
@@ -147,8 +142,8 @@ class DeliveryIT {
         String jar = "target/forecast-1.0.jar";
         List<String> alone = outside.run(Checkout.JAVA, CHECKOUT.jvmFlags(), "-jar", jar);
         assertTrue(alone.contains(expected), alone::toString);
-        outside.run(unpacked(), "cluster", "up", "--nodes", 1);
-        List<String> submitted = outside.run(unpacked(), "submit", jar);
+        outside.run(delivered.mobula(), "cluster", "up", "--nodes", 1);
+        List<String> submitted = outside.run(delivered.mobula(), "submit", jar);
         assertTrue(submitted.stream().anyMatch(line -> line.contains(expected)), submitted::toString);
     }
 
@@ -187,22 +182,11 @@ class DeliveryIT {
     }
 
     private static String licencesOfArchive() throws IOException {
-        return Files.readString(delivered.resolve("archive/LICENCES.txt"));
-    }
-
-    private static Path unpacked() {
-        return delivered.resolve("archive/mobula");
-    }
-
-    /** Maven installs into an empty repository, and reads libraries that it has already downloaded from the user's. */
-    private static List<String> repository() {
-        return List.of(
-                "-Dmaven.repo.local=" + delivered.resolve("repository"),
-                "-Dmaven.repo.local.tail=" + Path.of(System.getProperty("user.home"), ".m2/repository"));
+        return Files.readString(delivered.archive().resolve("LICENCES.txt"));
     }
 
     private static boolean isInstalled(String artifact, String ending) throws IOException {
-        return Folders.walk(delivered.resolve("repository/io/mobula/mobula-" + artifact)).stream()
+        return Folders.walk(delivered.repository().resolve("io/mobula/mobula-" + artifact)).stream()
                 .anyMatch(file -> file.toString().endsWith(ending));
     }
 
@@ -224,8 +208,7 @@ class DeliveryIT {
     }
 
     private void maven(String... goal) {
-        Path pom = outside.folder().resolve("pom.xml");
-        outside.run(CHECKOUT.resolve("mvnw"), "-B", "-q", "-f", pom, repository(), List.of(goal));
+        Outside.run(delivered.maven(outside, goal));
     }
 
     private Path write(String path, String text) throws IOException {

@@ -40,6 +40,7 @@ class PagesTest {
         "assets.md, examples/src/main/java/io/mobula/examples/workflow/Orders.java",
         "artifacts.md, examples/src/main/java/io/mobula/examples/workflow/Artifacts.java",
         "arrow.md, examples/src/test/java/io/mobula/examples/arrow/Prices.java",
+        "spring-boot.md, examples/applications/spring-boot/src/main/java/shop/Quotes.java",
         "kryo.md, runtime/kryo/src/test/java/io/mobula/kryo/ImageSerializer.java",
         "testing.md, ml-lib/testkit/src/test/java/io/mobula/testkit/ReleaseTest.java"
                 + " ml-lib/testkit/src/test/java/io/mobula/testkit/TestKitTest.java"
@@ -67,6 +68,14 @@ class PagesTest {
             terminal.save(file, page.blocks("java").getFirst());
             terminal.run(page.commands().getFirst());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maven.md, gradle/build.gradle.kts", "kotlin.md, kotlin/src/main/kotlin/shop/Orders.kt"})
+    void theKotlinOfAPageIsAFileOfItsExample(String page, String file) throws IOException {
+        assertEquals(
+                Files.readString(Page.ROOT.resolve("examples/applications/" + file)).strip(),
+                Page.read("docs/" + page).blocks("kotlin").getFirst().strip());
     }
 
     @Test
