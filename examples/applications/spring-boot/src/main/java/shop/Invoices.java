@@ -3,8 +3,8 @@ package shop;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Writes each invoice in a workflow. On a cluster, its run continues when the application stops. */

@@ -1,6 +1,5 @@
 package io.mobula.api.spi;
 
-import java.lang.reflect.Field;
 import io.mobula.api.Action;
 import io.mobula.api.ActorAction;
 import io.mobula.api.ActorCall;
@@ -13,6 +12,7 @@ import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -61,17 +61,18 @@ final class ValueClass implements BodyClass {
     static boolean isBody(Object value) {
         if (!(value instanceof Record || value instanceof Enum<?>)) return KotlinLambdas.isClass(value.getClass());
         return switch (value) {
-                    case Task<?> _, Action _, Fn<?, ?> _, StreamTask<?> _ -> true;
-                    case ActorCall<?, ?> _, ActorAction<?> _, ActorStream<?, ?> _, ActorFactory<?> _ -> true;
-                    default -> false;
-                };
+            case Task<?> _, Action _, Fn<?, ?> _, StreamTask<?> _ -> true;
+            case ActorCall<?, ?> _, ActorAction<?> _, ActorStream<?, ?> _, ActorFactory<?> _ -> true;
+            default -> false;
+        };
     }
 
     static ValueClass of(Class<?> type) {
         Class<?> functionType = functionType(type);
         try {
             ResolvedCode resolved = ResolvedCode.load(code(type, functionType), type.getClassLoader());
-            if (Enum.class.isAssignableFrom(type)) return new ValueClass(resolved, functionType, new MethodHandle[0], null);
+            if (Enum.class.isAssignableFrom(type))
+                return new ValueClass(resolved, functionType, new MethodHandle[0], null);
             if (!type.isRecord()) return ofKotlinLambda(resolved, functionType);
             RecordComponent[] parts = type.getRecordComponents();
             Class<?>[] types = new Class<?>[parts.length];
@@ -87,12 +88,15 @@ final class ValueClass implements BodyClass {
         }
     }
 
-    private static ValueClass ofKotlinLambda(ResolvedCode resolved, Class<?> functionType) throws ReflectiveOperationException {
+    private static ValueClass ofKotlinLambda(ResolvedCode resolved, Class<?> functionType)
+            throws ReflectiveOperationException {
         List<Field> fields = KotlinLambdas.capturedFields(resolved.owner);
         Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
         var getters = new MethodHandle[types.length];
-        for (int i = 0; i < types.length; i++) getters[i] = UserCode.field(resolved.owner, fields.get(i).getName(), types[i]);
-        return new ValueClass(resolved, functionType, getters, UserCode.constructor(resolved.owner.getDeclaredConstructor(types)));
+        for (int i = 0; i < types.length; i++)
+            getters[i] = UserCode.field(resolved.owner, fields.get(i).getName(), types[i]);
+        return new ValueClass(
+                resolved, functionType, getters, UserCode.constructor(resolved.owner.getDeclaredConstructor(types)));
     }
 
     /**

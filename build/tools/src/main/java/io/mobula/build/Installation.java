@@ -16,8 +16,18 @@ final class Installation {
 
             All options go to Maven. For example, -Dmaven.repo.local=FOLDER selects another repository.
             """;
-    private static final List<String> ARTIFACTS =
-            List.of("api", "ml", "runtime", "control-api", "djl", "kryo", "s3", "xgboost", "testkit", "spring-boot-starter", "bom");
+    private static final List<String> ARTIFACTS = List.of(
+            "api",
+            "ml",
+            "runtime",
+            "control-api",
+            "djl",
+            "kryo",
+            "s3",
+            "xgboost",
+            "testkit",
+            "spring-boot-starter",
+            "bom");
 
     private Installation() {}
 

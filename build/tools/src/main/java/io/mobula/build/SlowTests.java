@@ -82,7 +82,9 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
     }
 
     void delivery() {
-        stages.run("archive, wheel, Maven artifacts", () -> testProduct("-Dtests.delivery=true", "DeliveryIT", "ApplicationsIT"));
+        stages.run(
+                "archive, wheel, Maven artifacts",
+                () -> testProduct("-Dtests.delivery=true", "DeliveryIT", "ApplicationsIT"));
     }
 
     /** @param names none selects all */
@@ -105,7 +107,8 @@ record SlowTests(Checkout checkout, Stages stages, TestRuns tests) {
     private void testProduct(String property, String... classes) throws IOException {
         checkout.buildJars();
         var words = new ArrayList<>(List.of(classes));
-        words.addAll(List.of(property, "-Dsurefire.timeout=5400", "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
+        words.addAll(List.of(
+                property, "-Dsurefire.timeout=5400", "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
         ModuleTests.run(checkout, words);
     }
 

@@ -1,8 +1,9 @@
 package io.mobula.build;
 
+import static io.mobula.build.Outside.CHECKOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.mobula.build.Outside.CHECKOUT;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,10 @@ class ApplicationsIT {
     private static final String GRADLE = "gradle=9.3.1";
     private static final Path CASES = Path.of("src/test/resources/applications");
     private static final Target EMBEDDED = new Target("embedded", "embedded");
+
+    private static final String DOWNLOAD = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:get";
+    /** Gradle takes the newest version that any library asks for, while Maven takes the one that Mobula names. */
+    private static final String ONLY_FOR_GRADLE = "com.typesafe:config:1.4.9";
 
     /** @param node the name of the node that runs the tasks */
     private record Target(String address, String node) {
@@ -86,8 +91,11 @@ class ApplicationsIT {
     @Test
     void gradleBuildsAProgram() throws IOException {
         copyExample("gradle");
-        Path libraries = Files.writeString(outside.folder().resolve("libraries.gradle"),
-                "allprojects { repositories { maven { url = '%s'; content { excludeGroup 'io.mobula' } } } }".formatted(Delivered.USERS_REPOSITORY.toUri()));
+        outside.run(CHECKOUT.resolve("mvnw"), "-B", "-q", DOWNLOAD, "-Dartifact=" + ONLY_FOR_GRADLE);
+        Path libraries = Files.writeString(
+                outside.folder().resolve("libraries.gradle"),
+                "allprojects { repositories { maven { url = '%s'; content { excludeGroup 'io.mobula' } } } }"
+                        .formatted(Delivered.USERS_REPOSITORY.toUri()));
         Outside.run(outside.command(NetworkTests.ISOLATED, "sh", "-c", "ip link set lo up && exec \"$@\"", "sh")
                 .with(CondaPrograms.install(List.of(GRADLE)).resolve("gradle"), "--no-daemon", "--offline")
                 .with("--init-script", libraries, "-Dmaven.repo.local=" + delivered.repository(), "installDist")
@@ -106,7 +114,9 @@ class ApplicationsIT {
 
         for (Target target : List.of(EMBEDDED, startCluster())) {
             assertContains("totals: [500, 900]", target.run(delivered.maven(outside, "exec:exec")));
-            assertContains("passed on " + target.node(), target.run(delivered.maven(outside, "exec:exec", "-Dmain.class=shop.CasesKt")));
+            assertContains(
+                    "passed on " + target.node(),
+                    target.run(delivered.maven(outside, "exec:exec", "-Dmain.class=shop.CasesKt")));
         }
     }
 

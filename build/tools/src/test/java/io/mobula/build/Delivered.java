@@ -1,6 +1,7 @@
 package io.mobula.build;
 
 import static io.mobula.build.Outside.CHECKOUT;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,17 +1,18 @@
 package io.mobula.build;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 
 /** The executable jar of the example for Spring Boot, as a process. */
 record RunningShop(Process process, Path log) {
@@ -19,14 +20,17 @@ record RunningShop(Process process, Path log) {
 
     static RunningShop start(Outside project, String... arguments) throws IOException {
         Path log = Files.createTempFile(project.folder(), "shop", ".log");
-        Command java = project.command(Checkout.JAVA, "-jar", "target/shop-1.0.jar", "--server.port=0", List.of(arguments));
+        Command java =
+                project.command(Checkout.JAVA, "-jar", "target/shop-1.0.jar", "--server.port=0", List.of(arguments));
         return new RunningShop(java.startWithLog(log), log);
     }
 
     /** Returns the status and the body of the answer. */
     String ask(String method, String path) throws IOException, InterruptedException {
-        String port = awaitOutput("(?s)Tomcat started on port (\\d+).*Started Shop").group(1);
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).method(method, HttpRequest.BodyPublishers.noBody());
+        String port =
+                awaitOutput("(?s)Tomcat started on port (\\d+).*Started Shop").group(1);
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, HttpRequest.BodyPublishers.noBody());
         try (var client = HttpClient.newHttpClient()) {
             HttpResponse<String> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return answer.statusCode() + " " + answer.body();

@@ -74,7 +74,8 @@ class PagesTest {
     @CsvSource({"maven.md, gradle/build.gradle.kts", "kotlin.md, kotlin/src/main/kotlin/shop/Orders.kt"})
     void theKotlinOfAPageIsAFileOfItsExample(String page, String file) throws IOException {
         assertEquals(
-                Files.readString(Page.ROOT.resolve("examples/applications/" + file)).strip(),
+                Files.readString(Page.ROOT.resolve("examples/applications/" + file))
+                        .strip(),
                 Page.read("docs/" + page).blocks("kotlin").getFirst().strip());
     }
 

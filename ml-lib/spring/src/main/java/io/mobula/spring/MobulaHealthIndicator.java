@@ -12,8 +12,12 @@ record MobulaHealthIndicator(Mobula mobula) implements HealthIndicator {
     @Override
     public Health health() {
         Optional<String> end = Providers.get().endReason(mobula);
-        if (end.isPresent()) return Health.down().withDetail("reason", end.get()).build();
+        if (end.isPresent())
+            return Health.down().withDetail("reason", end.get()).build();
         Cluster cluster = mobula.cluster();
-        return Health.up().withDetail("nodes", cluster.nodes().size()).withDetail("draining", cluster.draining().size()).build();
+        return Health.up()
+                .withDetail("nodes", cluster.nodes().size())
+                .withDetail("draining", cluster.draining().size())
+                .build();
     }
 }

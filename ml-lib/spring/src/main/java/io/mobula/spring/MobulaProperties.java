@@ -8,8 +8,8 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -52,13 +52,16 @@ record MobulaProperties(
      * only a name that is close to a known one is refused.
      */
     static void refuseMisspelt(Set<String> systemProperties) {
-        List<String> known = Stream.of(MobulaProperties.class.getRecordComponents()).map(RecordComponent::getName).toList();
+        List<String> known = Stream.of(MobulaProperties.class.getRecordComponents())
+                .map(RecordComponent::getName)
+                .toList();
         for (String property : systemProperties) {
             if (!property.startsWith(PREFIX)) continue;
             String name = property.substring(PREFIX.length()).replaceAll("[-_]", "");
             String meant = SimilarWord.to(name, known).orElse(name);
             if (!meant.equalsIgnoreCase(name))
-                throw new IllegalArgumentException("The system property " + property + " is unknown. Did you mean " + PREFIX + meant + "?");
+                throw new IllegalArgumentException(
+                        "The system property " + property + " is unknown. Did you mean " + PREFIX + meant + "?");
         }
     }
 

@@ -33,10 +33,12 @@ final class ShutdownWait implements SmartLifecycle {
         running = false;
         long unfinished = unfinishedTasks();
         if (unfinished == 0) return;
-        LOG.info("Waiting up to %d ms (mobula.shutdown-timeout) for unfinished tasks: %d".formatted(timeout.toMillis(), unfinished));
+        LOG.info("Waiting up to %d ms (mobula.shutdown-timeout) for unfinished tasks: %d"
+                .formatted(timeout.toMillis(), unfinished));
         long startNanos = System.nanoTime();
         try {
-            while (unfinishedTasks() > 0 && timeout.minusNanos(System.nanoTime() - startNanos).isPositive()) Thread.sleep(POLL_INTERVAL);
+            while (unfinishedTasks() > 0
+                    && timeout.minusNanos(System.nanoTime() - startNanos).isPositive()) Thread.sleep(POLL_INTERVAL);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
@@ -47,7 +48,9 @@ class MobulaAutoConfigurationTest {
     }
 
     private SpringApplicationBuilder application() {
-        return new SpringApplicationBuilder(Application.class).registerShutdownHook(false).properties(Map.of("mobula.dir", folder.toString()));
+        return new SpringApplicationBuilder(Application.class)
+                .registerShutdownHook(false)
+                .properties(Map.of("mobula.dir", folder.toString()));
     }
 
     private static Health health(ConfigurableApplicationContext context) {
@@ -55,7 +58,8 @@ class MobulaAutoConfigurationTest {
     }
 
     private static MobulaProperties bind(Map<String, String> properties) {
-        return new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("mobula", MobulaProperties.class);
+        return new Binder(new MapConfigurationPropertySource(properties))
+                .bindOrCreate("mobula", MobulaProperties.class);
     }
 
     @Test
@@ -64,10 +68,12 @@ class MobulaAutoConfigurationTest {
             Mobula mobula = context.getBean(Mobula.class);
             var prices = new Prices();
             assertEquals(6, mobula.submit(() -> prices.of(2)).get());
-            assertEquals(Health.up().withDetails(Map.of("nodes", 1, "draining", 0)).build(), health(context));
+            assertEquals(
+                    Health.up().withDetails(Map.of("nodes", 1, "draining", 0)).build(), health(context));
 
             mobula.close();
-            assertEquals(Health.down().withDetail("reason", "The session was closed").build(), health(context));
+            assertEquals(
+                    Health.down().withDetail("reason", "The session was closed").build(), health(context));
         }
     }
 
@@ -82,11 +88,22 @@ class MobulaAutoConfigurationTest {
                 "mobula.weight", "2",
                 "mobula.quota", "0.5"));
 
-        assertEquals(ConnectOptions.to("a:1,b:2").withToken("secret").withProject("shop").withDirectory(Path.of("cluster"))
-                .withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES).withWeight(2).withQuota(0.5), properties.connectOptions());
+        assertEquals(
+                ConnectOptions.to("a:1,b:2")
+                        .withToken("secret")
+                        .withProject("shop")
+                        .withDirectory(Path.of("cluster"))
+                        .withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES)
+                        .withWeight(2)
+                        .withQuota(0.5),
+                properties.connectOptions());
         assertFalse(properties.toString().contains("secret"));
-        assertEquals(ConnectOptions.Mode.STRICT, bind(Map.of("mobula.strict", "true")).connectOptions().mode());
-        assertEquals(bind(Map.of()).connectOptions(), bind(Map.of("mobula.address", "", "mobula.token", "")).connectOptions());
+        assertEquals(
+                ConnectOptions.Mode.STRICT,
+                bind(Map.of("mobula.strict", "true")).connectOptions().mode());
+        assertEquals(
+                bind(Map.of()).connectOptions(),
+                bind(Map.of("mobula.address", "", "mobula.token", "")).connectOptions());
     }
 
     @ParameterizedTest
@@ -106,17 +123,20 @@ class MobulaAutoConfigurationTest {
 
     @Test
     void onlyAMisspeltSystemPropertyIsRefused() {
-        MobulaProperties.refuseMisspelt(Set.of("mobula.shutdown-timeout", "mobula.job.name", "mobula.dashboard.port", "adress"));
+        MobulaProperties.refuseMisspelt(
+                Set.of("mobula.shutdown-timeout", "mobula.job.name", "mobula.dashboard.port", "adress"));
 
         Set<String> misspelt = Set.of("mobula.adress");
         var refusal = assertThrows(IllegalArgumentException.class, () -> MobulaProperties.refuseMisspelt(misspelt));
-        assertEquals("The system property mobula.adress is unknown. Did you mean mobula.address?", refusal.getMessage());
+        assertEquals(
+                "The system property mobula.adress is unknown. Did you mean mobula.address?", refusal.getMessage());
     }
 
     @Test
     void anApplicationMayBringItsOwnSessionAndTurnHealthOff() {
         try (Mobula own = Mobula.connect(ConnectOptions.embedded());
-                var context = application().initializers(starting -> starting.getBeanFactory().registerSingleton("own", own))
+                var context = application()
+                        .initializers(starting -> starting.getBeanFactory().registerSingleton("own", own))
                         .run("--management.health.mobula.enabled=false")) {
             assertSame(own, context.getBean(Mobula.class));
             assertFalse(context.containsBean("mobulaHealthIndicator"));

@@ -3,6 +3,7 @@ package io.mobula.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.mobula.api.Task;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;

@@ -1,6 +1,5 @@
 package io.mobula.code;
 
-import java.util.regex.Pattern;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -32,7 +32,8 @@ final class NestedJars {
      * The program's resources in META-INF stay at the top of the archive. The manifest, the signature and the services
      * there belong to the launcher.
      */
-    private static final Pattern RESOURCE_AT_TOP = Pattern.compile("META-INF/(?!MANIFEST\\.MF$|[^/]*\\.(SF|RSA|DSA|EC)$|services/).*[^/]");
+    private static final Pattern RESOURCE_AT_TOP =
+            Pattern.compile("META-INF/(?!MANIFEST\\.MF$|[^/]*\\.(SF|RSA|DSA|EC)$|services/).*[^/]");
 
     private record Unpacked(FileTime modified, long sizeBytes, List<Path> parts) {}
 
@@ -80,7 +81,9 @@ final class NestedJars {
 
     private static Path classes(ZipFile zip, String prefix, Path jar) throws IOException {
         SortedMap<String, ZipEntry> files = new TreeMap<>();
-        zip.stream().filter(entry -> RESOURCE_AT_TOP.matcher(entry.getName()).matches()).forEach(entry -> files.put(entry.getName(), entry));
+        zip.stream()
+                .filter(entry -> RESOURCE_AT_TOP.matcher(entry.getName()).matches())
+                .forEach(entry -> files.put(entry.getName(), entry));
         zip.stream()
                 .filter(entry -> !entry.isDirectory() && entry.getName().startsWith(prefix))
                 .forEach(entry -> files.put(entry.getName().substring(prefix.length()), entry));

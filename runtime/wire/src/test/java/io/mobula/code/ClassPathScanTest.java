@@ -2,9 +2,9 @@ package io.mobula.code;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import io.mobula.api.Mobula;
 import java.io.File;
 import java.io.IOException;
@@ -62,7 +62,11 @@ class ClassPathScanTest {
     @Test
     void unpacksAProgramThatHasItsLibrariesAsJarsInside() throws IOException {
         Path library = Sources.jar(folderWith("b/B.class"), dir.resolve("lib.jar"), Map.of());
-        Path layout = folderWith("BOOT-INF/classes/a/A.class", "META-INF/rates.csv", "META-INF/services/of.Launcher", "org/springframework/boot/loader/Launcher.class");
+        Path layout = folderWith(
+                "BOOT-INF/classes/a/A.class",
+                "META-INF/rates.csv",
+                "META-INF/services/of.Launcher",
+                "org/springframework/boot/loader/Launcher.class");
         Files.createDirectories(layout.resolve("BOOT-INF/lib"));
         Files.copy(library, layout.resolve("BOOT-INF/lib/lib.jar"));
         Path boot = Sources.jar(

@@ -20,7 +20,8 @@ final class ProcessBoundTypes {
     private static final String INSIDE = "Open it inside the body, and pass only the data needed for that";
     private static final String LOGGER = "Hold it in a static field, or get it inside the body";
 
-    private static final String SPRING = "Spring does not run in tasks. Call the bean outside the body, and capture its result";
+    private static final String SPRING =
+            "Spring does not run in tasks. Call the bean outside the body, and capture its result";
     private static final Map<String, String> BOUND = Map.ofEntries(
             Map.entry("io.mobula.api.Secret", "Pass its name, and call Secret.read(name) where the value is needed"),
             Map.entry("io.mobula.api.Secrets", "Call Secret.read(name) inside the body"),
