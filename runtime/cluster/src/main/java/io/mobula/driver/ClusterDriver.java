@@ -131,8 +131,7 @@ public final class ClusterDriver implements AutoCloseable {
                 attachment.cluster(), target.access().token(), Optional.of(self), attachment.capability(), host);
         addresses = new ViewAddresses(settings.host(), attachment::follow, () -> Optional.of(attachment.home()));
         addresses.viewed(attachment.view());
-        var dialer = new Dialer(
-                VersionRange.CURRENT, identity, target.access().tls().map(tls -> tls.withNames(addresses::nameAt)));
+        Dialer dialer = target.access().withNames(addresses::nameAt).dialer(VersionRange.CURRENT, identity);
         var listening = new Listening(submittedAs(), settings.output());
         output = new ClusterOutput(attachment, listening);
         store = ObjectStore.ofProgram(settings.storeCapacity());

@@ -7,6 +7,7 @@ import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Token;
 import io.mobula.credential.JobToken;
+import io.mobula.ssh.Tunnels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,9 @@ public record ConnectTarget(List<Address> nodes, Access access) {
 
     public static ConnectTarget find(String address, ConnectOptions options, Map<String, String> environment) {
         return new ConnectTarget(
-                parseAll(address), Access.of(Token.of(token(options, environment)), ca(options, environment)));
+                parseAll(address),
+                Access.of(Token.of(token(options, environment)), ca(options, environment))
+                        .through(Tunnels.of(folder(options, environment))));
     }
 
     /** Parses one address, or several that are separated by commas. */

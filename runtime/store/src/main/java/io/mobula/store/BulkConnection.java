@@ -5,7 +5,6 @@ import io.mobula.call.SilenceDetector;
 import io.mobula.call.SilenceRule;
 import io.mobula.system.Threads;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,10 +56,10 @@ final class BulkConnection {
         this.listener = listener;
     }
 
-    /** True for TCP. Only those connections are checked for silence: a Unix socket reports at once that the peer has ended. */
+    /** Only connections over a network are checked for silence: a Unix socket reports at once that the peer has ended. */
     private static boolean isOverNetwork(Conduit socket) {
         try {
-            return socket.socket().getLocalAddress() instanceof InetSocketAddress;
+            return socket.isOverNetwork();
         } catch (IOException closed) {
             return false; // the reader will notice it
         }

@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import io.mobula.api.spi.ProjectName;
+import io.mobula.ssh.Tunnels;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import java.nio.file.Path;
@@ -14,14 +15,24 @@ import org.jspecify.annotations.Nullable;
  * @param tls empty without a CA certificate; connections are then unencrypted, and a node that requires TLS refuses
  * them
  * @param project the project that questions to nodes are about; empty for all that the token may see
+ * @param tunnels present if this machine reaches the nodes only through SSH
  */
-public record Access(Token token, Optional<TlsDialing> tls, Optional<ProjectName> project) {
+public record Access(Token token, Optional<TlsDialing> tls, Optional<ProjectName> project, Optional<Tunnels> tunnels) {
     public Access(Token token, Optional<TlsDialing> tls) {
-        this(token, tls, Optional.empty());
+        this(token, tls, Optional.empty(), Optional.empty());
     }
 
     public Access about(Optional<ProjectName> chosen) {
-        return new Access(token, tls, chosen);
+        return new Access(token, tls, chosen, tunnels);
+    }
+
+    public Access through(Optional<Tunnels> chosen) {
+        return new Access(token, tls, project, chosen);
+    }
+
+    /** Verifies known nodes by these names. */
+    public Access withNames(PeerNames names) {
+        return new Access(token, tls.map(dialing -> dialing.withNames(names)), project, tunnels);
     }
 
     public static Access of(Token token) {
@@ -42,7 +53,7 @@ public record Access(Token token, Optional<TlsDialing> tls, Optional<ProjectName
 
     /** A dialer for the process that has these credentials. */
     public Dialer dialer(VersionRange versions, Identity self) {
-        return new Dialer(versions, self, tls);
+        return new Dialer(versions, self, tls, Optional.empty(), tunnels);
     }
 
     private static final class ReadOnce implements TlsDialing.Source {

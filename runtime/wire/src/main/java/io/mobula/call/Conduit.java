@@ -1,6 +1,7 @@
 package io.mobula.call;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.SocketChannel;
@@ -30,6 +31,11 @@ public sealed interface Conduit extends ByteChannel permits PlainConduit, TlsCon
 
     /** The socket, for waiting and for setting its blocking mode. Only the conduit reads and writes it. */
     SocketChannel socket();
+
+    /** Whether the connection may cross a network. A Unix socket has TLS only if it leads into an SSH tunnel. */
+    default boolean isOverNetwork() throws IOException {
+        return this instanceof TlsConduit || socket().getLocalAddress() instanceof InetSocketAddress;
+    }
 
     /** The peer's verified certificate chain, with its own certificate first; empty if it showed none. */
     List<X509Certificate> peerChain();

@@ -5,6 +5,8 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.core.id.ProcessId;
+import io.mobula.ssh.Tunnel;
+import io.mobula.ssh.Tunnels;
 import io.mobula.tls.TlsErrorText;
 import io.mobula.tls.TlsRefusedException;
 import java.io.IOException;
@@ -32,6 +34,7 @@ public final class Dialer {
     private final Identity self;
     private final Optional<TlsDialing> tls;
     private final Optional<ProcessId> forwardedBy;
+    private final Optional<Tunnels> tunnels;
 
     /** Dials without TLS. */
     public Dialer(VersionRange versions, Identity self) {
@@ -45,6 +48,16 @@ public final class Dialer {
 
     /** @param forwardedBy the node that dials, if it does so in the name of another process */
     Dialer(VersionRange versions, Identity self, Optional<TlsDialing> tls, Optional<ProcessId> forwardedBy) {
+        this(versions, self, tls, forwardedBy, Optional.empty());
+    }
+
+    Dialer(
+            VersionRange versions,
+            Identity self,
+            Optional<TlsDialing> tls,
+            Optional<ProcessId> forwardedBy,
+            Optional<Tunnels> tunnels) {
+        this.tunnels = tunnels;
         this.forwardedBy = forwardedBy;
         this.versions = versions;
         this.self = self;
@@ -109,6 +122,7 @@ public final class Dialer {
     private static String cause(Exception e) {
         if (e instanceof UnresolvedAddressException) return "the host name is unknown";
         String message = e.getMessage();
+        if (e instanceof TunnelDialing.Refused) return message;
         return e instanceof ConnectException || message == null ? "nobody listens there" : message;
     }
 
@@ -136,6 +150,12 @@ public final class Dialer {
     private Dialed dialOnce(Address address, Optional<ProcessId> answers, Purpose purpose, Duration timeout)
             throws IOException, FrameInvalidException, RejectedException {
         long deadline = System.nanoTime() + timeout.toNanos();
+        if (tunnels.isPresent() && tls.isPresent() && address instanceof Address.Tcp tcp) {
+            Optional<Tunnel> tunnel = tunnels.get().to(tcp.host(), tcp.port());
+            if (tunnel.isPresent())
+                return greetOrClose(
+                        address, new TunnelDialing(tunnel.get(), tls.get()).open(answers, deadline), purpose, deadline);
+        }
         SocketAddress target = address.resolve();
         Optional<TlsDialing> secured = target instanceof InetSocketAddress ? tls : Optional.empty();
         try {
@@ -174,6 +194,16 @@ public final class Dialer {
         }
     }
 
+    private Dialed greetOrClose(Address address, Conduit conduit, Purpose purpose, long deadline)
+            throws IOException, FrameInvalidException, RejectedException {
+        try {
+            return towards(address).greet(conduit, purpose, deadline);
+        } catch (IOException | FrameInvalidException | RejectedException | RuntimeException failed) {
+            conduit.socket().close();
+            throw failed;
+        }
+    }
+
     /** This dialer, with the credential that the process at the address may see. */
     private Dialer towards(Address address) {
         if (address.project().isEmpty()) return this;
@@ -182,7 +212,8 @@ public final class Dialer {
                 versions,
                 new Identity(self.cluster(), shown, self.sender(), self.jobCapability(), self.host()),
                 tls,
-                forwardedBy);
+                forwardedBy,
+                tunnels);
     }
 
     /** Performs the handshake on an open connection. The caller closes it after a failure. */

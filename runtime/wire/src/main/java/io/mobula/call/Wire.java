@@ -3,7 +3,6 @@ package io.mobula.call;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedChannelException;
@@ -52,7 +51,7 @@ final class Wire implements Closeable {
         this.channel = channel;
         this.frames = new FrameReader(limits);
         this.silence = new SilenceDetector(rule, System.nanoTime());
-        this.overNetwork = channel.socket().getLocalAddress() instanceof InetSocketAddress;
+        this.overNetwork = channel.isOverNetwork();
         channel.socket().configureBlocking(false);
         readable = Selector.open();
         channel.socket().register(readable, SelectionKey.OP_READ);
