@@ -57,6 +57,17 @@ def test_a_token_comes_from_the_argument_then_the_variable_then_the_file(server,
         mobula.connect()
 
 
+def test_a_tunnel_that_has_ended_is_opened_again(server, tmp_path, monkeypatch):
+    (tmp_path / "tunnels").touch()
+    monkeypatch.delenv("MOBULA_ADDRESS")
+    with socket.socket() as ended:
+        ended.bind(("127.0.0.1", 0))
+        urls = [server.url, f"http://127.0.0.1:{ended.getsockname()[1]}"]
+        monkeypatch.setattr(cluster, "_url", lambda *_: urls.pop())
+        mobula.connect(project="sales")
+    assert server.addresses == ["/p/sales/api/v1/workflows?limit=1"]
+
+
 def test_a_port_without_a_server_fails_at_once(pauses):
     with socket.socket() as unused, pytest.raises(mobula.MobulaError, match="Check the address") as caught:
         unused.bind(("127.0.0.1", 0))

@@ -10,7 +10,8 @@ import java.util.Optional;
  * <p>Most programs use {@link #defaults()} and set environment variables.
  *
  * @param address {@code host:port} or {@code unix:/path} of any node. Empty: {@code MOBULA_ADDRESS}, and if that is not
- *     set, a node embedded in this JVM. {@link #withProject} appends {@code ?project=NAME}
+ *     set, the hosts that {@code mobula cluster up --hosts} has started from {@code directory}, or else a node embedded
+ *     in this JVM. {@link #withProject} appends {@code ?project=NAME}
  * @param token a named token, or the cluster's. Empty: {@code MOBULA_TOKEN}, then the file {@code token} in {@code directory}
  * @param directory the cluster's folder, created by {@code mobula cluster init}. Empty: {@code MOBULA_DIR}, then
  *     {@code ~/.mobula}. An embedded program keeps its runs there

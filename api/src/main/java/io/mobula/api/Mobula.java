@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public interface Mobula extends AutoCloseable {
     /**
      * Connects with {@link ConnectOptions#defaults()}: to the cluster at {@code MOBULA_ADDRESS}, or, if that variable
-     * is not set, to a node embedded in this JVM.
+     * is not set, to the cluster of {@code mobula cluster up --hosts}, or else to a node embedded in this JVM.
      */
     static Mobula connect() {
         return connect(ConnectOptions.defaults());

@@ -5,7 +5,7 @@ import json
 import re
 import ssl
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import IO, Any
 from urllib.parse import quote, urlencode, urlsplit
@@ -38,7 +38,9 @@ def path_of(*parts: str) -> str:
 class Api:
     """Uses no proxy and follows no redirect, so the token goes only to this server. For any thread."""
 
-    def __init__(self, url: str, token: str, ca: Path | None) -> None:
+    def __init__(self, url: str, token: str, ca: Path | None, reopen: Callable[[], str] | None = None) -> None:
+        """`reopen` is for a URL that leads into an SSH tunnel. It opens the tunnel again, and returns its URL."""
+        self._reopen = reopen
         self.url = url.rstrip("/")
         self._parts = urlsplit(self.url)
         self._token = token
@@ -88,6 +90,7 @@ class Api:
         parameters = urlencode({name: value for name, value in query.items() if value is not None})
         connection = self._connection()
         try:
+            connection = self._connected(connection)
             connection.request(method, f"{self._parts.path}/api/v1{path}?{parameters}".rstrip("?"), data, headers)
             answer = connection.getresponse()
             content = answer.read()
@@ -104,6 +107,19 @@ class Api:
         if answer.status >= 300:
             raise self._problem(answer, content)
         return answer.getheader("Content-Disposition", ""), content
+
+    def _connected(self, connection: http.client.HTTPConnection) -> http.client.HTTPConnection:
+        """Replaces the connection if its tunnel has ended. Nothing was sent yet, so that is safe for a change too."""
+        try:
+            connection.connect()
+            return connection
+        except OSError:
+            if self._reopen is None:
+                raise
+        connection.close()
+        self._parts = self._parts._replace(netloc=urlsplit(self._reopen()).netloc)
+        self.url = self._parts.geturl()
+        return self._connection()
 
     def _connection(self) -> http.client.HTTPConnection:
         if self._tls is None:

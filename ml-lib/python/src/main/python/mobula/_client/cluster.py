@@ -7,6 +7,7 @@ import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -30,11 +31,12 @@ def find(address: str | None, token: str | None, project: str | None) -> Api:
     address = address or os.environ.get("MOBULA_ADDRESS")
     token = token or os.environ.get("MOBULA_TOKEN")
     url = address if address and address.startswith(("http://", "https://")) else _url(address, token, folder)
+    reopen = partial(_url, address, token, folder) if url != address and (folder / "tunnels").exists() else None
     if project := project or os.environ.get("MOBULA_PROJECT"):
         url = url.rstrip("/") + path_of("p", project)
     ca = Path(os.environ["MOBULA_CA"]) if os.environ.get("MOBULA_CA") else folder / "tls" / "ca.crt"
     has_ca = ca.exists() or bool(os.environ.get("MOBULA_CA"))
-    return Api(url, token or _read_token(folder / "token"), ca if has_ca else None)
+    return Api(url, token or _read_token(folder / "token"), ca if has_ca else None, reopen)
 
 
 def starter_of(address: str | None) -> starter.Starter | None:

@@ -88,6 +88,7 @@ final class Benchmarks {
                         "io.mobula.bench." + program,
                         words.subList(program.equals(DEFAULT_PROGRAM) ? 0 : 1, words.size()))
                 .withoutVariable("MOBULA_ADDRESS")
+                .variable("MOBULA_DIR", Cleanup.temporaryFolder("bench")) // the user's folder may name hosts
                 .run();
     }
 }

@@ -25,7 +25,7 @@ final class ClusterDashboard {
     private ClusterDashboard() {}
 
     /** The addresses of the control nodes that answer; at least one. */
-    static List<String> urls(Target target) {
+    private static List<String> urls(Target target) {
         List<String> urls = ApiAddresses.of(target);
         if (urls.isEmpty())
             throw new CommandFailed(
@@ -33,12 +33,26 @@ final class ClusterDashboard {
         return urls;
     }
 
-    /** Tries the control nodes in their order. */
+    /** The address at which this machine reaches the first control node that it can reach. */
+    static String url(Target target) {
+        return askFirst(target, url -> url);
+    }
+
     static LoginLink loginLink(Target target) {
+        return askFirst(target, url -> new LoginLink(URI.create(url), loginCode(url, target)));
+    }
+
+    private interface Question<T> {
+        T ask(String url) throws IOException, InterruptedException, BadCertificateException;
+    }
+
+    /** Tries the control nodes in their order. */
+    private static <T> T askFirst(Target target, Question<T> question) {
         var failures = new ArrayList<String>();
         for (String url : urls(target)) {
             try {
-                return new LoginLink(URI.create(url), loginCode(url, target));
+                return question.ask(
+                        target.tunnels().isPresent() ? target.tunnels().get().reach(url) : url);
             } catch (IOException | BadCertificateException e) {
                 failures.add(url + ": " + e);
             } catch (InterruptedException e) {

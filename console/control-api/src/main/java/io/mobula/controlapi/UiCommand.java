@@ -64,7 +64,7 @@ public final class UiCommand implements CommandProvider {
         if (options.urlOnly) {
             if (options.port.isPresent() || options.files.isPresent())
                 throw new IllegalArgumentException("--url starts no server. Leave out --port and --static.");
-            terminal.out().println(ClusterDashboard.urls(terminal.target()).getFirst());
+            terminal.out().println(ClusterDashboard.url(terminal.target()));
             terminal.out().flush();
         } else if (!terminal.hasCluster()) {
             terminal.err()

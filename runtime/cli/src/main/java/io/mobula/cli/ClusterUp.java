@@ -9,10 +9,15 @@ import io.mobula.cli.cluster.StoredWork;
 import io.mobula.cli.cluster.StoredWorkWait;
 import io.mobula.cli.cluster.UpRequest;
 import io.mobula.cli.control.TimeOption;
+import io.mobula.cli.hosts.HostEntry;
+import io.mobula.cli.hosts.HostsRequest;
+import io.mobula.cli.hosts.HostsUp;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.ServiceLoader;
@@ -25,19 +30,28 @@ import picocli.CommandLine.Option;
 @Command(
         name = "up",
         description = {
-            "Start a cluster of several nodes on this machine.",
+            "Start a cluster of several nodes on this machine, or on hosts over SSH.",
             "",
             "Each node is a JVM of its own. The command creates the cluster if DIR has none, starts the nodes, and"
                     + " returns when they have joined and stored runs and deployments answer. A supervisor process"
                     + " stays in the background and"
                     + " restarts a node that dies, at most 3 times in 60 seconds. Logs are in DIR/logs. To change"
-                    + " settings for all nodes, edit DIR/cluster.conf or use --set."
+                    + " settings for all nodes, edit DIR/cluster.conf or use --set.",
+            "",
+            "With --hosts, the command logs in with your ssh, copies Mobula and Java, and starts one node on each host. Programs on this machine then use that cluster. Run the command again to add a host, to start stopped nodes, or to continue after a failure. See docs/several-machines.md."
         })
 final class ClusterUp extends Subcommand implements Callable<Integer> {
     private static final int DEFAULT_NODES = 3;
 
     @Mixin
     private FolderOption folder;
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "HOSTS",
+            description =
+                    "Linux machines, separated by commas, each as [USER@]HOST[=ADDRESS]. The other hosts reach it at ADDRESS, by default the address at which SSH arrives. DIR remembers the hosts.")
+    private Optional<String> hosts = Optional.empty();
 
     @Option(
             names = "--nodes",
@@ -50,14 +64,14 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
             paramLabel = "N",
             description =
                     "Number of nodes that keep a replica of the control log: 1, 3 or 5. Default: as many as the cluster"
-                            + " has, or 1 for a new cluster.")
+                            + " has, or 1 for a new cluster, or 3 for one of three or more hosts.")
     private Integer keepers;
 
     @Option(
             names = "--cpus",
             paramLabel = "C",
             description =
-                    "CPUs of each node. Default: as at the last start, or the machine's CPUs divided by the number of nodes, at least 1.")
+                    "CPUs of each node. Default: as at the last start, or the machine's CPUs divided by the number of its nodes, at least 1.")
     private Double cpus;
 
     @Option(
@@ -89,27 +103,56 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         ClusterFolder chosen = folder.folder();
+        if (hosts.isPresent() || Files.exists(chosen.hosts())) startOnHosts(chosen);
+        else startHere(chosen);
+        return Main.OK;
+    }
+
+    private void startOnHosts(ClusterFolder chosen) throws InterruptedException {
+        for (String option : List.of("--nodes", "--foreground", "--until-stdin-ends"))
+            if (spec.commandLine().getParseResult().hasMatchedOption(option))
+                throw misused(
+                        option
+                                + " does not fit a cluster on hosts, where each host runs one node in the background. Leave it out, or give a cluster on this machine another --dir.");
+        List<HostEntry> named = hosts.map(HostEntry::parseAll).orElse(List.of());
+        keepLastOptions(new LastOptions(chosen));
+        new HostsUp(new HostsRequest(chosen, named, keepers(), cpus(), overrides), console)
+                .run(services.status().get(), storedWork(chosen));
+    }
+
+    private void startHere(ClusterFolder chosen) throws InterruptedException {
         if (nodes == null) nodes = chosen.size().orElse(DEFAULT_NODES);
         keepLastOptions(new LastOptions(chosen));
         UpRequest request = new UpRequest(
                 chosen,
                 nodes,
-                keepers == null ? OptionalInt.empty() : OptionalInt.of(keepers),
-                cpus == null ? OptionalDouble.empty() : OptionalDouble.of(cpus),
+                keepers(),
+                cpus(),
                 overrides,
                 untilStdinEnds ? UpRequest.Lifetime.UNTIL_STDIN_ENDS : UpRequest.Lifetime.UNTIL_STOPPED,
                 NodeMain.class.getName(),
                 List.of());
         DiskCheck.requireRoom(chosen.dir());
-        StoredWorkWait stored = chosen.isInitialised() && wait.isPositive()
-                ? new StoredWorkWait(ServiceLoader.load(StoredWork.class).findFirst(), wait)
-                : StoredWorkWait.NONE;
+        StoredWorkWait stored = storedWork(chosen);
         if (foreground) {
             new ClusterRun(request, new StatusNodeCounter(services.status().get(), chosen), stored, console).run();
         } else {
             BackgroundUp.start(chosen, Main.class.getName(), foregroundArguments(chosen), stored, console);
         }
-        return Main.OK;
+    }
+
+    private OptionalInt keepers() {
+        return keepers == null ? OptionalInt.empty() : OptionalInt.of(keepers);
+    }
+
+    private OptionalDouble cpus() {
+        return cpus == null ? OptionalDouble.empty() : OptionalDouble.of(cpus);
+    }
+
+    private StoredWorkWait storedWork(ClusterFolder chosen) {
+        return chosen.isInitialised() && wait.isPositive()
+                ? new StoredWorkWait(ServiceLoader.load(StoredWork.class).findFirst(), wait)
+                : StoredWorkWait.NONE;
     }
 
     private void keepLastOptions(LastOptions last) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run a program on this machine, with Mobula's libraries and a fast start.",
             "",
-            "Works like `java`, and returns the exit code of the program. Its tasks run on the cluster that MOBULA_ADDRESS names, or else in its own JVM. A source file is compiled only when it has changed."
+            "Works like `java`, and returns the exit code of the program. Its tasks run on the cluster that MOBULA_ADDRESS names or that `cluster up --hosts` has started, or else in its own JVM. A source file is compiled only when it has changed."
         },
         footer = {
             "",

@@ -1,7 +1,9 @@
 package io.mobula.cli;
 
+import io.mobula.cli.hosts.Inventory;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,6 +22,10 @@ final class StatusCommand extends ProjectTargetedCommand {
     public Integer call() {
         Target target = cluster.target();
         ClusterStatus status = services.status().get().status(target);
+        if (cluster.folder().hostsAddress().equals(Optional.of(target.address()))) {
+            Optional<Inventory> hosts = Inventory.read(cluster.folder());
+            if (hosts.isPresent()) status = hosts.get().addMissing(status);
+        }
         if (json) {
             printJson(status);
         } else {

@@ -8,6 +8,7 @@ import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.cluster.Tokens;
 import io.mobula.cli.job.Target;
 import io.mobula.credential.JobToken;
+import io.mobula.ssh.Tunnels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,8 @@ public sealed class TargetOption permits ProjectTargetOption {
                 addressIn(chosen),
                 JobToken.find(System.getenv()).map(JobToken::redeem).orElseGet(() -> Tokens.read(chosen.token())),
                 variable("MOBULA_CA").map(Path::of).or(chosen::ca),
-                project());
+                project(),
+                Tunnels.of(chosen.dir()));
     }
 
     /** The chosen project; empty for a command about the whole cluster. */
@@ -69,6 +71,7 @@ public sealed class TargetOption permits ProjectTargetOption {
     private Optional<String> findAddress(ClusterFolder chosen) {
         return address.or(() -> variable("MOBULA_ADDRESS"))
                 .or(() -> SupervisorState.read(chosen).map(SupervisorState::livingAddress))
+                .or(chosen::hostsAddress)
                 .or(() -> ownNode(chosen));
     }
 
@@ -89,6 +92,9 @@ public sealed class TargetOption permits ProjectTargetOption {
     }
 
     private static CommandFailed noAddress(ClusterFolder chosen) {
+        if (Files.exists(chosen.hosts()))
+            return new CommandFailed("The cluster on the hosts of %s is not up. Start it with `mobula cluster up`."
+                    .formatted(chosen.dir()));
         boolean ofOtherMachines = chosen.ca().isPresent() && chosen.size().isEmpty();
         return ofOtherMachines
                 ? new CommandFailed(

@@ -56,6 +56,16 @@ class ClusterCommandsTest extends CommandTests {
     }
 
     @Test
+    void optionsForOneMachineDoNotFitHosts() {
+        for (String option : List.of("--nodes=2", "--foreground"))
+            assertEquals(2, run("cluster", "up", "--hosts", "-a", option, "--dir", dir.toString()));
+        assertTrue(err.toString().contains("--foreground does not fit a cluster on hosts"), err.toString());
+        assertEquals(1, run("cluster", "up", "--hosts", "-a", "--dir", dir.toString()));
+        assertTrue(err.toString().contains("'-a' is not a host"), err.toString());
+        assertEquals(2, run("cluster", "down", "--hosts", "a", "--dir", dir.toString()));
+    }
+
+    @Test
     void downWithoutAClusterIsNoFailure() {
         assertEquals(0, run("cluster", "down", "--dir", dir.toString()));
         assertEquals("No cluster runs from " + dir + ".\n", out.toString());

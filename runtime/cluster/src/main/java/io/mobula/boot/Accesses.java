@@ -9,6 +9,8 @@ final class Accesses {
     private Accesses() {}
 
     static Access of(Target target) {
-        return Access.of(Token.of(target.token()), target.ca()).about(target.project());
+        return Access.of(Token.of(target.token()), target.ca())
+                .about(target.project())
+                .through(target.tunnels());
     }
 }

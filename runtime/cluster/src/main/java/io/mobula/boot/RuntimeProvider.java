@@ -34,6 +34,7 @@ import io.mobula.session.StreamRef;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.keys.RuntimeKeys;
 import io.mobula.system.LazyLogger;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,9 +54,11 @@ public final class RuntimeProvider implements MobulaProvider {
         Map<String, String> environment = System.getenv();
         if (options.nodeAddress().isEmpty()) MisspeltVariables.refuseIn(environment);
         Optional<String> address = ConnectTarget.address(options, environment);
-        if (ConnectTarget.chosen(options, environment).isEmpty())
-            UnusedCluster.warning(ConnectTarget.folder(options, environment))
-                    .ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
+        if (ConnectTarget.chosen(options, environment).isEmpty()) {
+            Path folder = ConnectTarget.folder(options, environment);
+            address = new ClusterFolder(folder).hostsAddress();
+            if (address.isEmpty()) UnusedCluster.warning(folder).ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
+        }
         Optional<ProjectName> project = options.project().isPresent()
                 ? Optional.of(new ProjectName(options.project().get()))
                 : ProjectName.fromEnvironment(environment);

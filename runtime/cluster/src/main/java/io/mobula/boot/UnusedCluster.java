@@ -6,7 +6,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Commands and Python find the cluster of the Mobula folder by themselves. A Java program does not, so it is told. */
+/** Commands and Python find a cluster on this machine by themselves. A Java program does not, so it is told. */
 final class UnusedCluster {
     private UnusedCluster() {}
 

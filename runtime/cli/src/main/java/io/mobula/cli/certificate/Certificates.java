@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes and renews the certificates in a folder. A renewed certificate gets a new key. */
 public record Certificates(CertificateFolder folder) {
@@ -83,11 +84,22 @@ public record Certificates(CertificateFolder folder) {
 
     /** The hosts in a node's present certificate; empty if there is no readable certificate. */
     public List<String> hosts(String node) {
+        return present(node).map(NodeCertificate::hosts).orElse(List.of());
+    }
+
+    /** Whether the node has a certificate for all these hosts. */
+    public boolean covers(NodeSubject node) {
+        return present(node.name())
+                .filter(certificate -> node.hosts().stream().allMatch(certificate::covers))
+                .isPresent();
+    }
+
+    private Optional<NodeCertificate> present(String node) {
         try {
-            return NodeCertificate.of(Pem.certificates(folder.certificate(node)).getFirst())
-                    .hosts();
+            return Optional.of(NodeCertificate.of(
+                    Pem.certificates(folder.certificate(node)).getFirst()));
         } catch (BadCertificateException none) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

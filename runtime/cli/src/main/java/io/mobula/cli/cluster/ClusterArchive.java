@@ -52,10 +52,7 @@ public final class ClusterArchive {
     /** The id of the cluster that a backup of this folder would save. */
     public static UUID clusterId(ClusterFolder folder) {
         checkHasCluster(folder);
-        return MobulaConfig.load(ConfigSources.none().withFile(folder.conf()))
-                .cluster()
-                .id()
-                .orElseThrow(() -> new CommandFailed(folder.conf() + " has no cluster.id. Add the id of the cluster."));
+        return folder.clusterId();
     }
 
     private static void checkHasCluster(ClusterFolder folder) {

@@ -2,10 +2,12 @@ package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.certificate.CertificateFolder;
+import io.mobula.cli.job.Target;
 import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
+import io.mobula.ssh.Tunnels;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -81,7 +83,38 @@ public record ClusterFolder(Path dir) {
     public Optional<String> runningAddress() {
         return Files.exists(state())
                 ? SupervisorState.ofRunning(this).map(SupervisorState::livingAddress)
-                : Optional.empty();
+                : hostsAddress();
+    }
+
+    /** The file that lists the hosts of {@code cluster up --hosts}. */
+    public Path hosts() {
+        return dir.resolve("hosts.json");
+    }
+
+    public Path hostsAddressFile() {
+        return dir.resolve("hosts.address");
+    }
+
+    /** The address of a cluster on hosts, from its {@code cluster up} until its {@code cluster down}. */
+    public Optional<String> hostsAddress() {
+        if (!Files.exists(hostsAddressFile())) return Optional.empty();
+        try {
+            return Optional.of(Files.readString(hostsAddressFile()).strip());
+        } catch (IOException unreadable) {
+            throw CommandFailed.of("Cannot read " + hostsAddressFile(), unreadable);
+        }
+    }
+
+    /** A node of this folder's cluster, with the cluster's own token. */
+    public Target target(String address) {
+        return new Target(address, Tokens.read(token()), ca(), Optional.empty(), Tunnels.of(dir));
+    }
+
+    public UUID clusterId() {
+        return MobulaConfig.load(ConfigSources.none().withFile(conf()))
+                .cluster()
+                .id()
+                .orElseThrow(() -> new CommandFailed(conf() + " has no cluster.id. Add the id of the cluster."));
     }
 
     Path state() {
@@ -168,7 +201,7 @@ public record ClusterFolder(Path dir) {
     }
 
     /** Creates a cluster unless the folder has one. */
-    void initialiseIfNew() {
+    public void initialiseIfNew() {
         if (!isInitialised()) initialise();
         else if (Files.notExists(token()) && Files.notExists(nodes()))
             throw new CommandFailed(

@@ -19,18 +19,9 @@ public final class ClusterReport {
 
     /** @param missing stored work that does not answer yet */
     static void print(ClusterFolder folder, SupervisorState state, Optional<String> missing, Console console) {
-        Path home = Path.of(System.getProperty("user.home", "/"));
         double cpus =
                 state.nodes().stream().mapToDouble(SupervisorState.Node::cpus).sum();
-        console.line("");
-        console.line("  " + console.styled(Style.STRONG, missing.isEmpty() ? "Mobula is up" : "The nodes run") + ": "
-                + Counts.of(state.nodes().size(), "node") + ", " + Figures.amount(cpus) + " CPUs");
-        missing.ifPresent(part -> {
-            console.line("  Still waiting for " + part + ".");
-            console.line(
-                    "  The start continues. Follow it with `mobula status`, `mobula serve status` and `mobula events`.");
-        });
-        console.line("");
+        printHeading(state.nodes().size(), cpus, missing, console);
         Table table = new Table(
                 Column.text("NODE"),
                 Column.text("ADDRESS"),
@@ -45,7 +36,7 @@ public final class ClusterReport {
                     Figures.amount(node.cpus()),
                     node.control() ? "control" : "worker",
                     Long.toString(node.pid()),
-                    Figures.path(Path.of(node.log()), home));
+                    Figures.path(Path.of(node.log()), home()));
         }
         table.print(console);
         console.line("");
@@ -54,7 +45,25 @@ public final class ClusterReport {
             console.line("");
         });
         console.line("  export MOBULA_ADDRESS=" + state.address());
-        boolean isDefault = folder.equals(new ClusterFolder(home.resolve(".mobula")));
+        printFolder(folder, console);
+    }
+
+    /** @param missing stored work that does not answer yet */
+    public static void printHeading(int nodes, double cpus, Optional<String> missing, Console console) {
+        console.line("");
+        console.line("  " + console.styled(Style.STRONG, missing.isEmpty() ? "Mobula is up" : "The nodes run") + ": "
+                + Counts.of(nodes, "node") + ", " + Figures.amount(cpus) + " CPUs");
+        missing.ifPresent(part -> {
+            console.line("  Still waiting for " + part + ".");
+            console.line(
+                    "  The start continues. Follow it with `mobula status`, `mobula serve status` and `mobula events`.");
+        });
+        console.line("");
+    }
+
+    /** Prints how to name the folder unless it is the default one, and how to stop its cluster. */
+    public static void printFolder(ClusterFolder folder, Console console) {
+        boolean isDefault = folder.equals(new ClusterFolder(home().resolve(".mobula")));
         if (!isDefault)
             console.line("  export MOBULA_DIR="
                     + ShellWords.quoteIfNeeded(folder.dir().toString()));
@@ -66,6 +75,10 @@ public final class ClusterReport {
                                 ? ""
                                 : " --dir "
                                         + ShellWords.quoteIfNeeded(folder.dir().toString()))));
+    }
+
+    private static Path home() {
+        return Path.of(System.getProperty("user.home", "/"));
     }
 
     /** The address of one control node's dashboard. All show the same. */

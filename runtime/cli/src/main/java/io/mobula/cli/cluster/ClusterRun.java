@@ -30,7 +30,7 @@ public final class ClusterRun {
     static final String WARNING = "  Warning: ";
 
     /** Time for the processes of jobs to end after their nodes have ended. */
-    private static final Duration JOBS_GRACE = Duration.ofSeconds(6);
+    static final Duration JOBS_GRACE = Duration.ofSeconds(6);
 
     private static final Duration POLL_EVERY = Duration.ofMillis(50);
 

@@ -33,7 +33,7 @@ public record Installation(Path java, String classPath) {
     /** Asks the supervisor to run the node from this installation after its next end. */
     public void request(ClusterFolder folder, String node) {
         try {
-            AtomicFile.at(file(folder, node)).write(java + "\n" + classPath + "\n");
+            AtomicFile.at(file(folder, node)).write(text());
         } catch (IOException failed) {
             throw CommandFailed.of("Cannot write " + file(folder, node), failed);
         }
@@ -42,17 +42,30 @@ public record Installation(Path java, String classPath) {
     /** Removes the request for this node, and returns its installation; empty if there is no readable one. */
     public static Optional<Installation> takeRequest(ClusterFolder folder, String node) {
         try {
-            List<String> lines = Files.readAllLines(file(folder, node));
+            Optional<Installation> requested = read(file(folder, node));
             Files.delete(file(folder, node));
-            return lines.size() < 2
-                    ? Optional.empty()
-                    : Optional.of(new Installation(Path.of(lines.get(0)), lines.get(1)));
+            return requested;
         } catch (IOException none) {
             return Optional.empty();
         }
     }
 
+    /** The content of a file that names this installation. */
+    public String text() {
+        return java + "\n" + classPath + "\n";
+    }
+
+    static Optional<Installation> read(Path file) throws IOException {
+        List<String> lines = Files.readAllLines(file);
+        return lines.size() < 2 ? Optional.empty() : Optional.of(new Installation(Path.of(lines.get(0)), lines.get(1)));
+    }
+
+    /** The path of a node's request, relative to the supervisor's folder. */
+    public static String requestFile(String node) {
+        return "nodes/" + node + ".upgrade";
+    }
+
     private static Path file(ClusterFolder folder, String node) {
-        return folder.nodes().resolve(node + ".upgrade");
+        return folder.dir().resolve(requestFile(node));
     }
 }

@@ -53,7 +53,7 @@ public record LastOptions(ClusterFolder folder) {
         }
     }
 
-    void save(OptionalDouble cpus, List<String> settings) {
+    public void save(OptionalDouble cpus, List<String> settings) {
         List<String> lines = settings.stream()
                 .filter(setting -> !PerNodeSettings.isPort(key(setting))) // a cluster keeps its ports by itself
                 .map(setting -> NOT_SAVED.matcher(setting).find() ? key(setting) : setting)
@@ -71,7 +71,8 @@ public record LastOptions(ClusterFolder folder) {
                 .toList();
     }
 
-    private static String key(String setting) {
+    /** The key of {@code KEY=VALUE}, without the optional {@code mobula.} before it. */
+    public static String key(String setting) {
         return setting.split("=", 2)[0].strip().replaceFirst("^mobula\\.", "");
     }
 

@@ -24,6 +24,11 @@ public record StoredWorkWait(Optional<StoredWork> work, Duration limit) {
     void requireAnswers(ClusterFolder folder, SupervisorState state, Console console) {
         Optional<String> missing = await(folder, state.address(), console);
         ClusterReport.print(folder, state, missing, console);
+        requireNothing(missing);
+    }
+
+    /** Fails if {@link #await} has returned a part that does not answer. */
+    public static void requireNothing(Optional<String> missing) {
         if (missing.isPresent())
             throw CommandFailed.startIncomplete(
                     "The nodes run, but the cluster still waits for %s. Raise --wait, or use --wait 0s if you need only the nodes."
@@ -31,9 +36,9 @@ public record StoredWorkWait(Optional<StoredWork> work, Duration limit) {
     }
 
     /** Returns the part that does not answer within the limit. */
-    Optional<String> await(ClusterFolder folder, String address, Console console) {
+    public Optional<String> await(ClusterFolder folder, String address, Console console) {
         if (work.isEmpty()) return Optional.empty();
-        var target = new Target(address, Tokens.read(folder.token()), folder.ca());
+        Target target = folder.target(address);
         var missing = new AtomicReference<>("the stored runs and deployments");
         var answers = new FutureTask<>(() -> {
             work.get().awaitAnswers(target, folder.dir(), missing::set);

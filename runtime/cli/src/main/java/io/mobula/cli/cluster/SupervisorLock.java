@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** File lock that allows one supervisor for each cluster folder. The operating system releases it when the process ends for any reason. */
-final class SupervisorLock implements AutoCloseable {
+/** File lock that allows one supervisor for each cluster folder, or one command that works on its hosts. The operating system releases it when the process ends for any reason. */
+public final class SupervisorLock implements AutoCloseable {
     private final FileChannel channel;
 
     private SupervisorLock(FileChannel channel) {
@@ -15,7 +15,7 @@ final class SupervisorLock implements AutoCloseable {
     }
 
     /** Takes the lock; empty if another process has it. */
-    static Optional<SupervisorLock> tryTake(ClusterFolder folder) {
+    public static Optional<SupervisorLock> tryTake(ClusterFolder folder) {
         try {
             FileChannel channel = FileChannel.open(folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() != null) return Optional.of(new SupervisorLock(channel));

@@ -5,13 +5,15 @@ import io.mobula.cli.FolderOption;
 import io.mobula.cli.Subcommand;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.cluster.Installation;
-import io.mobula.cli.cluster.SupervisorState;
-import io.mobula.cli.cluster.Tokens;
+import io.mobula.cli.cluster.LocalNodes;
+import io.mobula.cli.cluster.SupervisedNodes;
+import io.mobula.cli.hosts.HostNodes;
+import io.mobula.cli.hosts.Inventory;
 import io.mobula.cli.job.Target;
 import io.mobula.release.ThisRelease;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
             "Install the new release beside the old one, and run its `mobula`. Each node finishes or moves its work, and restarts from the new installation. "
                     + "If it does not come up, it returns to the old one, and the command stops. Run the command again to continue, or run the old `mobula` to go back. "
                     + "Once the cluster's protocol version has risen, you can go back only with a backup from before the upgrade. "
-                    + "For a cluster on several machines, see docs/several-machines.md."
+                    + "For a cluster of `cluster up --hosts`, the command first copies the release to the hosts."
         },
         footer = {"", "Exit codes: 0 all nodes were upgraded, 1 a node was not upgraded, 2 wrong usage."})
 public final class UpgradeCommand extends Subcommand implements Callable<Integer> {
@@ -50,51 +52,41 @@ public final class UpgradeCommand extends Subcommand implements Callable<Integer
     @Override
     public Integer call() throws InterruptedException {
         ClusterFolder folder = dir.folder();
-        SupervisorState state = state();
-        if (state.nodes().stream().anyMatch(node -> node.installation().isEmpty()))
-            throw new CommandFailed(
-                    "The cluster was started by a release that cannot be upgraded while it runs. Run `mobula cluster down`, then `mobula cluster up`.");
-        String addresses =
-                state.nodes().stream().map(SupervisorState.Node::address).collect(Collectors.joining(","));
-        var target = new Target(addresses, Tokens.read(folder.token()), folder.ca());
+        Optional<Inventory> hosts = folder.hostsAddress().flatMap(_ -> Inventory.read(folder));
+        if (hosts.isPresent()) {
+            try (var nodes = new HostNodes(folder, hosts.get(), console)) {
+                upgradeAll(nodes);
+            }
+        } else if (upgradeAll(new LocalNodes(folder))) {
+            console.line(
+                    "Keep the installation that started the cluster until `mobula cluster down`: the supervisor runs from it.");
+        }
+        return 0;
+    }
+
+    /** Returns whether a node needed the upgrade. */
+    private boolean upgradeAll(SupervisedNodes supervised) throws InterruptedException {
+        Target target = dir.folder().target(supervised.address());
         var restart = new RollingRestart(
                 control(), services.status().get(), services.actors().get(), target, console);
         requireProtocol(restart.report());
         requireNoOldDrivers(services.status().get().status(target));
-        List<ClusterStatus.Node> nodes = awaitWhole(state, restart);
-
-        Installation own = Installation.ofThisProcess();
-        List<String> due = nodes.stream()
-                .map(ClusterStatus.Node::name)
-                .filter(name -> supervised(state, name)
-                        .filter(node -> !node.installation().equals(own.id()))
-                        .isPresent())
-                .toList();
+        List<ClusterStatus.Node> nodes = awaitWhole(supervised, restart, "no node was upgraded");
+        supervised.install();
+        var due = new ArrayList<String>();
+        for (ClusterStatus.Node node : nodes)
+            if (supervised.names().contains(node.name()) && !supervised.isUpgraded(node.name())) due.add(node.name());
         for (String name : due) {
+            var _ = awaitWhole(supervised, restart, "the upgrade has stopped before " + name);
             restart.progress("Upgrading " + name);
-            upgrade(restart, name, own);
+            upgrade(restart, name, supervised);
             console.line("  %s runs release %s (%d of %d)"
                     .formatted(name, ThisRelease.name(), due.indexOf(name) + 1, due.size()));
         }
-        requireNoOthers(state, nodes);
+        requireNoOthers(supervised, nodes);
         console.line("All nodes %s release %s from this installation. The cluster speaks protocol version %d."
                 .formatted(due.isEmpty() ? "already run" : "run", ThisRelease.name(), awaitRise(restart)));
-        if (!due.isEmpty())
-            console.line(
-                    "Keep the installation that started the cluster until `mobula cluster down`: the supervisor runs from it.");
-        return 0;
-    }
-
-    private SupervisorState state() {
-        return SupervisorState.ofRunning(dir.folder())
-                .filter(state -> state.phase() == SupervisorState.Phase.READY)
-                .orElseThrow(() -> new CommandFailed(
-                        "No cluster of `mobula cluster up` runs from %s. A stopped cluster is upgraded by starting it with the new release. For several machines, see docs/several-machines.md."
-                                .formatted(dir.folder().dir())));
-    }
-
-    private static Optional<SupervisorState.Node> supervised(SupervisorState state, String name) {
-        return state.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+        return !due.isEmpty();
     }
 
     static void requireProtocol(ControlReport report) {
@@ -120,43 +112,41 @@ public final class UpgradeCommand extends Subcommand implements Callable<Integer
     }
 
     /** Waits until all nodes answer and all replicas are up to date, so that one node can be spared. Returns the nodes in order. */
-    private static List<ClusterStatus.Node> awaitWhole(SupervisorState state, RollingRestart restart)
-            throws InterruptedException {
+    private static List<ClusterStatus.Node> awaitWhole(
+            SupervisedNodes supervised, RollingRestart restart, String otherwise) throws InterruptedException {
         long end = System.nanoTime() + WAIT_LIMIT.toNanos();
         while (true) {
             List<ClusterStatus.Node> nodes = restart.order();
-            Optional<String> missing = state.nodes().stream()
-                    .map(SupervisorState.Node::name)
+            Optional<String> missing = supervised.names().stream()
                     .filter(name -> nodes.stream().noneMatch(node -> node.name().equals(name)))
                     .findFirst();
             if (missing.isEmpty() && restart.report().isWhole()) return nodes;
             if (System.nanoTime() - end > 0)
-                throw new CommandFailed(
-                        missing.map(name -> name + " does not answer")
-                                        .orElse("A replica of the control log is away or behind")
-                                + ", so no node was upgraded. Check `mobula status` and `mobula cluster control status`, then run the command again.");
+                throw new CommandFailed(missing.map(name -> name + " does not answer")
+                                .orElse("A replica of the control log is away or behind")
+                        + ", so " + otherwise
+                        + ". Check `mobula status` and `mobula cluster control status`, then run the command again.");
             StatusPoller.pause();
         }
     }
 
-    private void upgrade(RollingRestart restart, String name, Installation own) throws InterruptedException {
-        own.request(dir.folder(), name);
+    private void upgrade(RollingRestart restart, String name, SupervisedNodes supervised) throws InterruptedException {
+        supervised.request(name);
         try {
             var _ = restart.restart(name, deadline);
         } finally {
-            var _ = Installation.takeRequest(dir.folder(), name);
+            supervised.withdraw(name);
         }
-        Optional<SupervisorState.Node> now = supervised(state(), name);
-        if (now.isEmpty() || !now.get().installation().equals(own.id()))
+        if (!supervised.isUpgraded(name))
             throw new CommandFailed(
                     "%s did not come up with release %s, and runs from its earlier installation again. No further node was upgraded. Its log in %s says why; fix that, then run the command again."
-                            .formatted(name, ThisRelease.name(), dir.folder().logs()));
+                            .formatted(name, ThisRelease.name(), supervised.logs(name)));
     }
 
     /** Nodes that joined by themselves, such as those of the autoscaler, keep the cluster at their protocol version. */
-    private static void requireNoOthers(SupervisorState state, List<ClusterStatus.Node> nodes) {
+    private static void requireNoOthers(SupervisedNodes supervised, List<ClusterStatus.Node> nodes) {
         String others = nodes.stream()
-                .filter(node -> supervised(state, node.name()).isEmpty()
+                .filter(node -> !supervised.names().contains(node.name())
                         && !node.release().equals(ThisRelease.name()))
                 .map(ClusterStatus.Node::name)
                 .collect(Collectors.joining(", "));

@@ -38,14 +38,19 @@ public record Console(PrintWriter out, PrintWriter err, Styling styling, Optiona
     public static Console system(Map<String, String> environment) {
         boolean wanted = environment.getOrDefault("NO_COLOR", "").isEmpty()
                 && !environment.getOrDefault("TERM", "dumb").equals("dumb");
-        boolean terminal = Optional.ofNullable(System.console())
-                .map(java.io.Console::isTerminal)
-                .orElse(false);
+        boolean terminal = isTerminal();
         return new Console(
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8),
                 wanted && terminal ? Styling.COLOUR : Styling.PLAIN,
                 terminal ? TerminalWidth.of(environment) : OptionalInt.empty());
+    }
+
+    /** Whether the standard input and output of this process are a terminal. */
+    public static boolean isTerminal() {
+        return Optional.ofNullable(System.console())
+                .map(java.io.Console::isTerminal)
+                .orElse(false);
     }
 
     public static Console plain(Writer out, Writer err) {

@@ -1,0 +1,92 @@
+# The part of `mobula cluster` that runs on a host, in any POSIX shell. HostShell appends calls of these functions.
+# shellcheck shell=sh
+set -eu
+
+# answer KEY VALUE: the prefix sets it apart from whatever the user's login scripts print.
+answer() { printf '\nmobula:%s=%s\n' "$1" "$2"; }
+
+fail() {
+  echo "$1"
+  exit 1
+}
+
+# enter FOLDER: all other functions work in this folder.
+enter() {
+  (umask 077 && mkdir -p "$1/bundles" "$1/logs" "$1/nodes" "$1/tls")
+  CDPATH='' cd -P "$1"
+}
+
+# identify PID: prints what no later process with this id shares. Fails if the process has ended.
+identify() {
+  [ -d "/proc/$1/cwd" ] && echo "$1 $(cut -d ' ' -f 22 "/proc/$1/stat") $(cat /proc/sys/kernel/random/boot_id)"
+}
+
+# Whether the supervisor runs. Sets pid.
+runs() { [ -f process ] && read -r pid _ <process && [ "$(identify "$pid")" = "$(cat process)" ]; }
+
+read_installation() { [ -f installation ] && { read -r java && read -r class_path; } <installation; }
+
+inspect() {
+  answer folder "$PWD"
+  answer platform "$(uname -sm)"
+  answer seconds "$(date +%s)"
+  answer address "$(echo "${SSH_CONNECTION:-}" | cut -d ' ' -f 3)"
+  if ! runs; then answer state STOPPED; elif [ -f joined ]; then answer state JOINED; else answer state STARTING; fi
+  if read_installation; then answer java "$java" && answer class-path "$class_path"; fi
+}
+
+describe_java() { "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XshowSettings:properties -version || true; }
+
+# keep_bundles NAME...: deletes unfinished copies, and the other bundles from which neither node nor supervisor runs.
+keep_bundles() {
+  used=$*
+  if runs; then used="$used $(cat installation) $(tr '\0' ' ' <"/proc/$pid/cmdline")"; fi
+  for bundle in bundles/*; do
+    case $used in
+      *"${bundle#*/}"*) answer "${bundle#*/}" present ;;
+      *) rm -rf "$bundle" ;;
+    esac
+  done
+  answer free-kib "$(df -Pk . | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)"
+}
+
+begin_bundle() {
+  for program in tar gzip; do
+    command -v "$program" >/dev/null || fail "It lacks the program $program. Install it."
+  done
+  mkdir "bundles/$1.part"
+}
+
+finish_bundle() { mv "bundles/$1.part" "bundles/$1"; }
+
+# put FILE TEXT: replaces the file in one step. Only this user can read it.
+put() {
+  if [ -f "$1" ] && [ "$(cat "$1" && echo .)" = "$2." ]; then return; fi
+  (umask 077 && printf %s "$2" >"$1.new") || fail "Cannot write $PWD/$1. Check that the disk is not full."
+  mv "$1.new" "$1"
+  answer changed "$1"
+}
+
+# start ARGUMENT...: starts the supervisor's JVM, unless it runs. It gets the variables that the script `mobula` sets.
+# The JVM outlives the SSH session, which has no terminal that could hang up.
+start() {
+  if runs; then return; fi
+  read_installation
+  rm -f joined
+  [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
+  export CUDA_DEVICE_ORDER="${CUDA_DEVICE_ORDER:-PCI_BUS_ID}"
+  export PATH="$PATH:$HOME/.local/bin" # uv installs itself there, and only login shells add that folder
+  "$java" -cp "$class_path" "$@" </dev/null >logs/supervisor.log 2>&1 &
+  identify $! >process || { kill $! && fail "Cannot write $PWD/process. Check that the disk is not full."; }
+}
+
+# stop SECONDS: ends the supervisor, which ends its node first.
+stop() {
+  if runs; then kill "$pid"; fi
+  left=$1
+  while runs; do
+    [ "$left" -gt 0 ] || fail "Its supervisor (process $pid) did not stop within $1 s."
+    left=$((left - 1))
+    sleep 1
+  done
+}

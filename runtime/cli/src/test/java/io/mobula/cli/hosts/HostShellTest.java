@@ -1,0 +1,79 @@
+package io.mobula.cli.hosts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.cli.cluster.CommandFailed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs host.sh in the shell of this machine. */
+@EnabledOnOs(OS.LINUX)
+class HostShellTest {
+    @TempDir
+    private Path dir;
+
+    @Test
+    void writesAnyTextUnchangedAndOnlyForItsOwner() throws Exception {
+        String text = "'; touch x; ' $(touch x) `touch x` \\n %s \"ä\" }\n\n";
+
+        assertEquals(Map.of("changed", "token"), call("put", "token", text));
+        assertEquals(Map.of(), call("put", "token", text));
+
+        assertEquals(text, Files.readString(dir.resolve("token")));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve("token"))));
+        assertFalse(Files.exists(dir.resolve("x")));
+    }
+
+    @Test
+    void deletesUnfinishedAndUnusedBundles() throws Exception {
+        for (String name : List.of("java-1", "mobula-1", "mobula-2.part"))
+            Files.createDirectories(dir.resolve("bundles/" + name));
+
+        assertEquals(
+                Set.of("java-1", "free-kib"),
+                call("keep_bundles", "java-1", "mobula-2").keySet());
+        assertEquals(List.of("java-1"), List.of(dir.resolve("bundles").toFile().list()));
+    }
+
+    @Test
+    void anotherProcessWithTheOldIdIsNoSupervisor() throws Exception {
+        Files.writeString(dir.resolve("process"), ProcessHandle.current().pid() + " 1 an-earlier-boot\n");
+
+        assertEquals("STOPPED", call("inspect").get("state"));
+    }
+
+    @Test
+    void aSlowAnswerIsNoWrongClock() throws Exception {
+        Map<String, String> answers = call("inspect");
+        Instant there = Instant.ofEpochSecond(Long.parseLong(answers.get("seconds")));
+
+        HostFacts.of(answers, there.minusSeconds(500), there.plusSeconds(500)).requireFitForNode();
+        for (Instant here : List.of(there.minusSeconds(61), there.plusSeconds(61)))
+            assertThrows(CommandFailed.class, HostFacts.of(answers, here, here)::requireFitForNode);
+    }
+
+    private Map<String, String> call(String... words) throws IOException, InterruptedException {
+        Path script = Files.writeString(
+                dir.resolve("script"), "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
+        Process shell = new ProcessBuilder("sh")
+                .redirectInput(script.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, shell.waitFor(), output);
+        return HostShell.answers(output);
+    }
+}
