@@ -110,10 +110,13 @@ public final class HostsUp {
     }
 
     private void report(HostGroup group, ClusterStatus cluster, Optional<String> missing) {
+        // The status may still list the node of a host that has failed.
+        List<String> addresses = hosts(group).stream().map(before::address).toList();
         double cpus = cluster.nodes().stream()
+                .filter(node -> addresses.contains(node.address()))
                 .mapToDouble(ClusterStatus.Node::cpusTotal)
                 .sum();
-        ClusterReport.printHeading(cluster.nodes().size(), cpus, missing, console);
+        ClusterReport.printHeading(addresses.size(), cpus, missing, console);
         var table = new Table(Column.text("NODE"), Column.text("ADDRESS"), Column.text("ROLE"), Column.text("FOLDER"));
         for (HostShell host : group.healthy()) {
             String role = before.control().contains(host.name()) ? "control" : "worker";
