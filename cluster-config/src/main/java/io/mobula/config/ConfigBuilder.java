@@ -134,7 +134,8 @@ final class ConfigBuilder {
                         "node.labels",
                         LABEL_PART,
                         "which is not a valid label. Use 1 to 64 letters, digits, '.', '_', '-' or '/' for the name and the"
-                                + " value."));
+                                + " value."),
+                values.duration("node.termination-grace", Range.time(Duration.ofSeconds(1), Duration.ofDays(1))));
     }
 
     private PortRange portRange(String host) {

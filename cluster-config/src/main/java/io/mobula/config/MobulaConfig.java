@@ -52,7 +52,8 @@ public record MobulaConfig(
                 node.heapBytes(),
                 node.flags(),
                 filled("node.resources.", node.resources(), resources, overrides),
-                filled("node.labels.", node.labels(), labels, overrides));
+                filled("node.labels.", node.labels(), labels, overrides),
+                node.terminationGrace());
         return new MobulaConfig(
                 cluster,
                 full,

@@ -1,5 +1,6 @@
 package io.mobula.config;
 
+import java.time.Duration;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param flags extra flags for the node's JVM
  * @param resources resources other than CPUs and memory, such as GPUs, with their amounts
  * @param labels labels of the node, which tasks and actors can request
+ * @param terminationGrace longest time from SIGTERM to the exit of the node
  */
 public record NodeConfig(
         String name,
@@ -29,7 +31,8 @@ public record NodeConfig(
         long heapBytes,
         List<String> flags,
         Map<String, Double> resources,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        Duration terminationGrace) {
 
     public NodeConfig {
         flags = List.copyOf(flags);

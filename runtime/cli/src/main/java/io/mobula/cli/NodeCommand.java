@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
             "Run one node of a cluster in the foreground.",
             "",
             "Use this command for a cluster of several machines, for example under systemd or in a container. For a cluster on one machine, use `mobula cluster up`, which starts all nodes. "
-                    + "SIGTERM or Ctrl-C stops the node."
+                    + "SIGTERM drains the node and stops it within node.termination-grace. A second SIGTERM or Ctrl-C stops it at once."
         })
 final class NodeCommand extends Subcommand implements Callable<Integer> {
     @Option(

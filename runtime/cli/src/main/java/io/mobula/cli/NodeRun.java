@@ -24,13 +24,15 @@ record NodeRun(Services services, Console console) {
         InputStream parent = System.in;
         System.setIn(InputStream.nullInputStream()); // tasks that read standard input find it empty instead of blocking
         try (NodeOutput output = NodeOutput.keep(config.node().dataDir());
+                var shutdown = NodeShutdown.install(config.node().terminationGrace(), console);
                 RunningNode node = services.nodes().get().start(config, output.log())) {
-            Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop-node"));
-            if (lifetime == Lifetime.UNTIL_STDIN_ENDS) ParentWatcher.onEnd(parent, node::close);
+            if (lifetime == Lifetime.UNTIL_STDIN_ENDS) shutdown.startedBySupervisor(node, parent);
+            else shutdown.started(node);
             console.line(config.node().name() + " (" + node.identity() + ClusterRun.NODE_IS_UP + node.address());
             node.awaitStopped();
             node.declaredDead().ifPresent(why -> console.failure(dead(config, node, why)));
-            return node.restarts() || node.declaredDead().isPresent() ? RestartBudget.START_AGAIN : Main.OK;
+            boolean startsAgain = node.restarts() || node.declaredDead().isPresent();
+            return startsAgain && !shutdown.isDraining() ? RestartBudget.START_AGAIN : Main.OK;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.cli;
 
+import java.time.Duration;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.OutputLog;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public interface NodeStarter {
 
         /** Returns when the node has stopped, by {@link #close} or because the cluster declared it dead. */
         void awaitStopped() throws InterruptedException;
+
+        /** Begins to drain the node, and stops it within this time. */
+        default void terminate(Duration grace) {
+            close();
+        }
 
         /** Whether the node stopped for a restart, so that its supervisor must start it again. */
         default boolean restarts() {

@@ -1,5 +1,6 @@
 package io.mobula.boot;
 
+import java.time.Duration;
 import io.mobula.cli.NodeStarter;
 import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ExecutorConfig;
@@ -26,6 +27,11 @@ public final class NodeService implements NodeStarter {
         @Override
         public void awaitStopped() throws InterruptedException {
             node.awaitStopped();
+        }
+
+        @Override
+        public void terminate(Duration grace) {
+            node.terminate(grace);
         }
 
         @Override

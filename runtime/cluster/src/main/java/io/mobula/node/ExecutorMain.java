@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.system.Signals;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.code.CommonPoolThreads;
@@ -29,6 +30,9 @@ public final class ExecutorMain {
     /** The option that gives the resources of the executor's bundle. */
     static final String CAPACITY = "--capacity";
 
+    /** The line with which the node drains an executor that has its assignment. */
+    static final String RETIRE = "retire";
+
     private static final int FAILED = 1;
     private static final Duration HOOKS_LIMIT = Duration.ofSeconds(5);
     private static final Logger LOG = LazyLogger.of(ExecutorMain.class);
@@ -46,7 +50,7 @@ public final class ExecutorMain {
             MobulaConfig config = config(arguments);
             startHeartbeat(config);
             NodeDaemon daemon = NodeDaemon.executor(config, bundle(arguments), () -> assignment(node, config));
-            Threads.daemon("mobula-node-watch").start(() -> closeWith(node, daemon));
+            Threads.daemon("mobula-node-watch").start(() -> obey(node, daemon));
             daemon.awaitStopped();
             end(daemon.declaredDead().isPresent() ? FAILED : daemon.exitCode());
         } catch (MobulaException failure) {
@@ -111,11 +115,19 @@ public final class ExecutorMain {
         }
     }
 
-    private static void closeWith(BufferedReader node, NodeDaemon daemon) {
+    /** Slurm and the shutdown of a machine signal all processes at once. The node then drains this one. */
+    private static void surviveSigterm() {
         try {
-            while (node.readLine() != null) {
-                // The node sends no more lines; wait for the pipe to close.
-            }
+            Signals.handle("TERM", () -> LOG.info("This executor got SIGTERM, and runs until its node ends it."));
+        } catch (ReflectiveOperationException noSignals) {
+            LOG.warn("SIGTERM will end this executor without a drain, because its JVM cannot handle signals.");
+        }
+    }
+
+    private static void obey(BufferedReader node, NodeDaemon daemon) {
+        surviveSigterm();
+        try {
+            for (String line; (line = node.readLine()) != null; ) if (line.equals(RETIRE)) daemon.retire();
         } catch (IOException broken) {
             // A broken pipe also means that the node is gone.
         }

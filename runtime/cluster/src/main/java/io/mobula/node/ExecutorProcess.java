@@ -196,12 +196,21 @@ final class ExecutorProcess {
     }
 
     void assign(Assignment assignment) {
+        send(assignment.line());
+    }
+
+    /** Lets the process finish its running work, and then exit. */
+    void retire() {
+        send(ExecutorMain.RETIRE);
+    }
+
+    private void send(String line) {
         try {
             OutputStream pipe = process.getOutputStream();
-            pipe.write((assignment.line() + "\n").getBytes(StandardCharsets.UTF_8));
+            pipe.write((line + "\n").getBytes(StandardCharsets.UTF_8));
             pipe.flush();
         } catch (IOException gone) {
-            LOG.debug("An executor's process has ended before it had a job: {}", gone.toString());
+            LOG.debug("An executor's process has ended before it got an order: {}", gone.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import java.time.Duration;
 import io.mobula.access.Confinement;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
@@ -69,6 +70,7 @@ public final class NodeDaemon implements AutoCloseable {
     private final Optional<ProjectWatch> projects;
     private final NodeServer server;
     private final NodeApi api;
+    private volatile Optional<NodeTermination> termination = Optional.empty();
     private volatile boolean restarts;
     private volatile boolean leavesBodiesBehind;
     private final CountDownLatch stopped = new CountDownLatch(1);
@@ -230,7 +232,7 @@ public final class NodeDaemon implements AutoCloseable {
     }
 
     private void followLog() {
-        var jobEnds = new JobEndTracker(new JobCleanup());
+        var jobEnds = new JobEndTracker(new JobCleanup(tasks, records, executors));
         records.isProcess(control.self());
         control.subscribe(event -> heard(event, jobEnds));
         control.subscribe(event -> {
@@ -326,6 +328,18 @@ public final class NodeDaemon implements AutoCloseable {
         return restarts;
     }
 
+    /** Begins to drain this node, and stops it within this time. Call it at most once. */
+    public void terminate(Duration grace) {
+        var started = new NodeTermination(setup.name(), control, new DrainActions(), grace);
+        termination = Optional.of(started);
+        if (!closing.get()) started.start();
+    }
+
+    /** Drains this executor on the order of its node. */
+    void retire() {
+        drain.retire();
+    }
+
     public void awaitStopped() throws InterruptedException {
         stopped.await();
     }
@@ -333,6 +347,7 @@ public final class NodeDaemon implements AutoCloseable {
     @Override
     public void close() {
         if (!closing.compareAndSet(false, true)) return;
+        termination.ifPresent(NodeTermination::close);
         drain.close();
         memoryGuard.ifPresent(MemoryGuard::close);
         disks.ifPresent(DiskWatch::close);
@@ -353,8 +368,14 @@ public final class NodeDaemon implements AutoCloseable {
         stopped.countDown();
     }
 
-    /** Performs the orders of {@link NodeDrain}. */
-    private final class DrainActions implements NodeDrain.Node {
+    /** Performs the orders of {@link NodeDrain} and {@link NodeTermination}. */
+    private final class DrainActions implements NodeDrain.Node, NodeTermination.Node {
+        @Override
+        public void drainAlone() {
+            drain.retire();
+            executors.ifPresent(jobs -> jobs.processes().forEach(ExecutorProcess::retire));
+        }
+
         @Override
         public void draining(boolean wanted) {
             tasks.process().setDraining(wanted);
@@ -366,7 +387,7 @@ public final class NodeDaemon implements AutoCloseable {
             LocalProcess process = tasks.process();
             int runningExecutors = executors.map(JobExecutors::running).orElse(0);
             HostDrainBlockers hosted = process.reports().drainBlockers();
-            return DrainBlockers.describe(new DrainBlockers.Remaining(
+            var remaining = new DrainBlockers.Remaining(
                     hosted.open(),
                     DrainBlockers.running(process),
                     DrainBlockers.labels(hosted.actors(), process),
@@ -374,7 +395,8 @@ public final class NodeDaemon implements AutoCloseable {
                     store.primaries(),
                     submitted.runningNames(),
                     runningExecutors,
-                    durable.map(NodeValues::alone).orElse(0)));
+                    durable.map(NodeValues::alone).orElse(0));
+            return DrainBlockers.describe(remaining).or(() -> termination.flatMap(NodeTermination::blocker));
         }
 
         @Override
@@ -406,24 +428,6 @@ public final class NodeDaemon implements AutoCloseable {
                 leavesBodiesBehind = true;
             }
             Threads.platform("mobula-leave").start(NodeDaemon.this::close);
-        }
-    }
-
-    /** Frees what this node keeps for a job when the job is over. */
-    private final class JobCleanup implements JobEndTracker.Listener {
-        @Override
-        public void endJob(ProcessId job) {
-            tasks.sessions().endJob(job);
-            records.outputs().ended(job.toString());
-            records.jobs().ended(job);
-            executors.ifPresent(jobs -> jobs.endJob(job));
-        }
-
-        @Override
-        public void resumeJob(ProcessId job) {
-            records.outputs().reopen(job.toString()); // first: the next line lets waiting tasks begin
-            tasks.sessions().resumeJob(job);
-            executors.ifPresent(jobs -> jobs.resumeJob(job));
         }
     }
 }

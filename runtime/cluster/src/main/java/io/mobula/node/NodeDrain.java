@@ -84,7 +84,7 @@ final class NodeDrain implements AutoCloseable {
         if (!retires) setDrain(view.draining(self));
     }
 
-    /** Drains this executor without a time limit, because its bundle is gone. */
+    /** Drains this process without a time limit, whatever the control log says. */
     void retire() {
         if (retires) return; // a damaged process keeps its time limit
         retires = true;

@@ -53,6 +53,7 @@ final class NodeProcess {
         return process.pid();
     }
 
+    /** Sends SIGTERM and closes the standard input. Both together stop the node without a drain. */
     void askToStop() {
         process.destroy();
     }
