@@ -2,12 +2,15 @@ package io.mobula.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskContext;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.PlacementException;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.workflow.Run;
@@ -48,7 +51,7 @@ class AutoscaleProcessIT {
         Trace steps = Trace.in(Files.createDirectory(folder.resolve("steps")));
         try (var cluster = TestCluster.start(dir, TestCluster.CLASS_PATH, 1, SETTINGS.toArray(String[]::new));
                 Mobula mobula = cluster.connect()) {
-            Process autoscaler = autoscale(dir);
+            Process autoscaler = autoscale(dir, "--wait", "1s");
             try {
                 var results = new ArrayList<ObjectRef<byte[]>>();
                 for (int i = 0; i < 4; i++)
@@ -89,9 +92,40 @@ class AutoscaleProcessIT {
         }
     }
 
-    private Process autoscale(Path dir) throws IOException {
+    @Test
+    @Timeout(400)
+    void workThatFitsNoNodeWaitsOnlyForANodeThatALivingAutoscalerCanStart() throws Exception {
+        Path dir = Files.createTempDirectory("mobula-scale");
+        try (var cluster = TestCluster.start(dir, TestCluster.CLASS_PATH, 1, SETTINGS.toArray(String[]::new));
+                Mobula mobula = cluster.connect()) {
+            Process autoscaler = autoscale(dir, "--wait", "5s", "--set", "node.cpus=6");
+            try {
+                awaitLine("Keeping 0 to 1 nodes");
+                assertInfeasible(mobula.task().cpus(7).submit(() -> 1));
+
+                ObjectRef<String> task =
+                        mobula.task().cpus(3).submit(() -> TaskContext.current().node());
+                ActorHandle<Resident> actor = mobula.actor().cpus(3).start(Resident::new);
+                assertEquals("auto-1", task.get());
+                assertEquals("auto-1", actor.call(Resident::node).get());
+            } finally {
+                autoscaler.destroyForcibly().waitFor();
+            }
+            Trace.until(() -> mobula.cluster().nodes().size() == 1);
+            assertInfeasible(mobula.task().cpus(3).submit(() -> 1));
+        }
+    }
+
+    private static void assertInfeasible(ObjectRef<Integer> task) {
+        assertEquals(
+                ErrorCode.PLACEMENT_INFEASIBLE,
+                assertThrows(PlacementException.class, task::get).code());
+    }
+
+    private Process autoscale(Path dir, String... options) throws IOException {
         var arguments = new ArrayList<>(List.of("autoscale", "--dir", dir.toString(), "--max", "1"));
-        arguments.addAll(List.of("--wait", "1s", "--idle", "8s", "--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
+        arguments.addAll(List.of(options));
+        arguments.addAll(List.of("--idle", "8s", "--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
         for (String setting : SETTINGS) arguments.addAll(List.of("--set", setting));
         var builder =
                 new ProcessBuilder(JvmCommand.small(TestCluster.CLASS_PATH).running(Main.class.getName(), arguments));

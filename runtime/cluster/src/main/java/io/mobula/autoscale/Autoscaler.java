@@ -4,6 +4,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.cli.AutoscalerFactory;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Selector;
 import io.mobula.core.scale.ClusterLoad;
 import io.mobula.core.scale.Need;
@@ -22,7 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Carries out the decisions of each round, and tells them with their reasons. Confined to one thread. */
+/** Carries out the decisions of each round, and tells them with their reasons. Confined to one thread, except for {@link #renewOffers}. */
 public final class Autoscaler implements AutoscalerFactory.Rounds {
     private final ScalingRules rules;
     private final ScaledCluster cluster;
@@ -33,6 +34,8 @@ public final class Autoscaler implements AutoscalerFactory.Rounds {
 
     /** Whether the cluster or the provider did not answer in the last round. */
     private boolean blind;
+
+    private volatile List<NodeOffer> offers;
 
     public Autoscaler(
             AutoscalerFactory.Limits limits, ScaledCluster cluster, NodeProvider.Pool pool, Consumer<String> log) {
@@ -48,6 +51,7 @@ public final class Autoscaler implements AutoscalerFactory.Rounds {
         this.cluster = cluster;
         this.pool = pool;
         this.log = log;
+        this.offers = rules.offers(new ClusterLoad(List.of(), List.of()), Map.of());
         String types = rules.types().stream()
                 .map(type -> type.name() + " (" + type.capacity().resources() + ")")
                 .collect(Collectors.joining(", "));
@@ -81,9 +85,19 @@ public final class Autoscaler implements AutoscalerFactory.Rounds {
             state = state.resumed(nowNanos);
             blind = false;
         }
+        offers = rules.offers(load, provided);
         ScalingRound.Step step = ScalingRound.next(rules, state, load, provided, nowNanos);
         state = step.state();
         step.decisions().forEach(this::carryOut);
+    }
+
+    /** Tells the cluster which nodes work may wait for. Needs a thread of its own, because a slow provider delays the rounds. */
+    public void renewOffers() {
+        try {
+            cluster.offer(offers);
+        } catch (RuntimeException unanswered) {
+            // The rounds report a cluster that does not answer or refuses changes.
+        }
     }
 
     private void carryOut(ScalingDecision decision) {
@@ -124,6 +138,7 @@ public final class Autoscaler implements AutoscalerFactory.Rounds {
 
     @Override
     public List<String> shrink() throws IOException {
+        offers = List.of();
         ClusterLoad load = cluster.load();
         var left = new TreeSet<>(pool.nodes().keySet());
         for (String name : List.copyOf(left)) {

@@ -18,6 +18,7 @@ import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Selector;
 import io.mobula.core.message.WaitReason;
 import io.mobula.core.scale.ClusterLoad;
@@ -61,6 +62,16 @@ public record RemoteCluster(Supplier<Address> nodes, Access access) implements S
     @Override
     public void undrain(String node) {
         operate(new Operation.Undrain(node));
+    }
+
+    @Override
+    public void offer(List<NodeOffer> offers) {
+        Address node = nodes.get();
+        if (OperationClient.operate(node, access, new Operation.Report(), TIMEOUT)
+                        .protocol()
+                >= NodeOffer.SINCE_PROTOCOL) {
+            var _ = OperationClient.operate(node, access, new Operation.Offer(offers), TIMEOUT);
+        }
     }
 
     private void operate(Operation operation) {

@@ -8,6 +8,7 @@ import io.mobula.api.resource.NodeProvider;
 import io.mobula.api.resource.Resources;
 import io.mobula.cli.AutoscalerFactory;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.scale.ClusterLoad;
 import io.mobula.core.scale.Need;
 import java.io.IOException;
@@ -37,6 +38,11 @@ class AutoscalerTest {
         @Override
         public void drain(String node) {
             log.add("drain " + node);
+        }
+
+        @Override
+        public void offer(List<NodeOffer> offers) {
+            log.add("offer " + offers.stream().map(NodeOffer::more).toList());
         }
 
         @Override
@@ -105,5 +111,19 @@ class AutoscalerTest {
         silent = false;
         assertEquals(List.of("The cluster and the provider answer again."), at(600));
         assertEquals(List.of("Draining idle: it has been idle for 1m.", "drain idle"), at(660));
+    }
+
+    @Test
+    void offersTheNodesThatHaveNotJoinedUntilItEnds() throws IOException {
+        machines.putAll(Map.of("joined", "small", "starting", "small"));
+        load = new ClusterLoad(
+                List.of(new ClusterLoad.Node("joined", CPU, false, ClusterLoad.Activity.BUSY)), List.of());
+        assertEquals(List.of(), at(0));
+        autoscaler.renewOffers();
+        assertEquals(List.of("offer [1]"), log);
+
+        assertEquals(List.of("joined"), autoscaler.shrink());
+        autoscaler.renewOffers();
+        assertEquals("offer []", log.getLast());
     }
 }

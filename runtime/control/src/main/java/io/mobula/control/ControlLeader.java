@@ -192,6 +192,10 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         leadership.decisions.suspected(setup.membership().unreachable());
         decide(leadership, leadership.decisions.tick(System.nanoTime()));
         leadership.dueProtocolRise().ifPresent(rise -> decide(leadership, List.of(rise)));
+        leadership
+                .offers
+                .due(leadership.state, System.nanoTime())
+                .ifPresent(offered -> decide(leadership, List.of(offered)));
         probeSilentNodes(leadership);
         followInPekko(leadership);
         keepReplicas(leadership);

@@ -8,6 +8,7 @@ import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.NodeUpdates;
+import io.mobula.core.control.OfferLeases;
 import io.mobula.core.control.ProtocolRules;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
@@ -32,6 +33,7 @@ final class Leadership {
     final ReplicaManager replicas;
     final NodeUpdates updates;
     final NamedValues values;
+    final OfferLeases offers;
 
     /** The agents of the living nodes that have sent a heartbeat. */
     final Map<ProcessId, ActorRef<ToAgent>> agents = new HashMap<>();
@@ -73,6 +75,7 @@ final class Leadership {
         this.directoryRequests = new DirectoryRequestQueue(directory);
         this.updates = new NodeUpdates(state, NodeUpdates.Limits.DEFAULT, nowNanos);
         this.values = new NamedValues(state);
+        this.offers = new OfferLeases(state, nowNanos);
         this.pekkoJoin = new PekkoJoin(own, state);
         this.replicas = new ReplicaManager(log, contact);
         this.lead = lead();

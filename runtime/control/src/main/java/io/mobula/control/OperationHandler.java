@@ -54,6 +54,10 @@ final class OperationHandler {
                 });
             case Operation.Transfer(String node) -> transfer(leadership, node, answer);
             case Operation.Drain drain -> drain(leadership, drain, answer);
+            case Operation.Offer(var offers) -> {
+                leadership.offers.renew(offers, System.nanoTime());
+                report(leadership, answer);
+            }
             case Operation.Undrain(String node) ->
                 leadership
                         .named(node)

@@ -65,12 +65,7 @@ record ProjectFilter(AttachHost host, Optional<Predicate<ProjectName>> shown) {
     ClusterView view(ClusterView all, List<ListedJob> jobs) {
         if (shown.isEmpty()) return all;
         Predicate<ProcessId> isShown = shownAmong(jobs);
-        return new ClusterView(
-                all.version(),
-                all.nodes(),
-                all.draining(),
-                keep(all.executors(), one -> isShown.test(one.job())),
-                all.starting());
+        return all.with(keep(all.executors(), one -> isShown.test(one.job())));
     }
 
     DirectoryListing listing(DirectoryListing all) {

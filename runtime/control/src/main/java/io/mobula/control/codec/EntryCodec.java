@@ -3,6 +3,7 @@ package io.mobula.control.codec;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.control.proto.ControlAnswerProto;
 import io.mobula.control.proto.ControlEntryProto;
+import io.mobula.control.proto.NodeOffersProto;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.EntryAnswer;
@@ -39,6 +40,8 @@ public final class EntryCodec {
                         .setDetail(down.detail()));
             case ControlEntry.NodeDraining(var draining) -> proto.setNodeDraining(OperationCodec.encode(draining));
             case ControlEntry.NodeUndrained(var node) -> proto.setNodeUndrained(CommonProtos.process(node));
+            case ControlEntry.NodesOffered(var offers) ->
+                proto.setNodesOffered(NodeOffersProto.newBuilder().addAllOffers(OperationCodec.encodeOffers(offers)));
             case ControlEntry.JobStarted started ->
                 proto.setJobStarted(ControlEntryProto.JobStarted.newBuilder()
                         .setRequest(CommonProtos.id(started.request()))
@@ -90,6 +93,9 @@ public final class EntryCodec {
             }
             case NODE_DRAINING -> new ControlEntry.NodeDraining(OperationCodec.decode(proto.getNodeDraining()));
             case NODE_UNDRAINED -> new ControlEntry.NodeUndrained(CommonProtos.process(proto.getNodeUndrained()));
+            case NODES_OFFERED ->
+                new ControlEntry.NodesOffered(
+                        OperationCodec.decodeOffers(proto.getNodesOffered().getOffersList()));
             case JOB_STARTED -> {
                 var started = proto.getJobStarted();
                 yield new ControlEntry.JobStarted(

@@ -1,6 +1,8 @@
 package io.mobula.control.codec;
 
 import io.mobula.control.proto.DrainingProto;
+import io.mobula.control.proto.NodeOfferProto;
+import io.mobula.control.proto.NodeOffersProto;
 import io.mobula.control.proto.OperationAnswerProto;
 import io.mobula.control.proto.OperationProto;
 import io.mobula.control.proto.ReplicaProto;
@@ -8,7 +10,10 @@ import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.Replica;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.wire.CommonProtos;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Converts operations of the command line and their answers to and from Protobuf. */
 public final class OperationCodec {
@@ -29,6 +34,8 @@ public final class OperationCodec {
                         .setAim(aim(drain.aim()))
                         .setLimitMillis(drain.limitMillis()));
             case Operation.Undrain undrain -> proto.setUndrain(undrain.node());
+            case Operation.Offer offer ->
+                proto.setOffer(NodeOffersProto.newBuilder().addAllOffers(encodeOffers(offer.offers())));
         }
         return proto.build();
     }
@@ -46,6 +53,7 @@ public final class OperationCodec {
                         aim(proto.getDrain().getAim()),
                         proto.getDrain().getLimitMillis());
             case UNDRAIN -> new Operation.Undrain(proto.getUndrain());
+            case OFFER -> new Operation.Offer(decodeOffers(proto.getOffer().getOffersList()));
             case OPERATION_NOT_SET -> throw new IllegalArgumentException("unknown type of operation");
         };
     }
@@ -108,6 +116,23 @@ public final class OperationCodec {
 
     static Draining decode(DrainingProto proto) {
         return new Draining(CommonProtos.process(proto.getNode()), aim(proto.getAim()), proto.getLimitMillis());
+    }
+
+    static List<NodeOfferProto> encodeOffers(List<NodeOffer> offers) {
+        var protos = new ArrayList<NodeOfferProto>();
+        for (NodeOffer offer : offers)
+            protos.add(NodeOfferProto.newBuilder()
+                    .addAllCapacity(CommonProtos.amounts(offer.capacity()))
+                    .setMore(offer.more())
+                    .build());
+        return protos;
+    }
+
+    static List<NodeOffer> decodeOffers(List<NodeOfferProto> protos) {
+        var offers = new ArrayList<NodeOffer>();
+        for (NodeOfferProto proto : protos)
+            offers.add(new NodeOffer(CommonProtos.demand(proto.getCapacityList()), proto.getMore()));
+        return offers;
     }
 
     private static int aim(Draining.Aim aim) {

@@ -87,7 +87,9 @@ public final class RecordCodec {
     }
 
     public static ViewProto view(ClusterView view) {
-        var proto = ViewProto.newBuilder().setVersion(view.version());
+        var proto = ViewProto.newBuilder()
+                .setVersion(view.version())
+                .addAllOffers(OperationCodec.encodeOffers(view.offers()));
         for (ClusterView.Node node : view.nodes()) proto.addNodes(listed(node));
         for (Draining draining : view.draining()) proto.addDraining(OperationCodec.encode(draining));
         for (ClusterView.Executor executor : view.executors()) proto.addExecutors(executor(executor));
@@ -107,10 +109,15 @@ public final class RecordCodec {
 
     public static ClusterView view(ViewProto proto) {
         return new ClusterView(
-                proto.getVersion(),
-                proto.getNodesList().stream().map(RecordCodec::listed).toList(),
-                proto.getDrainingList().stream().map(OperationCodec::decode).toList(),
-                proto.getExecutorsList().stream().map(RecordCodec::executor).toList());
+                        proto.getVersion(),
+                        proto.getNodesList().stream().map(RecordCodec::listed).toList(),
+                        proto.getDrainingList().stream()
+                                .map(OperationCodec::decode)
+                                .toList(),
+                        proto.getExecutorsList().stream()
+                                .map(RecordCodec::executor)
+                                .toList())
+                .withOffers(OperationCodec.decodeOffers(proto.getOffersList()));
     }
 
     public static JobProto job(Job job) {

@@ -147,6 +147,7 @@ public final class UpdateCodec {
         var proto = StateUpdateProto.ViewChange.newBuilder()
                 .setSince(change.since())
                 .setVersion(change.version())
+                .addAllOffers(OperationCodec.encodeOffers(change.offers()))
                 .setComplete(change.draining().isPresent());
         for (Membership.Entry entry : change.added())
             proto.addAdded(StateUpdateProto.Added.newBuilder()
@@ -166,6 +167,7 @@ public final class UpdateCodec {
                 proto.getSince(),
                 proto.getVersion(),
                 added,
-                proto.getComplete() ? Optional.of(draining) : Optional.empty());
+                proto.getComplete() ? Optional.of(draining) : Optional.empty(),
+                OperationCodec.decodeOffers(proto.getOffersList()));
     }
 }

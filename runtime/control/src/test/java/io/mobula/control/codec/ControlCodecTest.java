@@ -23,6 +23,7 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.PushId;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -66,6 +67,7 @@ class ControlCodecTest {
                 new ControlEntry.NodeDraining(new Draining(ProcessId.node(1, 1), Draining.Aim.RESTART, 60_000)),
                 "f2010ff2010410012001f801028002e0d403");
         GOLDEN.put(new ControlEntry.NodeUndrained(NODE), "fa010410022003");
+        GOLDEN.put(new ControlEntry.NodesOffered(List.of(new NodeOffer(Demand.NONE, 2))), "8202040a021002");
         GOLDEN.put(new ControlEntry.SettledUpTo(4), "e00304");
         var executor = new ProcessId(ProcessId.Kind.NODE, 2, 4, 3);
         var ran = List.of(new PushId(DRIVER, 5, 1));

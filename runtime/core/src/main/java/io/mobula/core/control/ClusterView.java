@@ -2,6 +2,7 @@ package io.mobula.core.control;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.NodeOffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,14 +13,20 @@ import java.util.Optional;
 /**
  * The processes in the cluster, according to the control log. Used to place tasks. No invariant depends on how recent it is.
  *
- * @param version increases with every change of the nodes and drains
+ * @param version increases with every change of the nodes, drains and offers
  * @param nodes the living nodes, sorted by id
  * @param draining the living nodes that accept no new work
  * @param executors the living executors, sorted by id. Outside the control log, those of the followed jobs (CTL-20)
  * @param starting nodes where the job has no executor yet; only in the view of a single job
+ * @param offers the nodes that autoscalers would start
  */
 public record ClusterView(
-        long version, List<Node> nodes, List<Draining> draining, List<Executor> executors, List<Node> starting) {
+        long version,
+        List<Node> nodes,
+        List<Draining> draining,
+        List<Executor> executors,
+        List<Node> starting,
+        List<NodeOffer> offers) {
     public static final ClusterView EMPTY = new ClusterView(0, List.of());
 
     public ClusterView {
@@ -27,10 +34,11 @@ public record ClusterView(
         draining = List.copyOf(draining);
         executors = List.copyOf(executors);
         starting = List.copyOf(starting);
+        offers = List.copyOf(offers);
     }
 
     public ClusterView(long version, List<Node> nodes, List<Draining> draining, List<Executor> executors) {
-        this(version, nodes, draining, executors, List.of());
+        this(version, nodes, draining, executors, List.of(), List.of());
     }
 
     public ClusterView(long version, List<Node> nodes, List<Draining> draining) {
@@ -69,12 +77,21 @@ public record ClusterView(
             else if (!latest.containsKey(node.process())) without.add(node);
         }
         hosts.sort(Comparator.comparing(Node::process));
-        return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : without);
+        return new ClusterView(version, hosts, draining, List.of(), job.isNode() ? List.of() : without, offers);
+    }
+
+    /** This view with other nodes, in the view of a single job. */
+    public ClusterView withHosts(List<Node> ready, List<Node> unstarted) {
+        return new ClusterView(version, ready, draining, executors, unstarted, offers);
+    }
+
+    public ClusterView withOffers(List<NodeOffer> others) {
+        return new ClusterView(version, nodes, draining, executors, starting, others);
     }
 
     /** This view with other executors. */
     public ClusterView with(List<Executor> others) {
-        return new ClusterView(version, nodes, draining, others, starting);
+        return new ClusterView(version, nodes, draining, others, starting, offers);
     }
 
     /** This view with one more executor. Costs a copy of the list, but no comparisons of all. */
@@ -101,11 +118,12 @@ public record ClusterView(
                 rest,
                 draining.stream().filter(one -> !one.node().equals(dead)).toList(),
                 executors,
-                starting);
+                starting,
+                offers);
     }
 
     ClusterView at(long newer) {
-        return new ClusterView(newer, nodes, draining, executors, starting);
+        return new ClusterView(newer, nodes, draining, executors, starting, offers);
     }
 
     private static Node later(Node one, Node other) {

@@ -5,6 +5,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.core.directory.ClusterInfo;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.share.Compute;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,11 @@ record ControlClusterInfo(ControlState state, Map<ProjectName, Project> projects
     @Override
     public List<Site> nodes() {
         return state.members().values().stream().map(ControlClusterInfo::site).toList();
+    }
+
+    @Override
+    public List<NodeOffer> offers() {
+        return state.published().view().offers();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.PushId;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,13 @@ public sealed interface ControlEntry {
 
     /** The node accepts work again. */
     record NodeUndrained(ProcessId node) implements ControlEntry {}
+
+    /** Replaces the offers of all autoscalers. */
+    record NodesOffered(List<NodeOffer> offers) implements ControlEntry {
+        public NodesOffered {
+            offers = List.copyOf(offers);
+        }
+    }
 
     record JobStarted(UUID request, Job job) implements ControlEntry {}
 

@@ -49,7 +49,8 @@ final class ControlInvariants {
                                 .membership()
                                 .view(
                                         published.view().draining(),
-                                        published.jobs().executors().all())),
+                                        published.jobs().executors().all(),
+                                        published.view().offers())),
                 "CTL-5",
                 published.membership());
         List<ClusterView.Node> living =

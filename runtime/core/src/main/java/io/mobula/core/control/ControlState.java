@@ -10,6 +10,7 @@ import io.mobula.core.control.ControlEntry.NodeDown;
 import io.mobula.core.control.ControlEntry.NodeDraining;
 import io.mobula.core.control.ControlEntry.NodeJoined;
 import io.mobula.core.control.ControlEntry.NodeUndrained;
+import io.mobula.core.control.ControlEntry.NodesOffered;
 import io.mobula.core.control.ControlEntry.ProtocolRaised;
 import io.mobula.core.control.ControlEntry.Settled;
 import io.mobula.core.control.ControlEntry.SettledUpTo;
@@ -20,6 +21,7 @@ import io.mobula.core.directory.Directory;
 import io.mobula.core.directory.DirectoryEntry;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.NodeOffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,6 +106,7 @@ public record ControlState(
             case NodeDown down -> unanswered(nodeDown(down));
             case NodeDraining(Draining draining) -> unanswered(draining(draining));
             case NodeUndrained(ProcessId node) -> unanswered(undrained(node));
+            case NodesOffered(List<NodeOffer> offers) -> unanswered(offered(offers));
             case JobStarted started -> started(started);
             case DriverDown down -> unanswered(driverDown(down));
             case ExecutorJoined joined -> executorJoined(joined);
@@ -291,6 +294,10 @@ public record ControlState(
 
     private ControlState undrained(ProcessId node) {
         return published.view().draining(node).isEmpty() ? this : withDraining(withoutDraining(node));
+    }
+
+    private ControlState offered(List<NodeOffer> offers) {
+        return offers.equals(published.view().offers()) ? this : with(cluster, protocol, published.withOffers(offers));
     }
 
     private List<Draining> withoutDraining(ProcessId node) {

@@ -1,6 +1,7 @@
 package io.mobula.core.control;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.NodeOffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.pcollections.TreePMap;
@@ -58,13 +59,13 @@ public record Membership(long version, TreePMap<ProcessId, Entry> byProcess, Tre
         return entries;
     }
 
-    /** The view with these nodes and executors, and with those of the drains whose nodes live. */
-    ClusterView view(List<Draining> draining, List<ClusterView.Executor> executors) {
+    /** The view with these nodes, executors and offers, and with those of the drains whose nodes live. */
+    ClusterView view(List<Draining> draining, List<ClusterView.Executor> executors, List<NodeOffer> offers) {
         List<ClusterView.Node> nodes =
                 byProcess.values().stream().map(Entry::host).toList();
         List<Draining> living = draining.stream()
                 .filter(one -> byProcess.containsKey(one.node()))
                 .toList();
-        return new ClusterView(version, nodes, living, executors);
+        return new ClusterView(version, nodes, living, executors, List.of(), offers);
     }
 }

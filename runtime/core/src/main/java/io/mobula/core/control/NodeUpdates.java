@@ -18,7 +18,7 @@ import java.util.Set;
  * Decides what the leader of the control log sends to which nodes, and when (CTL-18, CTL-20, CTL-22).
  *
  * <p>Every node is told of nodes, and of the jobs that it follows with their deaths. It gets a change at once while a budget of messages lasts. Otherwise only the nodes that wait for the change do, and
- * the others get it with the answer to their next heartbeat. The death of a node and a drain always go to all at once.
+ * the others get it with the answer to their next heartbeat. The death of a node, a drain and an offer always go to all at once.
  */
 public final class NodeUpdates {
     private static final long SECOND_NANOS = 1_000_000_000;
@@ -38,7 +38,7 @@ public final class NodeUpdates {
 
     private ControlState state;
 
-    /** No node has joined, died or changed its drain after this version of the view. Later versions differ in executors only. */
+    /** No node, drain or offer has changed after this version of the view. Later versions differ in executors only. */
     private long nodesVersion;
 
     /** The time at which the whole budget is available again. */
@@ -277,10 +277,9 @@ public final class NodeUpdates {
 
     private boolean isUrgent(ControlChange change, ControlState older) {
         for (Died died : change.died()) if (died.process().isNodeItself()) return true;
-        return !older.published()
-                .view()
-                .draining()
-                .equals(state.published().view().draining());
+        ClusterView before = older.published().view();
+        ClusterView now = state.published().view();
+        return !before.draining().equals(now.draining()) || !before.offers().equals(now.offers());
     }
 
     /** Takes one message for each living process from the budget, if it has that many. */

@@ -1,5 +1,6 @@
 package io.mobula.core.control;
 
+import io.mobula.core.message.NodeOffer;
 import java.util.List;
 
 /** An operator's request to the control plane. Nodes are identified by their names. Repeating a completed request changes nothing. */
@@ -20,4 +21,11 @@ public sealed interface Operation {
     record Drain(String node, Draining.Aim aim, long limitMillis) implements Operation {}
 
     record Undrain(String node) implements Operation {}
+
+    /** Says which nodes an autoscaler would start. The offers end unless this is repeated, see {@link OfferLeases}. */
+    record Offer(List<NodeOffer> offers) implements Operation {
+        public Offer {
+            offers = List.copyOf(offers);
+        }
+    }
 }

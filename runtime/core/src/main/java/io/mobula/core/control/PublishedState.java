@@ -10,6 +10,7 @@ import io.mobula.core.control.StateUpdate.ViewChange;
 import io.mobula.core.directory.DirectoryView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
+import io.mobula.core.message.NodeOffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -189,7 +190,7 @@ public record PublishedState(
             return Optional.of(new ViewChange(known, added.getLast().version(), added, Optional.empty()));
         Optional<List<Draining>> draining =
                 view.version() == membership.version() ? Optional.of(view.draining()) : Optional.empty();
-        return Optional.of(new ViewChange(known, membership.version(), added, draining));
+        return Optional.of(new ViewChange(known, membership.version(), added, draining, view.offers()));
     }
 
     /** Applies an update. Known parts change nothing. If something is missing before a part, that part and the rest are ignored. Changes of single jobs are left to {@link FollowedJobs}. */
@@ -264,8 +265,9 @@ public record PublishedState(
         ProcessSet dead = lastDeath < deaths.last() ? deaths.summary().processes() : ProcessSet.EMPTY;
         Membership more = membership.at(change.version());
         for (Membership.Entry entry : change.added()) if (!dead.contains(entry.process())) more = more.with(entry);
-        ClusterView next =
-                change.draining().isPresent() ? more.view(change.draining().get(), view.executors()) : view;
+        ClusterView next = change.draining().isPresent()
+                ? more.view(change.draining().get(), view.executors(), change.offers())
+                : view;
         return new PublishedState(next, more, deaths, jobs, following);
     }
 
@@ -340,7 +342,7 @@ public record PublishedState(
         return new PublishedState(view.with(executor), membership, deaths, more, following).withSameNodes();
     }
 
-    /** The next view after a change of executors. The log counts these versions too, because replicas that replay it from different snapshots must agree. */
+    /** The next view after a change of executors or offers. The log counts these versions too, because replicas that replay it from different snapshots must agree. */
     PublishedState withSameNodes() {
         long next = view.version() + 1;
         return new PublishedState(view.at(next), membership.at(next), deaths, jobs, following);
@@ -349,7 +351,12 @@ public record PublishedState(
     /** The next view, with the present nodes and these drains. */
     PublishedState withDraining(List<Draining> draining) {
         Membership next = membership.at(view.version() + 1);
-        return new PublishedState(next.view(draining, view.executors()), next, deaths, jobs, following);
+        return new PublishedState(next.view(draining, view.executors(), view.offers()), next, deaths, jobs, following);
+    }
+
+    /** The next view, with these offers. */
+    PublishedState withOffers(List<NodeOffer> offers) {
+        return new PublishedState(view.withOffers(offers), membership, deaths, jobs, following).withSameNodes();
     }
 
     PublishedState withDirectory(DirectoryView newer) {

@@ -2,6 +2,7 @@ package io.mobula.core.control;
 
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.message.NodeOffer;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,12 +56,22 @@ public record StateUpdate(
      * The nodes that were added after version {@code since}, up to {@code version}, and still live.
      *
      * @param draining all drains of that version; empty if further parts follow, so that there is no new view yet
+     * @param offers all offers of that version; they count only together with the drains
      */
     public record ViewChange(
-            long since, long version, List<Membership.Entry> added, Optional<List<Draining>> draining) {
+            long since,
+            long version,
+            List<Membership.Entry> added,
+            Optional<List<Draining>> draining,
+            List<NodeOffer> offers) {
         public ViewChange {
             added = List.copyOf(added);
             draining = draining.map(List::copyOf);
+            offers = List.copyOf(offers);
+        }
+
+        public ViewChange(long since, long version, List<Membership.Entry> added, Optional<List<Draining>> draining) {
+            this(since, version, added, draining, List.of());
         }
     }
 

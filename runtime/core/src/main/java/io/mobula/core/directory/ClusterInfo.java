@@ -4,6 +4,7 @@ import io.mobula.api.spi.ProjectName;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.share.Compute;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,11 @@ public interface ClusterInfo {
 
     /** The living nodes, sorted by id. */
     List<Site> nodes();
+
+    /** The nodes that autoscalers would start. */
+    default List<NodeOffer> offers() {
+        return List.of();
+    }
 
     /** The living node with this id, or the node of the living executor with this id. */
     Optional<Site> node(ProcessId id);

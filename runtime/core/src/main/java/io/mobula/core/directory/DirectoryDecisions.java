@@ -27,6 +27,7 @@ public final class DirectoryDecisions {
     static final int PER_PASS = 1_024;
 
     private static final String AGAIN = "; it had a node before, and waits until one like it is back";
+    private static final String OFFERED = "; it waits for the autoscaler";
 
     private final Directory directory;
     private final ClusterInfo cluster;
@@ -43,7 +44,7 @@ public final class DirectoryDecisions {
     /** The siblings of the actors in this pass, by the common start of their names. */
     private final Map<ActorName, Siblings> siblings = new HashMap<>();
 
-    /** An actor or group that never had a node and cannot fit into the current cluster, even if it were empty. */
+    /** An actor or group that never had a node and cannot fit into the current cluster, even if it were empty and all offered nodes had joined. */
     public record Infeasible(Subject subject, int epoch, String why) {}
 
     /**
@@ -104,7 +105,9 @@ public final class DirectoryDecisions {
             capacity.obstacles().put(spec.demand(), obstacle);
         }
         if (Feasibility.obstacle(spec.demand(), capacity.sites()).isPresent())
-            obstacle = neverFits(new Subject.OfActor(actor.id()), actor.epoch(), obstacle);
+            obstacle = Feasibility.isOffered(spec.demand(), spec.job(), cluster)
+                    ? obstacle + OFFERED
+                    : neverFits(new Subject.OfActor(actor.id()), actor.epoch(), obstacle);
         waits(actor, obstacle);
     }
 
@@ -157,6 +160,13 @@ public final class DirectoryDecisions {
         if (epoch > 1) return why + AGAIN;
         infeasible.add(new Infeasible(subject, epoch, why));
         return why;
+    }
+
+    private String neverFits(GroupRecord group, JobCapacity capacity, String obstacle) {
+        String why = obstacle + capacity.limit();
+        return Feasibility.isOffered(group.spec(), capacity.sites(), cluster)
+                ? why + OFFERED
+                : neverFits(new Subject.OfGroup(group.id()), group.epoch(), why);
     }
 
     private void decideInBundle(ActorRecord actor, BundleId bundle) {
@@ -232,7 +242,7 @@ public final class DirectoryDecisions {
         if (hosting.all().size() < rooms.all().size()
                 && (placeOrAwait(group, kept, expected) || placeOrAwait(group, kept, rooms))) return;
         String why = Feasibility.obstacle(spec, capacity.sites())
-                .map(never -> neverFits(new Subject.OfGroup(group.id()), group.epoch(), never + capacity.limit()))
+                .map(never -> neverFits(group, capacity, never))
                 .orElseGet(() -> "there is no room for all its bundles at once ("
                         + group.spec().strategy() + " of "
                         + group.spec().bundles().size() + ", "
@@ -256,8 +266,7 @@ public final class DirectoryDecisions {
         waits(
                 group,
                 Feasibility.obstacle(demand, capacity.sites())
-                        .map(never ->
-                                neverFits(new Subject.OfGroup(group.id()), group.epoch(), never + capacity.limit()))
+                        .map(never -> neverFits(group, capacity, never))
                         .orElseGet(() -> noRoom(demand) + capacity.limit()));
     }
 

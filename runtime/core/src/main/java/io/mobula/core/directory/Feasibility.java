@@ -1,10 +1,13 @@
 package io.mobula.core.directory;
 
+import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.GpuDevices;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Selector;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -12,6 +15,9 @@ import java.util.Optional;
 /** Finds out whether the current cluster could meet a demand if it were empty, and explains why not. */
 public final class Feasibility {
     private static final String NODE_LABEL = Selector.label(Selector.NODE, "");
+
+    /** Stands for the id of a node that has not joined yet. */
+    private static final ProcessId FUTURE_NODE = ProcessId.node(1, 1);
 
     private Feasibility() {}
 
@@ -22,6 +28,25 @@ public final class Feasibility {
 
     static Optional<String> obstacle(GroupSpec group, List<ClusterInfo.Site> sites) {
         return amountsObstacle(group, sites).or(() -> devicesObstacle(group, sites));
+    }
+
+    /** Whether an autoscaler would start a node for this demand of a job. */
+    static boolean isOffered(Demand demand, ProcessId job, ClusterInfo cluster) {
+        return cluster.offers().stream()
+                .anyMatch(offer -> demand.fitsIn(cluster.jobShare(job).of(offer.capacity())));
+    }
+
+    /** Whether the group would fit if the autoscalers added all their nodes to these. */
+    static boolean isOffered(GroupSpec group, List<ClusterInfo.Site> sites, ClusterInfo cluster) {
+        if (group.bundles().size() == 1) return isOffered(group.bundles().getFirst(), group.job(), cluster);
+        var grown = new ArrayList<>(sites);
+        for (NodeOffer offer : cluster.offers()) {
+            var site = new ClusterInfo.Site(
+                    FUTURE_NODE, "a new node", cluster.jobShare(group.job()).of(offer.capacity()));
+            grown.addAll(Collections.nCopies(
+                    Math.clamp(offer.more(), 0, group.bundles().size()), site));
+        }
+        return obstacle(group, grown).isEmpty();
     }
 
     /** Fractions of GPUs may fit by their sum and yet not on the devices. */

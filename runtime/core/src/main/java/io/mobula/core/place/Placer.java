@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns the tasks of one owner to hosts. A task leaves its queue when a host has a credit for its shape; {@link HostChoice} selects the host.
  *
- * <p>A task that no node can ever run fails after a time limit, because a larger node may still join. Pushes that wait on a busy host while another has room are called back, see {@link
+ * <p>A task that no node can ever run fails after a time limit, because a larger node may still join. That time does not run while an autoscaler offers such a node. Pushes that wait on a busy host while another has room are called back, see {@link
  * Recalls}.
  */
 public final class Placer {
@@ -391,7 +391,7 @@ public final class Placer {
         if (queue.shape.bundle().isPresent()) return; // the group's own state says whether it can be placed
         boolean feasible = unstarted.anyFeasible(queue.shape);
         for (Window window : windows(queue)) feasible |= window.feasible;
-        if (feasible) {
+        if (feasible || queue.fitsAny(preparing.view().offers())) {
             queue.infeasibleSinceNanos = Long.MAX_VALUE;
         } else if (queue.infeasibleSinceNanos == Long.MAX_VALUE) {
             queue.infeasibleSinceNanos = Math.max(out.shell().nowNanos(), restartAwaitedUntilNanos);

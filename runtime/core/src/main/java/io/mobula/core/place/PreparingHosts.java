@@ -69,7 +69,7 @@ final class PreparingHosts {
         List<ClusterView.Node> living = latest.nodes().stream()
                 .filter(host -> !host.process().equals(process))
                 .toList();
-        latest = new ClusterView(latest.version(), living, latest.draining(), latest.executors(), latest.starting());
+        latest = latest.withHosts(living, latest.starting());
     }
 
     /** The latest view, in which the nodes of preparing executors are still starting. */
@@ -81,6 +81,6 @@ final class PreparingHosts {
         var starting = new ArrayList<>(latest.starting());
         for (Preparing one : preparing.values())
             starting.add(one.executor.as(one.executor.process().node()));
-        return new ClusterView(latest.version(), ready, latest.draining(), latest.executors(), starting);
+        return latest.withHosts(ready, starting);
     }
 }

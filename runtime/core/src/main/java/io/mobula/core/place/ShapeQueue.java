@@ -1,6 +1,7 @@
 package io.mobula.core.place;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.owner.OwnedTask;
 import io.mobula.core.owner.Shape;
 import io.mobula.core.task.PrecedenceQueue;
@@ -17,7 +18,7 @@ final class ShapeQueue {
 
     final Shape shape;
     final PrecedenceQueue<OwnedTask> tasks = new PrecedenceQueue<>(task -> task.options.precedence());
-    /** Time since which no node can run the shape; {@link Long#MAX_VALUE} while one can. */
+    /** Time since which no living or offered node can run the shape; {@link Long#MAX_VALUE} while one can. */
     long infeasibleSinceNanos = Long.MAX_VALUE;
 
     /** One window for each host, in the owner's order; empty for tasks in a bundle. */
@@ -55,6 +56,10 @@ final class ShapeQueue {
     void withdraw(OwnedTask task) {
         withdrawn.add(task);
         if (2 * withdrawn.size() > tasks.size()) sweep();
+    }
+
+    boolean fitsAny(List<NodeOffer> offers) {
+        return offers.stream().anyMatch(offer -> shape.demand().fitsIn(shape.allowed(offer.capacity())));
     }
 
     void sweep() {

@@ -1,7 +1,11 @@
 package io.mobula.core.scale;
 
 import io.mobula.core.message.Demand;
+import io.mobula.core.message.NodeOffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The settings of an autoscaler. The numbers count only the provider's nodes.
@@ -25,5 +29,25 @@ public record ScalingRules(int min, int max, Times times, List<NodeType> types) 
         types = List.copyOf(types);
         if (min < 0 || max < min || types.isEmpty())
             throw new IllegalArgumentException("min " + min + ", max " + max + ", " + types.size() + " node types");
+    }
+
+    /**
+     * The nodes that work may wait for. A node of another type does not take a place for good, because it is drained when
+     * it is idle, unless the number of nodes is fixed.
+     *
+     * @param provided the type of each node of the provider, by name
+     */
+    public List<NodeOffer> offers(ClusterLoad load, Map<String, String> provided) {
+        List<String> joined = provided.entrySet().stream()
+                .filter(node -> load.node(node.getKey()).isPresent())
+                .map(Map.Entry::getValue)
+                .toList();
+        var offers = new ArrayList<NodeOffer>();
+        for (NodeType type : types) {
+            int ofType = Collections.frequency(joined, type.name());
+            int more = Math.max(0, max - (min == max ? joined.size() : ofType));
+            if (more + ofType > 0) offers.add(new NodeOffer(type.capacity(), more));
+        }
+        return offers;
     }
 }

@@ -194,6 +194,8 @@ public final class WaitExplainer {
     }
 
     private String never(Demand demand, List<Site> sites) {
+        if (use.view().offers().stream().anyMatch(offer -> demand.fitsIn(offer.capacity())))
+            return "no node has that much yet; the autoscaler can start one, and prints why if it does not";
         if (sites.isEmpty())
             return "every node is being drained. Add a node, or undo a drain with `mobula drain --undo`";
         var nodes = sites.stream()

@@ -1,5 +1,6 @@
 package io.mobula.core.control;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,5 +50,24 @@ class DrainRulesTest {
         assertFalse(refuses("n1", Aim.LEAVE, THREE, view(3, first)), "the request may be repeated");
         assertTrue(refuses("n2", Aim.LEAVE, THREE, view(3, first)));
         assertTrue(refuses("n1", Aim.LEAVE, List.of(keeper("n1", 0), keeper("n2", 0), keeper("n3", 60_000)), view(3)));
+    }
+
+    @Test
+    void aTerminatedNodeIsExpectedBackIfTheMajorityNeedsIt() {
+        var first = new Draining(ProcessId.node(1, 1), Aim.RESTART, 1);
+        assertEquals(Aim.LEAVE, DrainRules.aimAtTermination("n1", THREE, view(4, first)));
+        assertEquals(Aim.RESTART, DrainRules.aimAtTermination("n2", THREE, view(4, first)));
+        assertEquals(Aim.LEAVE, DrainRules.aimAtTermination("n4", THREE, view(4, first)));
+        assertEquals(Aim.RESTART, DrainRules.aimAtTermination("n1", List.of(keeper("n1", 0)), view(1)));
+    }
+
+    @Test
+    void controlNodesWaitForWorkersAndExecutorsButNotForEachOther() {
+        ClusterView control = view(4, new Draining(ProcessId.node(1, 1), Aim.RESTART, 1));
+        var executor = new ClusterView.Executor(
+                ProcessId.driver(1), control.nodes().getFirst().as(new ProcessId(ProcessId.Kind.NODE, 1, 1, 1)));
+        assertFalse(DrainRules.drainsNeedLog(THREE, control));
+        assertTrue(DrainRules.drainsNeedLog(THREE, control.with(executor)));
+        assertTrue(DrainRules.drainsNeedLog(THREE, view(4, new Draining(ProcessId.node(4, 1), Aim.LEAVE, 1))));
     }
 }

@@ -19,6 +19,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Selector;
 import io.mobula.core.message.Share;
 import io.mobula.core.message.WaitReason;
@@ -418,5 +419,25 @@ class DirectoryDecisionsTest {
         assertTrue(why.startsWith("3 bundles need at least 0.6 gpu each, and the GPUs have room for 2"), why);
         ProcessId second = sample.joins(ProcessId.node(2, 1), gpus(1));
         assertEquals(List.of(first, first, second), placed(three));
+    }
+
+    @Test
+    void onlyWorkThatTheOfferedNodesCannotHoldIsInfeasible() {
+        sample.joins(1, 2);
+        sample.offers = List.of(new NodeOffer(cpus(4), 1));
+        sample.creates(Spec.of(1).taking(cpus(4)));
+        sample.creates(Spec.of(2).taking(cpus(5)));
+        sample.asks(new CreateGroup(Sample.groupOf(3, GroupSpec.Strategy.PACK, cpus(2), cpus(4))));
+        sample.asks(new CreateGroup(Sample.groupOf(4, GroupSpec.Strategy.PACK, cpus(4), cpus(4))));
+        assertEquals(
+                List.of(new Subject.OfActor(Sample.actor(2)), new Subject.OfGroup(Sample.group(4))),
+                DirectoryDecisions.decide(sample.directory, sample).infeasible().stream()
+                        .map(DirectoryDecisions.Infeasible::subject)
+                        .toList());
+
+        sample.offers = List.of();
+        assertEquals(
+                4,
+                DirectoryDecisions.decide(sample.directory, sample).infeasible().size());
     }
 }

@@ -8,6 +8,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.share.Compute;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class Sample implements ClusterInfo {
     long nowNanos;
     Compute quota = Compute.UNLIMITED;
     Directory directory = Directory.EMPTY;
+    List<NodeOffer> offers = List.of();
 
     Sample() {
         drivers.add(DRIVER);
@@ -227,5 +229,10 @@ public final class Sample implements ClusterInfo {
     @Override
     public boolean lives(ProcessId process) {
         return process.isNode() ? nodes.containsKey(process) : drivers.contains(process);
+    }
+
+    @Override
+    public List<NodeOffer> offers() {
+        return offers;
     }
 }

@@ -22,6 +22,7 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Lifetime;
+import io.mobula.core.message.NodeOffer;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.message.Precedence;
@@ -300,7 +301,8 @@ class PlacerTest {
     @Test
     void aTaskWaitsForAStartingExecutorThatFits() {
         var node = new ClusterView.Node(node(1), "node-1", "h", "h:1", "", cpus(1), true, 1);
-        placer.handle(new PlaceEvent.Viewed(new ClusterView(1, List.of(), List.of(), List.of(), List.of(node))));
+        placer.handle(
+                new PlaceEvent.Viewed(new ClusterView(1, List.of(), List.of(), List.of(), List.of(node), List.of())));
         queue(ONE_CPU, 1);
         queue(FOUR_CPUS, 1);
         expect("check at " + UnstartedHosts.START_NANOS, "start at 1", "check at " + GRACE);
@@ -442,5 +444,19 @@ class PlacerTest {
         expect("2 unplaceable");
         queue(ONE_CPU, 1);
         expect("declare 1 at 1", "3 to 1");
+    }
+
+    @Test
+    void aTaskWaitsWhileANodeForItIsOffered() {
+        placer.handle(new PlaceEvent.Viewed(ClusterView.EMPTY.withOffers(List.of(new NodeOffer(cpus(2), 1)))));
+        queue(ONE_CPU, 1);
+        queue(FOUR_CPUS, 1);
+        now = 100 * GRACE;
+        placer.handle(new PlaceEvent.GraceChecked(now));
+        expect("check at " + GRACE, "2 unplaceable");
+
+        placer.handle(new PlaceEvent.Viewed(ClusterView.EMPTY));
+        placer.handle(new PlaceEvent.GraceChecked(now + GRACE));
+        expect("check at " + (now + GRACE), "1 unplaceable");
     }
 }

@@ -120,7 +120,7 @@ class UnstartedHostsTest {
             (started.contains(i) ? hosts : others)
                     .add(new ClusterView.Node(process, "node-" + i, "h", "h:1", "", capacity, false, 1));
         }
-        return new ClusterView(1, hosts, List.of(), List.of(), others);
+        return new ClusterView(1, hosts, List.of(), List.of(), others, List.of());
     }
 
     private void starts(int node) {
