@@ -32,6 +32,12 @@ class Worker:
 
         return ask("checkpoint")
 
+    def should_checkpoint(self) -> bool:
+        """Whether the next report should have a checkpoint, because a node is going away. All ranks agree."""
+        from mobula._worker import ask
+
+        return bool(ask("should_checkpoint"))
+
     def report(self, *, checkpoint: object = None, **metrics: object) -> None:
         """Reports the metrics of a step, and waits until all ranks have done so.
 

@@ -94,6 +94,10 @@ class Trial(Suggestions):
         self._advance_to(step)
         self._send("report", {self._objective: float(metrics)}, more, checkpoint)
 
+    def should_checkpoint(self) -> bool:
+        """Whether the next report should have a checkpoint, because a node of the cluster is going away."""
+        return bool(ask("should_checkpoint"))
+
     def should_prune(self) -> bool:
         """Whether the sweep has ended this trial at its last report. If so, raise `TrialPruned`."""
         return self._stop_reason is not None

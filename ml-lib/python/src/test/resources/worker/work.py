@@ -3,6 +3,7 @@ import ctypes
 import dataclasses
 import os
 import random
+import signal
 import subprocess
 import sys
 import threading
@@ -185,3 +186,15 @@ class Announced:
         Path(note).touch()
 
     pid = staticmethod(pid)
+
+
+def terminate_all():
+    import multiprocessing
+
+    os.kill(os.getppid(), signal.SIGTERM)
+    os.kill(os.getpid(), signal.SIGTERM)
+    fork = multiprocessing.get_context("fork").Process(target=signal.pause)
+    fork.start()
+    fork.terminate()
+    fork.join()
+    return fork.exitcode

@@ -276,6 +276,11 @@ final class Attempt<R extends @Nullable Object> {
                 .toList();
     }
 
+    /** Whether the loops have shown that they can continue from the checkpoint of the current step. */
+    boolean mayMove() {
+        return reports.values().stream().anyMatch(RankReport::mayMove);
+    }
+
     /** How each rank has spent its time before the current report. */
     Stream<TimeShares> times() {
         return reports.values().stream().map(RankReport::time);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The workflow of a detached training run: one step, which resumes the saved run on a node. If that node is drained, an
- * elastic run continues in a further step. Runs store this record and its plans, so their names and components stay.
+ * The workflow of a detached training run: one step, which resumes the saved run on a node. If that node is drained, the
+ * run continues in a further step. Runs store this record and its plans, so their names and components stay.
  */
 record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void, @Nullable Void> {
     /** The user's code and options. */

@@ -1,7 +1,9 @@
 package io.mobula.train;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.train.collective.CollectiveException;
+import io.mobula.train.group.Drains;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Concurrency: one call at a time. Calls that wait return a stage, so they do not block the actor.
  */
 class Mailbox {
+    private final Drains drains;
     private List<RankReport> reports = new ArrayList<>();
     private @Nullable CompletableFuture<List<RankReport>> taker;
     /** Waiting ranks, by the step that they have reported. */
@@ -28,7 +31,15 @@ class Mailbox {
     /** A rank that waits in its report. */
     private record Waiter(RankReport report, CompletableFuture<Boolean> released) {}
 
-    /** Completes when the step is released. The value has no meaning. */
+    Mailbox() {
+        this(new Drains(Mobula.current()));
+    }
+
+    Mailbox(Drains drains) {
+        this.drains = drains;
+    }
+
+    /** Completes when the step is released. The value says whether the next report can do without a checkpoint. */
     CompletionStage<Boolean> report(RankReport report) {
         if (aborted != null) return CompletableFuture.failedFuture(CollectiveException.aborted(aborted));
         var released = new CompletableFuture<Boolean>();
@@ -62,9 +73,10 @@ class Mailbox {
     void release(long step) {
         List<Waiter> ranks = waiting.remove(step);
         if (ranks == null) return;
+        boolean needsNoCheckpoint = !drains.wantCheckpoint();
         for (Waiter rank : ranks) {
             rank.report().value().ifPresent(ObjectRef::release);
-            rank.released().complete(true);
+            rank.released().complete(needsNoCheckpoint);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.mobula.train;
 
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.AddedField;
 import io.mobula.train.progress.TimeShares;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,18 @@ import java.util.Optional;
  * @param value the encoded checkpoint, which stays on the rank's node until {@code fit} fetches it
  * @param time how the rank has spent its time before this report
  * @param rows the rows that the metrics may stand for, by data set; empty if the loop reads no data set
+ * @param mayMove whether a node is draining, and the loop can continue from this checkpoint on other nodes
  */
 record RankReport(
-        int rank, long step, Record metrics, Optional<ObjectRef<byte[]>> value, TimeShares time, List<Long> rows) {}
+        int rank,
+        long step,
+        Record metrics,
+        Optional<ObjectRef<byte[]>> value,
+        TimeShares time,
+        List<Long> rows,
+        @AddedField boolean mayMove) {
+    RankReport(
+            int rank, long step, Record metrics, Optional<ObjectRef<byte[]>> value, TimeShares time, List<Long> rows) {
+        this(rank, step, metrics, value, time, rows, false);
+    }
+}

@@ -11,6 +11,7 @@ import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Membership;
 import io.mobula.train.data.Batches;
 import io.mobula.train.data.Dataset;
+import io.mobula.train.group.Drains;
 import io.mobula.train.progress.TimeShares;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,8 @@ final class RankWorker implements Worker {
     private int iteration;
     /** Whether the loop has read the checkpoint. */
     private boolean hasRead;
+
+    private boolean shouldCheckpoint;
     /** The number of the report that the loop waits in; 0 if it does not wait. Other threads read it. */
     private volatile long waiting;
 
@@ -117,6 +120,11 @@ final class RankWorker implements Worker {
     }
 
     @Override
+    public boolean shouldCheckpoint() {
+        return shouldCheckpoint;
+    }
+
+    @Override
     public void report(Record metrics) {
         report(metrics, Optional.empty());
     }
@@ -151,11 +159,21 @@ final class RankWorker implements Worker {
         var time = new TimeShares(computeNanos, collectiveNanos, checkpointNanos, reportNanos);
         List<Long> rows = Stream.concat(batchedRows.report().stream(), sharedRows.report().stream())
                 .toList();
+        boolean mayMove = hasRead && value.isPresent() && new Drains(mobula).wantMoves();
         var report = new RankReport(
-                rank(), step, Objects.requireNonNull(metrics, "The metrics of a report are null"), value, time, rows);
+                rank(),
+                step,
+                Objects.requireNonNull(metrics, "The metrics of a report are null"),
+                value,
+                time,
+                rows,
+                mayMove);
         waiting = step;
         try {
-            assignment.mailbox().callAsync(mailbox -> mailbox.report(report)).get();
+            shouldCheckpoint = !assignment
+                    .mailbox()
+                    .<Boolean>callAsync(mailbox -> mailbox.report(report))
+                    .get();
         } catch (TaskFailedException e) {
             throw e.cause(CollectiveException.class)
                     .map(cause -> CollectiveException.aborted(

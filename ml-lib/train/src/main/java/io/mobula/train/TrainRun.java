@@ -17,6 +17,7 @@ import io.mobula.train.core.TrainEffect;
 import io.mobula.train.core.TrainEvent;
 import io.mobula.train.core.TrainMachine;
 import io.mobula.train.core.TrainState;
+import io.mobula.train.group.Drains;
 import io.mobula.train.group.GroupRoom;
 import io.mobula.train.group.ResizeWatch;
 import io.mobula.train.group.TrainSettings;
@@ -78,6 +79,10 @@ final class TrainRun<R extends @Nullable Object> {
     private final TrainRecording recording;
     private volatile boolean cancelled;
 
+    private final Drains drains;
+    /** Whether a node of this attempt was seen draining. It is no longer listed so when it has left. */
+    private boolean wasDrained;
+
     /** The time of this attempt's commits: of the steps that were released, and of the current step. */
     private long earlierCommitNanos;
 
@@ -95,6 +100,7 @@ final class TrainRun<R extends @Nullable Object> {
         if (journal != null) reports.putAll(journal.earlier.reports());
         this.recording = new TrainRecording(name, settings, mode());
         this.mobula = mobula;
+        this.drains = new Drains(mobula);
         this.name = name;
         this.loop = loop;
         this.settings = settings;
@@ -142,7 +148,10 @@ final class TrainRun<R extends @Nullable Object> {
 
     private TrainEvent next(TrainState state) {
         if (events.isEmpty()) await(state);
+        wasDrained |= attempt != null && drains.among(attempt.nodes()).isPresent();
         TrainEvent event = events.poll();
+        if (wasDrained && event instanceof TrainEvent.WorkerFailed(int number, int rank, Failure failure))
+            return new TrainEvent.WorkerFailed(number, rank, failure.duringDrain());
         return event == null ? new TrainEvent.Tick() : event;
     }
 
@@ -168,7 +177,8 @@ final class TrainRun<R extends @Nullable Object> {
     private void perform(TrainEffect effect, TrainState state) {
         switch (effect) {
             case TrainEffect.ReserveGroup(int number) -> {
-                if (isLeaderDrained()) throw new DetachedTraining.LeaderDrained();
+                if (drains.among(movableLeader()).isPresent()) throw new DetachedTraining.LeaderDrained();
+                wasDrained = false;
                 positionsOfRanks = "";
                 earlierCommitNanos = 0;
                 commitNanos = 0;
@@ -194,16 +204,21 @@ final class TrainRun<R extends @Nullable Object> {
         return mode() == Trainer.Mode.DETACHED ? mobula.actor().detached() : mobula.actor();
     }
 
-    /** The node that leads a detached, elastic run. Such a run moves to another node if this one is drained. */
-    private Optional<String> movableLeader() {
-        boolean movable = settings.size().isElastic() && mode() == Trainer.Mode.DETACHED;
-        return movable ? Optional.of(TaskContext.current().node()) : Optional.empty();
+    /** The node that leads a detached run, which moves if that node is drained. Empty for other runs. */
+    private List<String> movableLeader() {
+        return mode() == Trainer.Mode.DETACHED ? List.of(TaskContext.current().node()) : List.of();
     }
 
-    private boolean isLeaderDrained() {
-        return movableLeader().stream()
-                .anyMatch(leader -> mobula.cluster().draining().stream()
-                        .anyMatch(node -> node.name().equals(leader)));
+    /** Why the group should leave its nodes at this checkpoint. A fixed group stays unless it can continue elsewhere. */
+    private Optional<String> reasonToMove() {
+        boolean canMove = settings.size().isElastic()
+                || (current().mayMove()
+                        && new GroupRoom(mobula, name, settings).ceiling()
+                                >= settings.size().fewest());
+        if (!canMove) return Optional.empty();
+        return drains.among(current().nodes())
+                .or(() -> drains.among(movableLeader()))
+                .map(node -> node + " is being drained");
     }
 
     private void begin(int number, long fromStep) {
@@ -214,7 +229,7 @@ final class TrainRun<R extends @Nullable Object> {
         recording.add(new TrainUpdate.Started(System.currentTimeMillis(), fromStep, started.nodes()));
         tell(started);
         if (settings.size().isElastic())
-            resizeWatch = new ResizeWatch(new GroupRoom(mobula, name, settings), started.nodes(), movableLeader());
+            resizeWatch = new ResizeWatch(new GroupRoom(mobula, name, settings), started.nodes());
     }
 
     private void commit(int number, long step) {
@@ -242,10 +257,10 @@ final class TrainRun<R extends @Nullable Object> {
         refusal.ifPresent(cause -> LOG.warn("{} Training continues without it", cause.getMessage()));
         tell(refusal.<Progress>map(cause -> new Progress.NotSaved(step, cause))
                 .orElseGet(() -> new Progress.Committed(step)));
-        if (resizeWatch != null) {
-            resizeWatch.allowGrowth();
-            resizeWatch.reason().ifPresent(reason -> events.add(new TrainEvent.ResizeWanted(number, reason)));
-        }
+        if (resizeWatch != null) resizeWatch.allowGrowth();
+        reasonToMove()
+                .or(() -> Optional.ofNullable(resizeWatch).flatMap(ResizeWatch::reason))
+                .ifPresent(reason -> events.add(new TrainEvent.ResizeWanted(number, reason)));
         events.add(new TrainEvent.Committed(number, step));
     }
 

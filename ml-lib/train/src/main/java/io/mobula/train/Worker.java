@@ -104,6 +104,15 @@ public interface Worker {
         return data.share(collective());
     }
 
+    /**
+     * Whether the next report should have a checkpoint, because a node of the cluster is going away. If the run uses
+     * that node, it then continues from this checkpoint on other nodes. The answer changes only in a report, so all
+     * ranks get the same one.
+     */
+    default boolean shouldCheckpoint() {
+        return false;
+    }
+
     /** Like {@link #report(Record, Object)}, without a checkpoint. */
     void report(Record metrics);
 

@@ -5,6 +5,7 @@ import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.Sigterm;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Hub;
@@ -60,6 +61,10 @@ class WorkerActor implements AutoCloseable {
             // the cause.
             Optional<CollectiveException> cause = abortCause();
             failure = Optional.of(SecretMask.ofProcess().apply("failed: " + PrintableError.of(e)));
+            Optional<String> signal = cause.isEmpty() ? Sigterm.loss() : Optional.empty();
+            if (signal.isPresent())
+                throw CollectiveException.aborted(assignment.name() + " was lost: " + signal.get())
+                        .during(e);
             Optional<RankLost> lost = LostProcess.in(e).map(RankLost::new);
             if (lost.isPresent())
                 throw cause.isEmpty() ? lost.get() : cause.get().during(lost.get());

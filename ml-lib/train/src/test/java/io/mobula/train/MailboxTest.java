@@ -8,6 +8,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ObjectReleasedException;
+import io.mobula.train.group.Drains;
 import io.mobula.train.progress.TimeShares;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ class MailboxTest {
     @Test
     void aStepThatIsReleasedLeavesNoCheckpointBehind() {
         try (var mobula = Mobula.connect(ConnectOptions.embedded())) {
-            var mailbox = new Mailbox();
+            var mailbox = new Mailbox(new Drains(mobula));
             ObjectRef<byte[]> value = mobula.put(new byte[] {1});
             var waits = mailbox.report(new RankReport(
                             0, 1, new Epoch(1), Optional.of(value), new TimeShares(0, 0, 0, 0), List.of()))

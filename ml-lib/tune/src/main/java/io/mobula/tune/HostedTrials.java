@@ -148,6 +148,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     private void add(Host host, TaskId task) {
         host.tasks.add(task);
         hostOfTask.put(task, host);
+        sweep.dependsOn(task, host.node);
     }
 
     @Override

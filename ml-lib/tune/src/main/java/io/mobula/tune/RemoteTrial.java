@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ActorUnavailableException;
@@ -9,6 +10,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.train.Worker;
+import io.mobula.train.group.Drains;
 import io.mobula.tune.exec.CheckpointIgnored;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
@@ -28,6 +30,10 @@ final class RemoteTrial<M> implements Trial<M> {
     private final Assignment assignment;
     private final Optional<Worker> worker;
     private final String node;
+    private final Drains drains = new Drains(Mobula.current());
+    /** The answer of {@link #shouldCheckpoint} on which the workers have agreed at their last report. */
+    private boolean groupShouldCheckpoint;
+
     private int requests;
     private int iteration;
     /** Whether the user's code has read the checkpoint. */
@@ -71,7 +77,13 @@ final class RemoteTrial<M> implements Trial<M> {
             });
     }
 
+    private void sendNodeOfWorker() {
+        var began = new TrialMessage.Began(assignment.trial(), assignment.run(), node);
+        inbox.send(i -> i.began(began));
+    }
+
     private <C> void train(Trainable<C, M> trainable, C config) throws Exception {
+        if (worker.isPresent()) sendNodeOfWorker();
         try {
             trainable.run(config, this);
         } catch (Exception | Error e) {
@@ -129,6 +141,11 @@ final class RemoteTrial<M> implements Trial<M> {
             case TrialCheckpoint.None() -> Optional.empty();
             case TrialCheckpoint.State(var _, Object value) -> Optional.of(type.cast(value));
         };
+    }
+
+    @Override
+    public boolean shouldCheckpoint() {
+        return worker.isEmpty() ? drains.wantCheckpoint() : groupShouldCheckpoint;
     }
 
     @Override
@@ -201,9 +218,11 @@ final class RemoteTrial<M> implements Trial<M> {
                 objective.scoreOrThrow(metrics),
                 metrics,
                 checkpoint,
-                isLast);
+                isLast,
+                mayMove(checkpoint));
         answered = Optional.empty();
         Reply reply = worker.isEmpty() ? ask(message) : TrialGroup.report(worker.get(), message, () -> ask(message));
+        if (worker.isPresent()) groupShouldCheckpoint = TrialGroup.fromFirstRank(worker.get(), drains.wantCheckpoint());
         iteration++;
         answered = Optional.of(repeated(message, new TrialCheckpoint.None()));
         obey(reply);
@@ -219,7 +238,12 @@ final class RemoteTrial<M> implements Trial<M> {
         if (stopped.isEmpty()) obey(reply);
     }
 
-    private static TrialMessage.Reported repeated(TrialMessage.Reported report, TrialCheckpoint checkpoint) {
+    /** Code that has never asked for a checkpoint may be unable to continue from one. */
+    private boolean mayMove(TrialCheckpoint checkpoint) {
+        return hasAsked && checkpoint instanceof TrialCheckpoint.State && drains.wantMoves();
+    }
+
+    private TrialMessage.Reported repeated(TrialMessage.Reported report, TrialCheckpoint checkpoint) {
         return new TrialMessage.Reported(
                 report.trial(),
                 report.run(),
@@ -227,7 +251,9 @@ final class RemoteTrial<M> implements Trial<M> {
                 report.iteration(),
                 report.score(),
                 report.metrics(),
-                checkpoint);
+                checkpoint,
+                false,
+                mayMove(checkpoint));
     }
 
     private void obey(Reply reply) {

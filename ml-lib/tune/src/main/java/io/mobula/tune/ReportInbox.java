@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Thread safety: any thread. Limits: each task of a trial has at most one open call for each worker, and one more message that was not fetched.
  */
-sealed class ReportInbox permits TrialHost {
+sealed class ReportInbox implements AutoCloseable permits TrialHost {
     /** How long a call may wait for an answer before the caller must repeat it. While a node drains, no new calls reach its actors, so calls without this limit would never end and would keep this actor on the node. */
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    static final Duration LONGEST = Duration.ofSeconds(5);
 
     private record Report(int trial, int run, int iteration) {}
 
@@ -30,9 +30,13 @@ sealed class ReportInbox permits TrialHost {
     private final ReportBatching batching = new ReportBatching();
     private Optional<CompletableFuture<List<TrialMessage>>> sweep = Optional.empty();
     private boolean isTimerSet;
+    private Optional<InboxMover> mover = Optional.empty();
 
+    /** The factory of an actor with restarts. */
     ReportInbox() {
         this(LONGEST);
+        mover = Optional.of(new InboxMover());
+        mover.get().start(this);
     }
 
     ReportInbox(Duration longest) {
@@ -97,6 +101,11 @@ sealed class ReportInbox permits TrialHost {
     synchronized void close(List<Reply> replies) {
         reply(replies);
         wake();
+    }
+
+    @Override
+    public void close() {
+        mover.ifPresent(InboxMover::close);
     }
 
     /** Forgets all messages, and has the trials repeat their open reports at once. */

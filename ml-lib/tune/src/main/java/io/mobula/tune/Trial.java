@@ -60,6 +60,18 @@ public interface Trial<M> {
     <S> Optional<S> checkpoint(Class<S> type);
 
     /**
+     * Whether the next report should have a checkpoint, because a node of the cluster is going away. If the trial depends on that node, it then continues from this checkpoint on another one. All workers of a trial get the same answer.
+     *
+     * {@snippet :
+     * if (epoch % 10 == 9 || trial.shouldCheckpoint()) trial.report(metrics, net);
+     * else trial.report(metrics);
+     * }
+     */
+    default boolean shouldCheckpoint() {
+        return false;
+    }
+
+    /**
      * Reports the metrics of one iteration, and waits until the sweep has decided whether the trial continues.
      *
      * <p>Failure: throws {@link TrialStopped} if the trial must end; do not swallow it. All later reports throw it again. An exception of the objective function is thrown here, too. The trial fails if it continues from a {@link #checkpoint} and has not read it.

@@ -58,11 +58,17 @@ record TrialGroup(String sweep, int size, Resources each) {
     static Reply report(Worker worker, TrialMessage.Reported report, Supplier<Reply> send) {
         worker.collective().barrier();
         Optional<Reply> own = worker.rank() == 0 ? Optional.of(send.get()) : Optional.empty();
-        double[] ends = {
-            own.filter(reply -> reply.verdict() == Reply.Verdict.END).isPresent() ? 1 : 0
-        };
-        worker.collective().broadcast(ends, 0);
-        Optional<String> end = ends[0] == 0 ? Optional.empty() : Optional.of("the sweep has told rank 0 to end");
+        boolean ends = fromFirstRank(
+                worker,
+                own.filter(reply -> reply.verdict() == Reply.Verdict.END).isPresent());
+        Optional<String> end = ends ? Optional.of("the sweep has told rank 0 to end") : Optional.empty();
         return own.orElseGet(() -> new Reply(report.task(), report.iteration(), end));
+    }
+
+    /** Gives all workers the value of rank 0. */
+    static boolean fromFirstRank(Worker worker, boolean own) {
+        double[] value = {own ? 1 : 0};
+        worker.collective().broadcast(value, 0);
+        return value[0] != 0;
     }
 }

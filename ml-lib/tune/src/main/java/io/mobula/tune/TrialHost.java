@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>The host obeys only the highest token that has claimed it. It keeps the end of a task until the sweep has saved
  * it. It ends by itself when its run has ended or no longer lists it.
  */
-final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
+final class TrialHost<C, M> extends ReportInbox {
     private static final long TICK_MILLIS = 1_000;
 
     /** A task that cannot begin on this node for so long may go to any node, because other work fills this one. */
@@ -132,6 +132,7 @@ final class TrialHost<C, M> extends ReportInbox implements AutoCloseable {
     private volatile boolean closed;
 
     private TrialHost(Factory identity, RunData data, SweepSetup<C, M> setup) {
+        super(LONGEST);
         this.identity = identity;
         this.data = data;
         this.values = new Values(data.storage(), setup.options().space.classes());

@@ -29,12 +29,13 @@ sealed interface TrialMessage {
                 Optional<Checkpoint> saved = it.checkpoint instanceof TrialCheckpoint.State(int iteration, Object value)
                         ? Optional.of(new Checkpoint(iteration, value))
                         : Optional.empty();
-                sweep.reported(task(), node(), new Report(it.iteration, it.score, it.metrics, saved, it.isLast));
+                sweep.reported(
+                        task(), node(), new Report(it.iteration, it.score, it.metrics, saved, it.isLast, it.mayMove));
             }
         }
     }
 
-    /** The user's code is about to start. */
+    /** The user's code is about to start. Each worker of a trial sends this too, so that the sweep knows its node. */
     record Began(int trial, int run, String node) implements TrialMessage {}
 
     /**
@@ -43,6 +44,7 @@ sealed interface TrialMessage {
      * @param iteration the number of the iteration, from 1
      * @param score the value of the objective for these metrics; higher is always better
      * @param isLast whether the report completes the trial
+     * @param mayMove whether a node is draining, and the code can continue from this checkpoint on another node
      */
     record Reported(
             int trial,
@@ -52,7 +54,8 @@ sealed interface TrialMessage {
             double score,
             Object metrics,
             TrialCheckpoint checkpoint,
-            @AddedField boolean isLast)
+            @AddedField boolean isLast,
+            @AddedField boolean mayMove)
             implements TrialMessage {
         Reported(
                 int trial,
@@ -62,7 +65,7 @@ sealed interface TrialMessage {
                 double score,
                 Object metrics,
                 TrialCheckpoint checkpoint) {
-            this(trial, run, node, iteration, score, metrics, checkpoint, false);
+            this(trial, run, node, iteration, score, metrics, checkpoint, false, false);
         }
     }
 

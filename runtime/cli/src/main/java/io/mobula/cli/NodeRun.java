@@ -3,7 +3,6 @@ package io.mobula.cli;
 import io.mobula.cli.NodeStarter.RunningNode;
 import io.mobula.cli.cluster.ClusterRun;
 import io.mobula.cli.cluster.DiskCheck;
-import io.mobula.cli.cluster.ParentWatcher;
 import io.mobula.cli.cluster.RestartBudget;
 import io.mobula.cli.cluster.UpRequest.Lifetime;
 import io.mobula.cli.text.Console;

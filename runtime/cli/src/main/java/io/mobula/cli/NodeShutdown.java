@@ -2,13 +2,13 @@ package io.mobula.cli;
 
 import io.mobula.cli.NodeStarter.RunningNode;
 import io.mobula.cli.cluster.ParentWatcher;
+import io.mobula.cli.text.Console;
 import io.mobula.system.Signals;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import io.mobula.cli.text.Console;
 
 /**
  * Ends the process of a node. SIGTERM drains the node first. A second SIGTERM, Ctrl-C and the end of a supervisor stop

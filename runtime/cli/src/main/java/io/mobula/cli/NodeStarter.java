@@ -1,8 +1,8 @@
 package io.mobula.cli;
 
-import java.time.Duration;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.OutputLog;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Starts a node in this JVM. */

@@ -1,6 +1,5 @@
 package io.mobula.boot;
 
-import java.time.Duration;
 import io.mobula.cli.NodeStarter;
 import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ExecutorConfig;
@@ -9,6 +8,7 @@ import io.mobula.config.MonitoringConfig;
 import io.mobula.node.NodeDaemon;
 import io.mobula.output.OutputLog;
 import io.mobula.system.NativeHeap;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Carries out {@code mobula node}. */

@@ -17,6 +17,7 @@ record ExecutorExit(int exitCode, List<String> lastLines) {
     private static final int SIGKILL = 9;
     private static final int SIGSEGV = 11;
     private static final int SIGTERM = 15;
+    static final int BY_SIGTERM = BY_SIGNAL + SIGTERM;
 
     /** Matches lines such as {@code at a.B.c(B.java:7)} and {@code ... 12 more}. */
     private static final Pattern STACK_LINE =
@@ -40,7 +41,7 @@ record ExecutorExit(int exitCode, List<String> lastLines) {
 
     /** Whether another process has ended the executor, so that the next one may well start. */
     boolean wasSignalled() {
-        return exitCode == BY_SIGNAL + SIGKILL || exitCode == BY_SIGNAL + SIGTERM;
+        return exitCode == BY_SIGNAL + SIGKILL || exitCode == BY_SIGTERM;
     }
 
     ExitBlame.Reason why() {

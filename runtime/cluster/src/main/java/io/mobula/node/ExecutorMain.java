@@ -1,13 +1,14 @@
 package io.mobula.node;
 
-import io.mobula.system.Signals;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.Sigterm;
 import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.core.message.Demand;
 import io.mobula.system.LazyLogger;
+import io.mobula.system.Signals;
 import io.mobula.system.Threads;
 import io.mobula.warmup.WarmUp;
 import java.io.BufferedReader;
@@ -21,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +37,9 @@ public final class ExecutorMain {
     static final String RETIRE = "retire";
 
     private static final int FAILED = 1;
+    /** Longer than a terminated node waits for a leader. */
+    private static final Duration DRAIN_WAIT = Duration.ofSeconds(15);
+
     private static final Duration HOOKS_LIMIT = Duration.ofSeconds(5);
     private static final Logger LOG = LazyLogger.of(ExecutorMain.class);
 
@@ -115,17 +121,24 @@ public final class ExecutorMain {
         }
     }
 
-    /** Slurm and the shutdown of a machine signal all processes at once. The node then drains this one. */
-    private static void surviveSigterm() {
+    /** Slurm and the shutdown of a machine signal all processes at once. The node then drains this one. If it does not, the signal was meant for this process alone. */
+    private static void surviveSigterm(NodeDaemon daemon) {
         try {
-            Signals.handle("TERM", () -> LOG.info("This executor got SIGTERM, and runs until its node ends it."));
+            Signals.handle("TERM", () -> {
+                Sigterm.received();
+
+                CompletableFuture.delayedExecutor(DRAIN_WAIT.toSeconds(), TimeUnit.SECONDS)
+                        .execute(() -> {
+                            if (!daemon.isDraining()) end(ExecutorExit.BY_SIGTERM);
+                        });
+            });
         } catch (ReflectiveOperationException noSignals) {
             LOG.warn("SIGTERM will end this executor without a drain, because its JVM cannot handle signals.");
         }
     }
 
     private static void obey(BufferedReader node, NodeDaemon daemon) {
-        surviveSigterm();
+        surviveSigterm(daemon);
         try {
             for (String line; (line = node.readLine()) != null; ) if (line.equals(RETIRE)) daemon.retire();
         } catch (IOException broken) {

@@ -4,7 +4,8 @@ import io.mobula.core.id.ProcessId;
 import java.util.Optional;
 
 /** Frees what a node keeps for a job when the job is over. */
-record JobCleanup(TaskHosting tasks, NodeRecords records, Optional<JobExecutors> executors) implements JobEndTracker.Listener {
+record JobCleanup(TaskHosting tasks, NodeRecords records, Optional<JobExecutors> executors)
+        implements JobEndTracker.Listener {
     @Override
     public void endJob(ProcessId job) {
         tasks.sessions().endJob(job);

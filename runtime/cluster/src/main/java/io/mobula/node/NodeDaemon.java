@@ -1,6 +1,5 @@
 package io.mobula.node;
 
-import java.time.Duration;
 import io.mobula.access.Confinement;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
@@ -33,6 +32,7 @@ import io.mobula.store.ObjectStore;
 import io.mobula.submit.SubmittedJobs;
 import io.mobula.system.Threads;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -333,6 +333,10 @@ public final class NodeDaemon implements AutoCloseable {
         var started = new NodeTermination(setup.name(), control, new DrainActions(), grace);
         termination = Optional.of(started);
         if (!closing.get()) started.start();
+    }
+
+    boolean isDraining() {
+        return tasks.process().isDraining();
     }
 
     /** Drains this executor on the order of its node. */

@@ -28,7 +28,7 @@ final class NodeTermination implements AutoCloseable {
     /** The node keeps a fifth of its time, and at most this, to end its executors and to say goodbye. */
     private static final Duration MAX_STOP_TIME = Duration.ofSeconds(5);
 
-    private static final Duration LEADER_WAIT = Duration.ofSeconds(3);
+    private static final Duration LEADER_WAIT = Duration.ofSeconds(5);
     /** Nodes that are terminated together get their signals within this time. */
     private static final Duration SIGNAL_SPREAD = Duration.ofSeconds(1);
 

@@ -1,5 +1,6 @@
 package io.mobula.python.train;
 
+import io.mobula.api.spi.Sigterm;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record PythonLoop(ProjectSource source, String role, String target, Object arguments)
         implements TrainLoop<@Nullable Object>, NamedParts {
+    private static final String SCRIPT = "run_script";
+
     /** The result of a rank, with the run's newest checkpoint if it is rank 0. */
     public record Outcome(@Nullable Object value, Optional<PythonValue> checkpoint) {}
 
@@ -30,7 +33,7 @@ public record PythonLoop(ProjectSource source, String role, String target, Objec
     }
 
     public static PythonLoop script(ProjectSource source, String path, List<String> arguments) {
-        return new PythonLoop(source, "run_script", path, List.copyOf(arguments));
+        return new PythonLoop(source, SCRIPT, path, List.copyOf(arguments));
     }
 
     @Override
@@ -73,8 +76,10 @@ public record PythonLoop(ProjectSource source, String role, String target, Objec
     private @Nullable Object run(Worker worker, RankAsks asks) throws Exception {
         try (PythonWorker python = PythonWorker.start(source, TorchrunVariables.of(worker))) {
             try {
-                return python.call(
+                Object value = python.call(
                         asks, Object.class, "mobula._worker.rank:" + role, target, arguments, worker.iteration());
+                if (role.equals(SCRIPT)) Sigterm.distrustSuccess();
+                return value;
             } catch (Exception failure) {
                 python.kill(); // its exit handlers may wait for the other ranks
                 throw failure;

@@ -23,6 +23,7 @@ final class RankAsks implements Asks {
     @Override
     @SuppressWarnings("unchecked") // the Python side sends the keyword arguments of report
     public @Nullable Object answer(String kind, List<Received> values) {
+        if (kind.equals("should_checkpoint")) return worker.shouldCheckpoint();
         if (kind.equals("checkpoint"))
             return worker.checkpoint(PythonValue.class).map(Writable::new).orElse(null);
         var metrics = (Map<String, ?>) Objects.requireNonNull(values.getFirst().value());

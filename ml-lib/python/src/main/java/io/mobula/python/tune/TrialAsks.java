@@ -59,13 +59,16 @@ final class TrialAsks implements Asks, AutoCloseable {
         return scratch.folder();
     }
 
-    /** If the trial must end, the answer is the reason as a text. Any other answer is a map or null. */
+    /** If the trial must end, the answer is the reason as a text. Any other answer is a map, a boolean or null. */
     @Override
     public @Nullable Object answer(String kind, List<Received> values) throws IOException, InterruptedException {
         try {
             switch (kind) {
                 case "checkpoint" -> {
                     return checkpoint();
+                }
+                case "should_checkpoint" -> {
+                    return trial.shouldCheckpoint();
                 }
                 case "suggest" -> {
                     return suggest(

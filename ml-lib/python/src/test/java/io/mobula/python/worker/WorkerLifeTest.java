@@ -128,4 +128,12 @@ class WorkerLifeTest {
                 "takes 0 positional arguments but 1",
                 () -> tool.call(String.class, (Object[]) null));
     }
+
+    @Test
+    void sigtermEndsTheForksOfAWorkerButNeitherItNorItsParent() throws InterruptedException {
+        try (var worker = own()) {
+            assertEquals(-15, worker.call(int.class, "work:terminate_all"));
+            assertEquals(worker.pid(), worker.call(long.class, "work:pid"));
+        }
+    }
 }

@@ -57,6 +57,11 @@ public final class Dispatcher<W, R> {
         /** The attempt may have run, but no living host has it. */
         void lost(AttemptId id);
 
+        /** The same, after the host has announced its end. */
+        default void lostInDrain(AttemptId id) {
+            lost(id);
+        }
+
         /** The attempt was cancelled before it began. */
         void withdrawn(AttemptId id);
     }
@@ -286,7 +291,9 @@ public final class Dispatcher<W, R> {
             Attempt attempt = Objects.requireNonNull(attempts.remove(id));
             boolean hasEnded = attempt.phase == Phase.ENDED;
             if (!hasEnded || attempt.keepsResources) hosts.release(host, attempt.demand);
-            if (!hasEnded && !attempt.unwanted) effects.lost(id);
+            if (hasEnded || attempt.unwanted) continue;
+            if (host.state == State.CLOSING) effects.lostInDrain(id);
+            else effects.lost(id);
         }
         hosts.remove(host);
         loseMissing();

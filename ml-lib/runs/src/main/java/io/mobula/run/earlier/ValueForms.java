@@ -21,8 +21,17 @@ final class ValueForms {
     private static final String RETRY_AFTER = "retry_after:";
 
     /** The flags of a failure by their fields. They were written among the names of the exception's classes. */
-    private static final Map<String, Integer> FLAGS =
-            Map.of("asset_check_failed", 4, "retry_cannot_help", 5, "child_process_died", 6, "step_was_marked", 7);
+    private static final Map<String, Integer> FLAGS = Map.of(
+            "asset_check_failed",
+            4,
+            "retry_cannot_help",
+            5,
+            "child_process_died",
+            6,
+            "step_was_marked",
+            7,
+            "process_was_drained",
+            9);
 
     private static final Form THROWN = message(Layout.of(list(TYPES, TEXT), text(2), field(3, VALUE))
             .disguised(ValueForms::flagsFromTypes, ValueForms::flagsAsTypes));

@@ -344,10 +344,10 @@ public final class TaskStep {
                     "its process has ended while it ran, and it may run at most once. Find out whether it had its effect";
             return failure(new Failure(scope.path(), Failure.Reason.UNKNOWN, why), Optional.empty());
         }
-        int losses = step.losses().all() + 1;
-        if (losses < MOST_LOSSES && step.losses().running() + (mayHaveRun ? 1 : 0) < MOST_RUNNING_LOSSES)
+        StepHistory.Losses losses = step.losses().with(loss, mayHaveRun);
+        if (losses.all() < MOST_LOSSES && losses.running() < MOST_RUNNING_LOSSES)
             return failure(loss, Optional.of(Duration.ZERO));
-        String why = losses + " processes have ended while they had the step. "
+        String why = losses.all() + " processes have ended while they had the step. "
                 + (loss.isOfLostChild() ? "The last one: " + loss.message() : "`mobula events` says why they ended");
         return failure(new Failure(scope.path(), Failure.Reason.LOST, why), Optional.empty());
     }

@@ -10,6 +10,7 @@ import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.Sigterm;
 import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Wait;
@@ -114,7 +115,8 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, room, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
-            ended.accept(new Ending.Failed(LostProcess.in(thrown)
+            ended.accept(new Ending.Failed(Sigterm.loss()
+                    .or(() -> LostProcess.in(thrown))
                     .map(why -> Failure.ofLostChild(id.path(), why))
                     .orElseGet(() -> values.failure(id.path(), thrown))));
             if (thrown instanceof OutOfMemoryError) throw thrown;

@@ -267,6 +267,11 @@ public final class Hosts {
         }
 
         @Override
+        public void lostInDrain(AttemptId id) {
+            ended(id, Result.of(Failure.ofDrain(id.path())));
+        }
+
+        @Override
         public void withdrawn(AttemptId id) {
             ended(id, Result.of(Failure.cancelled(id.path())));
         }

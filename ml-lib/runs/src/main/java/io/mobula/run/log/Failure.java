@@ -33,6 +33,8 @@ public record Failure(
     /** Marks among the thrown types a loss that the step's host has survived. */
     static final String CHILD = "child_process_died";
 
+    /** Marks among the thrown types the loss of a process that had announced its end. */
+    static final String DRAINED = "process_was_drained";
     /** Marks among the thrown types the end of a marked step, as a later one sees it. */
     static final String MARKED = "step_was_marked";
 
@@ -96,6 +98,15 @@ public record Failure(
         return new Failure(step, Reason.LOST, why, new Thrown(List.of(CHILD), "", Value.NOTHING));
     }
 
+    /** A step that still ran at the end of a drain. */
+    public static Failure ofDrain(String step) {
+        return new Failure(
+                step,
+                Reason.LOST,
+                "the process that had the step has ended after a drain",
+                new Thrown(List.of(DRAINED), "", Value.NOTHING));
+    }
+
     /** A step that needs the result of a marked one. */
     public static Failure ofMarkedInput(String step, String marked) {
         String why =
@@ -110,6 +121,10 @@ public record Failure(
 
     public boolean isOfLostChild() {
         return thrown.types().contains(CHILD);
+    }
+
+    public boolean isOfDrain() {
+        return thrown.types().contains(DRAINED);
     }
 
     public boolean isOfCheck() {

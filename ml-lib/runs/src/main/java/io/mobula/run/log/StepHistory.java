@@ -15,10 +15,14 @@ public record StepHistory(RunEvent.Began began, RunEvent last, long firstMillis,
     /**
      * The number of attempts that were lost with their process.
      *
-     * @param running those among them whose body was known to run
+     * @param running those among them whose body was known to run, and that no drain explains
      */
     public record Losses(int all, int running) {
         static final Losses NONE = new Losses(0, 0);
+
+        public Losses with(Failure loss, boolean ran) {
+            return new Losses(all + 1, running + (ran && !loss.isOfDrain() ? 1 : 0));
+        }
     }
 
     public static StepHistory of(RunEvent.Began began) {
@@ -35,7 +39,7 @@ public record StepHistory(RunEvent.Began began, RunEvent last, long firstMillis,
             case RunEvent.Failed failed -> {
                 boolean lost = failed.failure().reason() == Failure.Reason.LOST;
                 boolean ran = !node.isEmpty() || failed.failure().isOfLostChild();
-                Losses next = lost ? new Losses(losses.all() + 1, losses.running() + (ran ? 1 : 0)) : losses;
+                Losses next = lost ? losses.with(failed.failure(), ran) : losses;
                 yield new StepHistory(began, event, firstMillis, next, node);
             }
             case RunEvent.Printed _,

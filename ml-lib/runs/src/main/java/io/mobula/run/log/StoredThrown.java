@@ -19,7 +19,8 @@ record StoredThrown(
         @Field(5) boolean isLasting,
         @Field(6) boolean isOfLostChild,
         @Field(7) boolean isOfMarkedInput,
-        @Field(8) OptionalLong retryAfterMillis)
+        @Field(8) OptionalLong retryAfterMillis,
+        @Field(9) boolean isOfDrain)
         implements StandIn<Failure.Thrown> {
 
     static StoredThrown of(Failure.Thrown thrown) {
@@ -30,6 +31,7 @@ record StoredThrown(
         boolean isLasting = types.remove(Failure.LASTING);
         boolean isOfLostChild = types.remove(Failure.CHILD);
         boolean isOfMarkedInput = types.remove(Failure.MARKED);
+        boolean isOfDrain = types.remove(Failure.DRAINED);
         return new StoredThrown(
                 types,
                 thrown.stack(),
@@ -38,7 +40,8 @@ record StoredThrown(
                 isLasting,
                 isOfLostChild,
                 isOfMarkedInput,
-                retryAfter);
+                retryAfter,
+                isOfDrain);
     }
 
     @Override
@@ -48,6 +51,7 @@ record StoredThrown(
         if (isLasting) all.add(Failure.LASTING);
         if (isOfLostChild) all.add(Failure.CHILD);
         if (isOfMarkedInput) all.add(Failure.MARKED);
+        if (isOfDrain) all.add(Failure.DRAINED);
         if (retryAfterMillis.isPresent()) all.add(Failure.RETRY_AFTER + retryAfterMillis.getAsLong());
         return new Failure.Thrown(all, stack, exception);
     }

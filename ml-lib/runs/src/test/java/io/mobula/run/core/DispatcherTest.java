@@ -3,6 +3,8 @@ package io.mobula.run.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.run.log.Failure;
+import io.mobula.run.log.StepHistory.Losses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,11 @@ class DispatcherTest {
         @Override
         public void lost(AttemptId id) {
             effects.add("Lost " + id.path());
+        }
+
+        @Override
+        public void lostInDrain(AttemptId id) {
+            effects.add("Drained " + id.path());
         }
 
         @Override
@@ -156,5 +163,15 @@ class DispatcherTest {
         assertEffects("Ended b with 1", "Launch a");
         end("host1", "a", "2");
         assertEffects("Ended a with 2", "Launch c");
+    }
+
+    @Test
+    void aLossAfterADrainIsNotBlamedOnTheStep() {
+        submitToOneCpu(false, false, "a");
+        assertEffects("Launch a");
+        dispatcher.closing("host1");
+        dispatcher.died("host1");
+        assertEffects("Drained a");
+        assertEquals(new Losses(10, 9), new Losses(9, 9).with(Failure.ofDrain("a"), true));
     }
 }

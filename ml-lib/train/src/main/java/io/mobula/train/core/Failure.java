@@ -31,6 +31,8 @@ public record Failure(Kind kind, OptionalInt rank, String text, Remedy remedy) {
         RESTART,
         /** A process or a connection was lost, and the loop is not known to be at fault. */
         REGROUP,
+        /** The same, while a node of the group was being drained. */
+        MOVE,
         NONE
     }
 
@@ -41,6 +43,11 @@ public record Failure(Kind kind, OptionalInt rank, String text, Remedy remedy) {
     /** An error in the training program, which a restart cannot fix. */
     static Failure programError(String text) {
         return new Failure(Kind.PRIMARY, OptionalInt.empty(), text, Remedy.NONE);
+    }
+
+    /** This failure in an attempt with a drained node, which explains a lost process. */
+    public Failure duringDrain() {
+        return remedy == Remedy.REGROUP ? new Failure(kind, rank, text, Remedy.MOVE) : this;
     }
 
     /** Chooses the more likely cause of two failures in one attempt, of which this is the earlier one. */

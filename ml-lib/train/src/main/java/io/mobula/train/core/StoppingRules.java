@@ -51,6 +51,8 @@ record StoppingRules(Plan plan) {
     Step<TrainState, TrainEffect> conclude(History history, Failure cause, long nowNanos) {
         var tell = new TrainEffect.TellFailure(history.attempt(), cause);
         var dispose = new TrainEffect.Dispose(history.attempt());
+        if (cause.remedy() == Failure.Remedy.MOVE && mayRunAgain(history))
+            return Step.of(new TrainState.Pausing(history, nowNanos), tell, dispose);
         boolean free = plan.group() == Plan.Group.ELASTIC
                 && cause.remedy() == Failure.Remedy.REGROUP
                 && history.ends().losses() < Plan.FREE_LOSSES;
@@ -64,5 +66,12 @@ record StoppingRules(Plan plan) {
             return new Step<>(new TrainState.Failed(history, cause), end);
         }
         return Step.of(new TrainState.Pausing(history.retried(), nowNanos + pause), tell, dispose);
+    }
+
+    /** False if nothing shows that the loop expects a second attempt. */
+    private boolean mayRunAgain(History history) {
+        return history.committed() > 0
+                || plan.group() == Plan.Group.ELASTIC
+                || plan.restarts().times() > 0;
     }
 }

@@ -84,11 +84,11 @@ public record GroupRoom(Mobula mobula, String run, TrainSettings settings) {
     /** The most workers that are allowed and that the nodes could hold if nothing else ran there. */
     public int ceiling() {
         Cluster cluster = mobula.cluster();
-        List<Cluster.Node> draining = cluster.draining();
-        List<Resources> capacities = cluster.nodes().stream()
-                .filter(node -> !draining.contains(node) && cluster.matches(node, settings.each()))
-                .map(Cluster.Node::capacity)
-                .toList();
+        List<Resources> capacities = new Drains(mobula)
+                .stayingNodes().stream()
+                        .filter(node -> cluster.matches(node, settings.each()))
+                        .map(Cluster.Node::capacity)
+                        .toList();
         return (int) Math.min(settings.size().most(), capacity(capacities, settings.each(), settings.strategy()));
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.train.group;
 
-import io.mobula.api.Cluster;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
@@ -13,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches for a reason to change the size of an elastic group while its loops run: one of its nodes is drained, or there
- * is room for another worker. That room stays reserved until the watch is closed.
+ * Watches for room for another worker of an elastic group while its loops run. That room stays
+ * reserved until the watch is closed.
  *
  * <p>Thread safety: one thread, beside its own, which waits for the reservations.
  */
@@ -26,18 +25,13 @@ public final class ResizeWatch implements AutoCloseable {
 
     private final GroupRoom room;
     private final List<String> ranks;
-    private final Optional<String> leader;
     private final Thread thread;
     private volatile Optional<String> growth = Optional.empty();
 
-    /**
-     * @param ranks the nodes of the ranks
-     * @param leader the node that leads the run, if the run can move away from it
-     */
-    public ResizeWatch(GroupRoom room, List<String> ranks, Optional<String> leader) {
+    /** @param ranks the nodes of the ranks */
+    public ResizeWatch(GroupRoom room, List<String> ranks) {
         this.room = room;
         this.ranks = ranks;
-        this.leader = leader;
         this.thread = Thread.ofVirtual().name("train-room").unstarted(this::seekRoom);
     }
 
@@ -49,12 +43,7 @@ public final class ResizeWatch implements AutoCloseable {
 
     /** Why the group should change, as a sentence without its full stop. */
     public Optional<String> reason() {
-        return room.mobula().cluster().draining().stream()
-                .map(Cluster.Node::name)
-                .filter(node -> ranks.contains(node) || leader.equals(Optional.of(node)))
-                .findFirst()
-                .map(node -> node + " is being drained")
-                .or(() -> growth);
+        return growth;
     }
 
     private void seekRoom() {

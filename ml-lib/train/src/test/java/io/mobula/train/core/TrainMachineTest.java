@@ -258,4 +258,17 @@ class TrainMachineTest {
         assertInstanceOf(TrainState.Done.class, state);
         assertEquals(List.of(), effects);
     }
+
+    @Test
+    void aRankThatIsLostInADrainUsesUpNoRestart() {
+        Failure lost = new Failure(Kind.PRIMARY, OptionalInt.of(0), "lost", Remedy.REGROUP).duringDrain();
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            running(attempt);
+            for (int rank = 0; rank < 3; rank++) on(new TrainEvent.WorkerFailed(attempt, rank, lost));
+            on(new TrainEvent.Tick());
+            assertEquals(List.of(new TrainEffect.ReserveGroup(attempt + 1)), effects);
+        }
+        assertEquals(0, state.history().ends().retries());
+        assertEquals(primary(0, "threw"), primary(0, "threw").duringDrain());
+    }
 }

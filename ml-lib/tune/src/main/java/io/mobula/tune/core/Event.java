@@ -27,6 +27,14 @@ public sealed interface Event {
         }
     }
 
+    /** A trial has reported a checkpoint on a node that is going away, and should continue on another one. */
+    record TrialMoving(TrialReported report) implements Event {
+        @Override
+        public long nowNanos() {
+            return report.nowNanos();
+        }
+    }
+
     /** The code of a running trial has given it up. */
     record TrialPruned(int trial, long nowNanos) implements Event {}
 
@@ -70,6 +78,8 @@ public sealed interface Event {
         /** The user's code threw an exception that allows no retry. */
         THREW_FINALLY,
         /** The task was lost, for example because its node died. */
-        LOST
+        LOST,
+        /** The task was lost with a node that was being drained, which is no fault of the trial. */
+        DRAINED
     }
 }

@@ -55,6 +55,7 @@ final class SweepTransition {
             }
             case Event.TrialBegan(int trial, int run, var _) -> began(trial, run);
             case Event.TrialReported reported -> reported(reported);
+            case Event.TrialMoving(Event.TrialReported report) -> moving(report);
             case Event.TrialEnded(int trial, int run, var _) -> ended(trial, run);
             case Event.TrialPruned(int trial, var _) -> stop(trial, Ending.PRUNED, "");
             case Event.TrialFailed failed -> failed(failed);
@@ -122,6 +123,15 @@ final class SweepTransition {
             case Phase.Fresh _ ->
                 throw new InvariantViolation("trial " + trial + " has reported but was never started");
         }
+    }
+
+    /** The report counts like any other. If the trial may go on, it does so in a new task. */
+    private void moving(Event.TrialReported report) {
+        handle(report);
+        int trial = report.trial();
+        if (!effects.remove(new Effect.ContinueTrial(trial, report.run()))) return;
+        put(trial, trials.get(trial).to(new Phase.Ready(WaitMode.PAUSED), nowNanos));
+        effects.add(new Effect.PauseTrial(trial, report.run()));
     }
 
     /** Handles a repeated report of a trial that waits at a rung. If it keeps its task, it keeps waiting for the decision. */
@@ -195,7 +205,11 @@ final class SweepTransition {
         int trial = event.trial();
         TrialState before = trials.get(trial);
         if (before.run() != event.run() || !before.phase().hasTask()) return;
-        TrialState state = event.failure() == Event.Failure.LOST ? before.lost() : before.failed();
+        TrialState state = switch (event.failure()) {
+            case THREW, THREW_FINALLY -> before.failed();
+            case LOST -> before.lost();
+            case DRAINED -> before;
+        };
         OptionalLong again = again(trial, state, event.failure());
         put(trial, state);
         if (again.isEmpty()) {
@@ -218,6 +232,7 @@ final class SweepTransition {
         return switch (failure) {
             case LOST ->
                 state.losses() <= rules.limits().maxLosses() ? OptionalLong.of(nowNanos) : OptionalLong.empty();
+            case DRAINED -> OptionalLong.of(nowNanos);
             case THREW_FINALLY -> OptionalLong.empty();
             case THREW -> {
                 RetryRule retry = rules.retry();

@@ -1,6 +1,7 @@
 package io.mobula.tune.exec;
 
 import io.mobula.api.spi.Step;
+import io.mobula.train.group.Drains;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepEvent;
 import io.mobula.tune.core.Effect;
@@ -56,6 +57,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     private final RequestHandler<C, M> requests;
 
     private final ObjectiveCheck<M> objectives;
+    private final TaskNodes nodes;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
     /** Null if the sweep is not saved. */
     private final @Nullable SweepJournal<C, M> journal;
@@ -87,6 +89,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
         this.records = records;
         this.search = search;
+        this.nodes = new TaskNodes(new Drains(setup.mobula()));
         this.runner = setup.options().isAsked ? new OutsideTrials<>(this) : runner.create(this);
         this.requests = new RequestHandler<>(setup, records, search, journal, this);
 
@@ -189,7 +192,13 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     }
 
     @Override
+    public void dependsOn(TaskId task, String node) {
+        nodes.add(task, node);
+    }
+
+    @Override
     public void began(TaskId task, String node) {
+        if (running.containsKey(task)) nodes.add(task, node);
         records.setNode(task.trial(), task.run(), node);
         apply(new Event.TrialBegan(task.trial(), task.run(), System.nanoTime()));
     }
@@ -215,6 +224,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         long nowNanos = System.nanoTime();
         int trial = task.trial();
         records.setNode(trial, task.run(), node);
+        if (running.containsKey(task)) nodes.add(task, node);
         openReports.put(task, sent.iteration());
         TrialState state = records.state().trials().get(trial);
         boolean current = isCurrent(task);
@@ -235,8 +245,10 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         if (state.run() == task.run() && state.phase() instanceof Phase.Ended) addLateCheckpoint(trial, report, state);
         if (first && iteration == 1) objectives.check(records.id(trial), metrics(report));
         if (first) notifyListeners(new SweepEvent.Reported<>(records.id(trial), iteration, metrics(report)));
-        apply(new Event.TrialReported(
-                trial, task.run(), iteration, report.score(), checkpoint, report.isLast(), nowNanos));
+        var event = new Event.TrialReported(
+                trial, task.run(), iteration, report.score(), checkpoint, report.isLast(), nowNanos);
+        boolean moves = checkpoint && report.mayMove() && nodes.isDraining(task) && setup.fitsStayingNodes();
+        apply(moves ? new Event.TrialMoving(event) : event);
     }
 
     /** Stores the checkpoint that a stopped trial has added to its last report. */
@@ -261,6 +273,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     @Override
     public void ended(TaskId run, Optional<TaskFailure> failed) {
         long nowNanos = System.nanoTime();
+        boolean wasDrained = nodes.remove(run);
         running.remove(run);
         openReports.remove(run);
         if (failed.isEmpty()) {
@@ -274,7 +287,9 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             throw setup.lost(failure.text(), failure.error());
         int attempt = before.attempt();
         lastErrors.put(run.trial(), failure.error());
-        apply(new Event.TrialFailed(run.trial(), run.run(), failure.kind(), failure.text(), nowNanos));
+        Event.Failure kind =
+                wasDrained && failure.kind() == Event.Failure.LOST ? Event.Failure.DRAINED : failure.kind();
+        apply(new Event.TrialFailed(run.trial(), run.run(), kind, failure.text(), nowNanos));
         TrialState after = records.state().trials().get(run.trial());
         if (after.attempt() > attempt && !(after.phase() instanceof Phase.Ended))
             notifyListeners(new SweepEvent.Retrying<>(records.id(run.trial()), attempt, failure.text()));
@@ -299,6 +314,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         if (wake.isPresent() && wake.getAsLong() <= nowNanos) apply(new Event.Ticked(nowNanos));
         if (nowNanos - lastCheckNanos < CHECK_INTERVAL.toNanos()) return;
         lastCheckNanos = nowNanos;
+        nodes.noticeDrains();
         int room = setup.concurrency();
         if (room != state.concurrency()) apply(new Event.Resized(room, nowNanos));
         running.forEach((task, cancelAtNanos) -> {

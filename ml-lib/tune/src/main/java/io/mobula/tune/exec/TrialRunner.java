@@ -21,6 +21,9 @@ public interface TrialRunner<C> {
     interface Listener extends Executor {
         void began(TaskId task, String node);
 
+        /** The task is lost with this node, wherever it runs. */
+        void dependsOn(TaskId task, String node);
+
         void reported(TaskId task, String node, Report report);
 
         /** @param call identifies the request in its reply, as the iteration does for a report */

@@ -4,6 +4,7 @@ import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.run.log.RunSummary;
+import io.mobula.train.group.Drains;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.core.SweepRules;
@@ -55,6 +56,11 @@ public record SweepSetup<C, M>(Mobula mobula, String name, Trainable<C, M> train
     /** Whether trials have several workers, and the cluster is too small for them. */
     public boolean lacksRoomForGroup() {
         return options.workers > 1 && room() < options.workers;
+    }
+
+    /** Whether the nodes that are not being drained could hold a trial. */
+    public boolean fitsStayingNodes() {
+        return new Drains(mobula).stayingNodes().stream().mapToLong(this::room).sum() >= options.workers;
     }
 
     private long room() {

@@ -330,4 +330,20 @@ class SweepCoreTest {
         assertEquals(List.of(2, 6), new Pruning.Halving(18, 2, 3, Pace.LOCKSTEP).rungs());
         assertThrows(IllegalArgumentException.class, () -> new Pruning.Halving(1, 2, 3, Pace.LOCKSTEP));
     }
+
+    @Test
+    void aTrialLeavesDrainedNodesWithinItsFirstAttempt() {
+        start(rules(2, 1, new Pruning.None(), RetryRule.NONE));
+        assertEquals(
+                List.of("pause 0", "start 0 run 2 attempt 1 from 1"),
+                happens(new Event.TrialMoving(new Event.TrialReported(0, 1, 1, 1, true, 0))));
+        assertEquals(List.of(), happens(new Event.TrialEnded(0, 1, 0)));
+        for (int run = 2; run <= 5; run++)
+            assertEquals(
+                    List.of("start 0 run " + (run + 1) + " attempt 1 from 1"),
+                    happens(new Event.TrialFailed(0, run, Event.Failure.DRAINED, "its node has left", 0)));
+        assertEquals(
+                List.of("stop 0", "0 COMPLETED", "start 1 run 1 attempt 1 from 0"),
+                happens(new Event.TrialMoving(new Event.TrialReported(0, 6, 2, 1, true, true, 0))));
+    }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.Sigterm;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
@@ -161,6 +162,7 @@ public final class CommandRun {
             if (hadChildren)
                 System.err.println(
                         "Ended the processes that " + program + " left running. Wait for them if they must finish");
+            Sigterm.distrustSuccess();
             checkWritten(copy);
             if (pipe.filter(Files::isRegularFile).isPresent())
                 throw new IOException(

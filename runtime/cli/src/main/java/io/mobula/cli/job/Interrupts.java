@@ -1,7 +1,7 @@
 package io.mobula.cli.job;
 
-import io.mobula.system.Signals;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.Signals;
 
 /** Handles Ctrl-C, which otherwise ends the JVM. */
 public final class Interrupts {

@@ -3,6 +3,7 @@ package io.mobula.session.host;
 import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.Sigterm;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.RefKey;
@@ -46,7 +47,8 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
 
     public static Outcome failed(JobRuntime runtime, HostedTask task, String node, Throwable thrown) {
         try {
-            Optional<String> lost = LostProcess.in(thrown);
+            Optional<String> lost =
+                    (task.actor == null ? Sigterm.loss() : Optional.<String>empty()).or(() -> LostProcess.in(thrown));
             if (lost.isPresent()) {
                 if (task.actor != null)
                     runtime.process().core().host().accept(new HostEvent.ActorLost(task.actor, lost.get()));

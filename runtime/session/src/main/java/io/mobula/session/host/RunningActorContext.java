@@ -2,6 +2,7 @@ package io.mobula.session.host;
 
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
+import io.mobula.api.spi.ActorMove;
 import io.mobula.core.host.HostEvent;
 import io.mobula.session.ActorHold;
 import io.mobula.session.ActorRef;
@@ -12,7 +13,7 @@ import io.mobula.session.RunningTask;
 import java.util.Map;
 
 /** The {@link ActorContext} of the actor whose call or factory runs on this thread. */
-record RunningActorContext(RunningTask running, ActorInstance actor) implements ActorContext {
+record RunningActorContext(RunningTask running, ActorInstance actor) implements ActorContext, ActorMove {
     @Override
     public <A> ActorHandle<A> self(Class<A> type) {
         actor.checkIsA(type);
@@ -48,5 +49,15 @@ record RunningActorContext(RunningTask running, ActorInstance actor) implements 
         if (running.isMaking())
             throw new IllegalStateException("An actor cannot exit while its factory runs: throw an exception instead");
         running.runtime().process().core().host().accept(new HostEvent.ActorExits(actor.hosted()));
+    }
+
+    @Override
+    public void postponeMove() {
+        actor.hosted().leaveDrainsToActor();
+    }
+
+    @Override
+    public void moveNow() {
+        running.runtime().process().core().host().accept(new HostEvent.ActorMoves(actor.hosted()));
     }
 }
