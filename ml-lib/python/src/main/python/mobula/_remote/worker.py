@@ -31,7 +31,7 @@ class Listener:
             worker = connection.active = _WorkerConnection(self._socket.accept()[0], *self._names)
             os.unlink(self._socket.getsockname())
         sys.stdout, sys.stderr = _text_stream(worker, 1), _text_stream(worker, 2)
-        signal.signal(signal.SIGTERM, signal.default_int_handler)
+        signal.signal(signal.SIGINT, signal.default_int_handler)
         try:
             while worker.run_next():
                 worker.flush()  # the arguments are gone by now
@@ -104,10 +104,6 @@ class _WorkerConnection(connection.TaskConnection):
     def close(self) -> None:
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
-
-    def forked(self) -> None:
-        super().forked()
-        signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 class _Output(io.RawIOBase):

@@ -1,8 +1,8 @@
 """The parent process of workers, and the beginning and end of each worker.
 
 The parent imports the heavy libraries once. Java connects twice to its socket for each worker: for messages, and for
-output. The parent reports `started PID` and `ended PID STATUS` on standard output, and reads `kill PID` from standard
-input. When that pipe closes, the JVM is gone, and the parent kills all workers.
+output. The parent reports `started PID` and `ended PID STATUS` on standard output, and reads `kill PID` and
+`interrupt PID` from standard input. When that pipe closes, the JVM is gone, and the parent kills all workers.
 """
 
 import atexit
@@ -92,8 +92,13 @@ class _Parent:
                 if not (more := os.read(self._orders, 4096)):
                     return
                 *lines, unread = (unread + more).split(b"\n")
-                for pid in self._workers.intersection(int(line.split()[1]) for line in lines):
-                    _kill(pid)
+                for order, pid in map(bytes.split, lines):
+                    if int(pid) not in self._workers:
+                        continue
+                    if order == b"kill":
+                        _kill(int(pid))
+                    else:
+                        os.kill(int(pid), signal.SIGINT)
             if self._listener.fileno() in ready:
                 with self._listener.accept()[0] as messages, self._listener.accept()[0] as output:
                     self._start(messages, output)

@@ -179,7 +179,7 @@ final class Worker {
 
     /** Raises {@code KeyboardInterrupt} in the function, and then ends the process, whose state is unknown. */
     void interrupt(OpenCall call) {
-        if (process.isAlive()) ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroy);
+        process.interrupt();
         awaitBriefly(CompletableFuture.anyOf(call.later(), end));
         kill();
     }

@@ -146,9 +146,17 @@ final class ParentProcess {
         }
     }
 
-    synchronized void kill(long pid) {
+    void kill(long pid) {
+        order("kill " + pid);
+    }
+
+    void interrupt(long pid) {
+        order("interrupt " + pid);
+    }
+
+    private synchronized void order(String line) {
         try {
-            process.getOutputStream().write(("kill " + pid + "\n").getBytes(UTF_8));
+            process.getOutputStream().write((line + "\n").getBytes(UTF_8));
             process.getOutputStream().flush();
         } catch (IOException parentEnded) {
             // The thread that follows the parent kills its children.

@@ -248,6 +248,11 @@ public final class PythonWorker implements AutoCloseable {
         process.whenLostWhileIdle(listener);
     }
 
+    /** Sends SIGINT to the process. */
+    public void interrupt() {
+        process.interrupt();
+    }
+
     /** Kills the process with its children, and returns when it has ended. */
     public void kill() {
         if (lender == null || !isClosed.get()) process.kill();

@@ -174,6 +174,10 @@ final class WorkerProcess {
         return new WorkerLostException("Python worker " + pid() + " " + how + place + hint);
     }
 
+    void interrupt() {
+        parent.interrupt(pid());
+    }
+
     /** Kills the process with its children, and waits for its end. */
     void kill() {
         stop("was killed by its owner");

@@ -77,6 +77,6 @@ public final class OperatorCommand extends Subcommand implements Callable<Intege
     /** Reads the Secret each time, because its CA may have been replaced. */
     private ControlReport report(ClusterSecret secret, Path scratch) throws IOException {
         Path ca = Files.writeString(scratch.resolve("ca.crt"), secret.read("ca.crt"));
-        return control().report(new Target(addresses, secret.read("token").strip(), Optional.of(ca), Optional.empty()));
+        return control().report(new Target(addresses, secret.read("token").strip(), Optional.of(ca)));
     }
 }
