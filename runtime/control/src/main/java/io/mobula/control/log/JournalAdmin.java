@@ -1,5 +1,6 @@
 package io.mobula.control.log;
 
+import io.mobula.core.control.ReplicaRules;
 import io.mobula.control.log.JournalMembers.Report;
 import io.mobula.core.control.Replica;
 import io.mobula.system.LazyLogger;
@@ -90,14 +91,14 @@ final class JournalAdmin implements AutoCloseable {
             // The successor of an emptied replica answers at the same address.
             if (!info.getRoleInfoProto().getSelf().getId().toStringUtf8().equals(replica.id()))
                 return new JournalMembers.Silent();
-            return present ? present(info) : new JournalMembers.Absent();
+            return present ? present(info, replica) : new JournalMembers.Absent();
         } catch (IOException | RuntimeException e) {
             LOG.debug("{} did not report on the journal: {}", replica, e.toString());
             return new JournalMembers.Silent();
         }
     }
 
-    private static Report present(GroupInfoReply info) {
+    private static Report present(GroupInfoReply info, Replica asked) {
         RaftProtos.RaftConfigurationProto conf = info.getConf().orElseThrow();
         var members = new HashSet<Replica>();
         for (var peers : List.of(conf.getPeersList(), conf.getOldPeersList()))
@@ -106,7 +107,7 @@ final class JournalAdmin implements AutoCloseable {
         boolean changing = conf.getOldPeersCount() > 0
                 || info.getRoleInfoProto().getLeaderInfo().getFollowerInfoCount() >= members.size();
         return new JournalMembers.Present(
-                members,
+                Set.copyOf(ReplicaRules.atPresentAddress(List.copyOf(members), asked)),
                 info.getLogInfoProto().hasLastEntry() || info.getLogInfoProto().hasLastSnapshot(),
                 info.getRoleInfoProto().getRole() == RaftProtos.RaftPeerRole.LEADER && !changing);
     }

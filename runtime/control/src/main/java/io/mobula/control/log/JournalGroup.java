@@ -236,7 +236,7 @@ final class JournalGroup implements JournalLog {
             return;
         }
         // Without a new entry, Ratis may neither send missing entries nor notice that a new member has all of them.
-        LogStatus status = RatisPeers.status(division);
+        LogStatus status = RatisPeers.status(division, control.self());
         if (isAdding(status) || status.lags(LAGGARD_SILENCE_MAX_MILLIS)) {
             var _ = confirmations.next();
         }

@@ -52,6 +52,7 @@ public final class RatisLog implements ControlLog {
     private final StorageFolder folder;
     private final AppliedMark mark;
     private final LogSettings settings;
+    private final Replica self;
     private final ControlStateMachine machine;
     private final RaftServer server;
     private final RaftGroupId group;
@@ -73,7 +74,7 @@ public final class RatisLog implements ControlLog {
         this.settings = settings;
         this.group = RaftGroupId.valueOf(folder.identity().cluster());
         this.mark = AppliedMark.open(folder.path());
-        var self = new Replica(folder.identity().replica(), settings.address(), settings.contact());
+        this.self = new Replica(folder.identity().replica(), settings.address(), settings.contact());
         this.machine = new ControlStateMachine(listener, rule, mark, health, this::snapshot);
         var journalHealth = new LogHealth(LogHealth.ANSWER_LIMIT);
         this.server = RaftServer.newBuilder()
@@ -234,7 +235,7 @@ public final class RatisLog implements ControlLog {
     @Override
     public LogStatus status() {
         try {
-            return RatisPeers.status(server.getDivision(group));
+            return RatisPeers.status(server.getDivision(group), self);
         } catch (IOException e) {
             return RatisPeers.ended(server.getId());
         }

@@ -1,5 +1,6 @@
 package io.mobula.control.log;
 
+import io.mobula.core.control.ReplicaRules;
 import io.mobula.core.control.Replica;
 import java.util.HashMap;
 import java.util.List;
@@ -32,9 +33,9 @@ final class RatisPeers {
     }
 
     /** The status of a running replica. */
-    static LogStatus status(RaftServer.Division division) {
+    static LogStatus status(RaftServer.Division division, Replica self) {
         DivisionInfo info = division.getInfo();
-        List<Replica> group = group(division.getRaftConf());
+        List<Replica> group = ReplicaRules.atPresentAddress(group(division.getRaftConf()), self);
         RaftPeerId leader = info.getLeaderId();
         boolean leads = info.isLeader() && info.isLeaderReady();
         return new LogStatus(

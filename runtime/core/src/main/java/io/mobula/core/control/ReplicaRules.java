@@ -57,6 +57,11 @@ public final class ReplicaRules {
                                 one.id().equals(self.id()) && !one.address().equals(self.address()));
     }
 
+    /** The group as this member uses it. The only member may move freely, because no other one has its earlier address. */
+    public static List<Replica> atPresentAddress(List<Replica> group, Replica self) {
+        return group.size() == 1 && group.getFirst().id().equals(self.id()) ? List.of(self) : group;
+    }
+
     private static boolean isSamePlace(Replica one, Replica other) {
         return one.id().equals(other.id()) || one.contact().equals(other.contact());
     }

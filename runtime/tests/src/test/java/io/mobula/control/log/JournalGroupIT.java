@@ -159,6 +159,19 @@ class JournalGroupIT {
     }
 
     @Test
+    void theOnlyReplicaContinuesAtAnotherAddress() throws Exception {
+        var node = new Node(0);
+        count(journal, "a");
+        node.close();
+
+        var moved = new LogSettings("node-0", node.settings.folder(), "127.0.0.1", 0, "127.0.0.1:9", Optional.empty());
+        node.log = Optional.of(RatisLog.open(moved, node.start, node));
+
+        assertEquals(1, count(journal, "a"));
+        assertEquals(moved.contact(), controlLeader().status().group().getFirst().contact());
+    }
+
+    @Test
     void theSearchForALeaderSkipsNodesThatHaveNoReplica() throws Exception {
         var node = new Node(0);
         var probes = new AtomicInteger();
