@@ -138,7 +138,7 @@ exec_cli() {
   [[ ${1:-} != keys ]] || flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g) # without a cluster, it reads the recent changes of all keys
   aot_flags command
   case ${1:--} in
-    cluster | backup | node | autoscale | sim | ui | token | audit | -*) list_jars ;;
+    cluster | backup | node | slurm | autoscale | sim | ui | token | audit | -*) list_jars ;;
     *) list_client_jars ;;
   esac
   local IFS=:

@@ -2,6 +2,7 @@ package io.mobula.api.resource;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,11 @@ import java.util.Map;
 public interface NodeProvider {
     /** The value of {@code --provider} that selects this provider. */
     String name();
+
+    /** The default of {@code --join-timeout}: the time after which a node that has not joined is stopped. */
+    default Duration joinTimeout() {
+        return Duration.ofMinutes(5);
+    }
 
     /**
      * Prepares to start nodes. Refuses wrong settings with an {@link IllegalArgumentException}.

@@ -4,6 +4,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.cluster.StopSignal;
 import io.mobula.cli.control.TimeOption;
 import io.mobula.cli.job.Target;
 import java.io.IOException;
@@ -15,9 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -62,9 +60,8 @@ final class AutoscaleCommand extends TargetedCommand {
     @Option(
             names = "--join-timeout",
             paramLabel = "TIME",
-            defaultValue = "5m",
             converter = TimeOption.class,
-            description = "Time after which a node that has not joined is stopped. Default: ${DEFAULT-VALUE}.")
+            description = "Time after which a node that has not joined is stopped. Default: 5m; with slurm, 7d.")
     private Duration joinTimeout;
 
     @Option(
@@ -81,7 +78,7 @@ final class AutoscaleCommand extends TargetedCommand {
             paramLabel = "NAME",
             defaultValue = "local",
             description =
-                    "The provider that starts the nodes: local, kubernetes or your own. Default: ${DEFAULT-VALUE}.")
+                    "The provider that starts the nodes: local, kubernetes, slurm or your own. Default: ${DEFAULT-VALUE}.")
     private String provider;
 
     @Option(
@@ -92,29 +89,20 @@ final class AutoscaleCommand extends TargetedCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        AutoscalerFactory.Limits limits = limits();
         NodeProvider chosen = provider();
+        if (joinTimeout == null) joinTimeout = chosen.joinTimeout();
+        AutoscalerFactory.Limits limits = limits();
         Target target = cluster.target();
         var _ = services.status().get().status(target); // a wrong address or token fails at once
-        var stopAsked = new CountDownLatch(1);
-        var ended = new CompletableFuture<Void>();
-        try (NodeProvider.Pool pool = open(chosen)) {
-            Runtime.getRuntime()
-                    .addShutdownHook(new Thread(
-                            () -> {
-                                stopAsked.countDown();
-                                ended.join();
-                            },
-                            "stop-autoscaler"));
+        try (var stop = new StopSignal();
+                NodeProvider.Pool pool = open(chosen)) {
             var rounds = Services.load(AutoscalerFactory.class).create(target, pool, limits, this::say);
             do rounds.decide(System.nanoTime());
-            while (!stopAsked.await(ROUND.toNanos(), TimeUnit.NANOSECONDS));
+            while (!stop.comesWithin(ROUND));
             if (pool.endsNodesOnClose()) shrink(rounds);
             return Main.OK;
         } catch (IOException failed) {
             throw new CommandFailed("The provider %s has failed: %s.".formatted(provider, failed), failed);
-        } finally {
-            ended.complete(null);
         }
     }
 

@@ -5,6 +5,7 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.hosts.HostEntry;
 import io.mobula.cli.hosts.HostsDown;
 import io.mobula.cli.hosts.Inventory;
+import io.mobula.cli.slurm.SlurmFolder;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,6 +42,7 @@ final class ClusterStop extends Subcommand implements Callable<Integer> {
         } else if (onHosts.isPresent()) {
             onHosts.get().stopAll();
         } else {
+            new SlurmFolder(chosen).requireNoJob();
             ClusterDown.stop(chosen, console);
         }
         return Main.OK;

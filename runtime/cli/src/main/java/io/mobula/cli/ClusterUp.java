@@ -12,6 +12,7 @@ import io.mobula.cli.control.TimeOption;
 import io.mobula.cli.hosts.HostEntry;
 import io.mobula.cli.hosts.HostsRequest;
 import io.mobula.cli.hosts.HostsUp;
+import io.mobula.cli.slurm.SlurmFolder;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -133,6 +134,7 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
                 NodeMain.class.getName(),
                 List.of());
         DiskCheck.requireRoom(chosen.dir());
+        new SlurmFolder(chosen).prepareLocalStart(nodes);
         StoredWorkWait stored = storedWork(chosen);
         if (foreground) {
             new ClusterRun(request, new StatusNodeCounter(services.status().get(), chosen), stored, console).run();

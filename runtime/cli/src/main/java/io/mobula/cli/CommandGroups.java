@@ -43,7 +43,7 @@ final class CommandGroups {
                     "timeline",
                     "memory",
                     "stack"),
-            new Group("Running a cluster", "node", "drain", "autoscale", "backup"),
+            new Group("Running a cluster", "node", "slurm", "drain", "autoscale", "backup"),
             new Group("Teams and access", "project", "secret", "token", "audit"));
 
     /** Also has the commands of other people's libraries. */

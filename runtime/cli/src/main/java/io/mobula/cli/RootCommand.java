@@ -1,6 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.cli.control.DrainCommand;
+import io.mobula.cli.slurm.SlurmCommand;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -35,6 +36,7 @@ final class RootCommand implements Runnable {
     static final List<Class<?>> COMMANDS = List.of(
             ClusterCommand.class,
             NodeCommand.class,
+            SlurmCommand.class,
             StatusCommand.class,
             DrainCommand.class,
             AutoscaleCommand.class,

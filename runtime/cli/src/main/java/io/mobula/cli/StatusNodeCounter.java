@@ -5,7 +5,7 @@ import io.mobula.cli.cluster.ClusterRun;
 import io.mobula.cli.job.Target;
 
 /** Counts the nodes of a cluster by asking one node for the cluster's status. */
-record StatusNodeCounter(StatusSource source, ClusterFolder folder) implements ClusterRun.NodeCounter {
+public record StatusNodeCounter(StatusSource source, ClusterFolder folder) implements ClusterRun.NodeCounter {
     @Override
     public int nodesInView(String address, String token) {
         try {

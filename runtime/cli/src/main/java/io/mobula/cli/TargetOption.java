@@ -7,6 +7,7 @@ import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.cluster.Tokens;
 import io.mobula.cli.job.Target;
+import io.mobula.cli.slurm.SlurmFolder;
 import io.mobula.credential.JobToken;
 import io.mobula.ssh.Tunnels;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ public sealed class TargetOption permits ProjectTargetOption {
         return address.or(() -> variable("MOBULA_ADDRESS"))
                 .or(() -> SupervisorState.read(chosen).map(SupervisorState::livingAddress))
                 .or(chosen::hostsAddress)
+                .or(new SlurmFolder(chosen)::runningAddress)
                 .or(() -> ownNode(chosen));
     }
 
@@ -95,6 +97,7 @@ public sealed class TargetOption permits ProjectTargetOption {
         if (Files.exists(chosen.hosts()))
             return new CommandFailed("The cluster on the hosts of %s is not up. Start it with `mobula cluster up`."
                     .formatted(chosen.dir()));
+        if (Files.exists(chosen.slurmClaims())) return new SlurmFolder(chosen).noCluster();
         boolean ofOtherMachines = chosen.ca().isPresent() && chosen.size().isEmpty();
         return ofOtherMachines
                 ? new CommandFailed(

@@ -123,7 +123,7 @@ public final class RuntimeProvider implements MobulaProvider {
 
     @Override
     public Optional<String> runningCluster() {
-        return new ClusterFolder(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv())).runningAddress();
+        return UnusedCluster.address(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv()));
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.mobula.boot;
 
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.slurm.SlurmFolder;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -10,11 +12,18 @@ import java.util.Optional;
 final class UnusedCluster {
     private UnusedCluster() {}
 
+    /** The address of the cluster that runs from the folder. */
+    static Optional<String> address(Path dir) {
+        var folder = new ClusterFolder(dir);
+        return Files.exists(folder.slurmClaims())
+                ? new SlurmFolder(folder).runningAddress().or(folder::runningAddress)
+                : folder.runningAddress();
+    }
+
     /** The warning for a program that is embedded only because nothing has named a cluster. */
     static Optional<String> warning(Path folder) {
         try {
-            return new ClusterFolder(folder)
-                    .runningAddress()
+            return address(folder)
                     .map(address -> "This program runs embedded, although a cluster runs from " + folder
                             + ". That cluster gets none of its tasks, runs, triggers and deployments. To use it, set"
                             + " MOBULA_ADDRESS=" + address + ". To stay embedded, set MOBULA_ADDRESS=embedded");

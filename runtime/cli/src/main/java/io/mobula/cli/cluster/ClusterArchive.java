@@ -65,6 +65,10 @@ public final class ClusterArchive {
     /** Writes a new file that only this user can read, and returns its size. */
     public static long backup(ClusterFolder folder, Path target) {
         checkHasCluster(folder);
+        if (Files.exists(folder.slurmClaims())) // its nodes have no files with settings
+        throw new CommandFailed(
+                    "%s has a cluster of `mobula slurm`. Back it up with `mobula backup create FOLDER` while it runs, or copy the folder while it does not."
+                            .formatted(folder.dir()));
         if (Files.exists(target))
             throw new CommandFailed("%s already exists. Choose another name for the backup.".formatted(target));
         try (var _ = SupervisorLock.tryTake(folder).orElseThrow(() -> running(folder))) {

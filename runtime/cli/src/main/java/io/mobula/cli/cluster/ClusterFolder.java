@@ -2,6 +2,8 @@ package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.certificate.CertificateFolder;
+import io.mobula.cli.certificate.Certificates;
+import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ConfigSources;
@@ -54,11 +56,23 @@ public record ClusterFolder(Path dir) {
         return new CertificateFolder(dir.resolve("tls"));
     }
 
+    /** Gives the node a new certificate. Creates the authority if it is missing. */
+    public void certify(NodeSubject node) {
+        var issuer = new Certificates(certificates());
+        if (ca().isEmpty()) issuer.createAuthority(clusterId().toString());
+        issuer.issue(node, Certificates.NODE_LIFE, Certificates.IfExists.REPLACE);
+    }
+
+    /** The folder that says which job of Slurm may use this cluster. It exists once a job has done so. */
+    public Path slurmClaims() {
+        return dir.resolve("slurm");
+    }
+
     public Path logs() {
         return dir.resolve("logs");
     }
 
-    Path nodes() {
+    public Path nodes() {
         return dir.resolve("nodes");
     }
 
@@ -234,7 +248,7 @@ public record ClusterFolder(Path dir) {
     }
 
     /** Creates a folder, with its missing parents, that only this user can open. */
-    static void createPrivateFolder(Path folder) throws IOException {
+    public static void createPrivateFolder(Path folder) throws IOException {
         if (Files.isDirectory(folder)) return;
         if (isPosix(folder)) {
             Files.createDirectories(

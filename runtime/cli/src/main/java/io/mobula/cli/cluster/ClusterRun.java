@@ -58,7 +58,7 @@ public final class ClusterRun {
     public void run() throws InterruptedException {
         ClusterFolder folder = request.folder();
         folder.initialiseIfNew();
-        SupervisorLock lock = SupervisorLock.tryTake(folder).orElseThrow(() -> alreadyRuns(folder));
+        SupervisorLock lock = SupervisorLock.take(folder);
         try (lock) {
             SupervisorState.delete(folder); // left by a supervisor that was killed
             try {
@@ -183,7 +183,7 @@ public final class ClusterRun {
                 case STOPPED -> {
                     return false;
                 }
-                case NOTHING_LEFT, WATCHING -> refuseEnded(supervisor);
+                case NOTHING_LEFT, WATCHING -> refuseEnded(supervisor, folder);
             }
             seen = supervisor.nodesUp();
             // The first node must have heard of all. Asking it involves every node, so that waits for the last starts.
@@ -219,15 +219,15 @@ public final class ClusterRun {
         }
     }
 
-    private static CommandFailed tooSlow(int seen, int all, long seconds, String others, ClusterFolder folder) {
+    static CommandFailed tooSlow(int seen, int all, long seconds, String others, ClusterFolder folder) {
         return new CommandFailed(
                 "The cluster did not start: after %d s only %d of %s had joined it, and the others %s. Read their logs in %s."
                         .formatted(seconds, seen, Counts.of(all, "node"), others, folder.logs()));
     }
 
-    private void refuseEnded(Supervisor supervisor) {
+    static void refuseEnded(Supervisor supervisor, ClusterFolder folder) {
         supervisor.ends().forEach((node, end) -> {
-            DiskCheck.requireRoom(request.folder().nodeData(node));
+            DiskCheck.requireRoom(folder.nodeData(node));
             throw new CommandFailed("The cluster did not start: %s ended with %s. The last lines of its log:%n    %s"
                     .formatted(node, end, String.join("\n    ", supervisor.lastLines(node))));
         });

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds free ports for nodes. It searches below the range that the system uses for outgoing connections, so that a port stays free while the cluster is down. */
-final class FreePorts {
+public final class FreePorts {
     static final int FIRST = 20_000;
     static final int LAST = 29_999;
 
@@ -20,7 +20,7 @@ final class FreePorts {
      * @param seed selects where the search starts, so that two clusters rarely try the same ports
      * @param taken ports to skip
      */
-    static List<Integer> find(int count, int seed, Set<Integer> taken) {
+    public static List<Integer> find(int count, int seed, Set<Integer> taken) {
         int range = LAST - FIRST + 1;
         List<Integer> found = new ArrayList<>();
         for (int i = 0; i < range && found.size() < count; i++) {

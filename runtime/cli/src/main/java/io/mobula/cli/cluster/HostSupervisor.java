@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Main class of the process that keeps the node of a host running, with the rules of a cluster on one machine. Its
@@ -61,20 +60,14 @@ public final class HostSupervisor {
     }
 
     private void run() throws IOException, InterruptedException {
-        var ended = new CompletableFuture<Boolean>();
-        try (var _ = SupervisorLock.tryTake(folder).orElseThrow(() -> ClusterRun.alreadyRuns(folder))) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                supervisor.requestStop();
-                var _ = ended.join();
-            }));
+        try (var _ = new StopSignal(supervisor::requestStop);
+                var _ = SupervisorLock.take(folder)) {
             var _ = Installation.takeRequest(folder, node); // left by an upgrade of an earlier run
             Installation first = Installation.read(file(INSTALLATION)).orElseThrow();
             supervisor.setUpgrades(this::changedLaunch);
             supervisor.start(List.of(launch(first, new RollingLog(folder.nodeLog(node), RollingLog.MAX_FILE_BYTES))));
             if (awaitJoin()) watch();
             JobProcesses.awaitEnd(config.node().dataDir(), ClusterRun.JOBS_GRACE);
-        } finally {
-            ended.complete(true);
         }
     }
 

@@ -85,12 +85,17 @@ public final class LocalNodePool implements NodeProvider.Pool {
 
     @Override
     public List<NodeProvider.NodeType> types() {
+        return List.of(typeOf(TYPE, config));
+    }
+
+    /** The resources and labels that a node with these settings offers. */
+    public static NodeProvider.NodeType typeOf(String name, MobulaConfig config) {
         var resources = new Resources(config.node().resources())
                 .and(Resources.CPU, config.node().cpus())
                 .memory(Bytes.of(config.node().memoryBytes()));
         var labels = new HashMap<>(config.node().labels());
         labels.put("executor", config.executor().mode() == ExecutorConfig.Mode.PER_JOB ? "per-job" : "shared");
-        return List.of(new NodeProvider.NodeType(TYPE, resources, labels));
+        return new NodeProvider.NodeType(name, resources, labels);
     }
 
     /** Also restarts the nodes that have asked for it, as in a rolling restart. */

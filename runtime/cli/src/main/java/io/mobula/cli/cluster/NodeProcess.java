@@ -58,6 +58,15 @@ final class NodeProcess {
         process.destroy();
     }
 
+    /** Stops a node that is up, without a signal. */
+    void closeInput() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException broken) {
+            askToStop();
+        }
+    }
+
     /** Waits until the process has ended, and kills it when the time is up or this thread is interrupted. */
     void awaitStopped(Duration atMost) {
         try {

@@ -155,6 +155,19 @@ final class Supervisor {
     /** Asks all nodes at once to end, and kills those that still run after {@link #STOP_GRACE}. */
     void stopAll() {
         List.copyOf(running.values()).forEach(NodeProcess::askToStop);
+        awaitAll();
+    }
+
+    /** Like {@link #stopAll}, but signals only nodes that still start. For SIGTERM, srun would kill its node. */
+    void stopAllByInput() {
+        running.forEach((name, node) -> {
+            if (launches.get(name).log().saidUp()) node.closeInput();
+            else node.askToStop();
+        });
+        awaitAll();
+    }
+
+    private void awaitAll() {
         long deadline = System.nanoTime() + STOP_GRACE.toNanos();
         for (NodeProcess node : List.copyOf(running.values())) {
             node.awaitStopped(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));

@@ -14,6 +14,11 @@ public final class SupervisorLock implements AutoCloseable {
         this.channel = channel;
     }
 
+    /** Takes the lock, or throws if another process has it. */
+    public static SupervisorLock take(ClusterFolder folder) {
+        return tryTake(folder).orElseThrow(() -> ClusterRun.alreadyRuns(folder));
+    }
+
     /** Takes the lock; empty if another process has it. */
     public static Optional<SupervisorLock> tryTake(ClusterFolder folder) {
         try {

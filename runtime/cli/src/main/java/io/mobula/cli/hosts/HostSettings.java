@@ -78,12 +78,9 @@ final class HostSettings {
     /** Makes the authority and the certificates that are missing. They also cover this machine's end of a tunnel. */
     void certify(Inventory inventory) {
         var certificates = new Certificates(folder.certificates());
-        if (folder.ca().isEmpty())
-            certificates.createAuthority(folder.clusterId().toString());
         for (Inventory.Host host : inventory.hosts()) {
             var subject = new NodeSubject(host.name(), List.of(host.address(), Tunnel.LOOPBACK));
-            if (!certificates.covers(subject))
-                certificates.issue(subject, Certificates.NODE_LIFE, Certificates.IfExists.REPLACE);
+            if (!certificates.covers(subject)) folder.certify(subject);
         }
     }
 

@@ -38,9 +38,11 @@ public final class HostsUp {
         this.request = request;
         this.console = console;
         folder = request.folder();
-        if (folder.size().isPresent() || Files.exists(folder.dir().resolve(HostSupervisor.SETTINGS)))
+        if (folder.size().isPresent()
+                || Files.exists(folder.slurmClaims())
+                || Files.exists(folder.dir().resolve(HostSupervisor.SETTINGS)))
             throw new CommandFailed(
-                    "%s has a cluster with nodes on this machine. Give the hosts a folder of their own, for example with `export MOBULA_DIR=~/lab`."
+                    "%s has a cluster with nodes on this machine or in Slurm. Give the hosts a folder of their own, for example with `export MOBULA_DIR=~/lab`."
                             .formatted(folder.dir()));
         folder.initialiseIfNew();
         settings = request.settings();

@@ -1,8 +1,8 @@
 package io.mobula.control.log;
 
-import io.mobula.core.control.ReplicaRules;
 import io.mobula.control.log.JournalMembers.Report;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.ReplicaRules;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.util.HashSet;

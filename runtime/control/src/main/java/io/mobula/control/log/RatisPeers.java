@@ -1,7 +1,7 @@
 package io.mobula.control.log;
 
-import io.mobula.core.control.ReplicaRules;
 import io.mobula.core.control.Replica;
+import io.mobula.core.control.ReplicaRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -168,7 +168,8 @@ class JournalGroupIT {
         node.log = Optional.of(RatisLog.open(moved, node.start, node));
 
         assertEquals(1, count(journal, "a"));
-        assertEquals(moved.contact(), controlLeader().status().group().getFirst().contact());
+        assertEquals(
+                moved.contact(), controlLeader().status().group().getFirst().contact());
     }
 
     @Test

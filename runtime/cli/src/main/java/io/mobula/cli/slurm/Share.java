@@ -1,0 +1,69 @@
+package io.mobula.cli.slurm;
+
+import io.mobula.cli.cluster.CommandFailed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part of one machine that Slurm has given to a job.
+ *
+ * @param machine Slurm's name for the machine
+ * @param memoryBytes empty if this Slurm does not divide memory
+ */
+record Share(String machine, int cpus, OptionalLong memoryBytes, int gpus) {
+    private static final Pattern LINE = Pattern.compile("(?m)^ +Nodes=(\\S+) CPU_IDs=([\\d,-]+) Mem=(\\d+) GRES=(.*)$");
+    private static final Pattern CPU_RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
+
+    /** Matches {@code gpu:2(IDX:0-1)}, {@code gpu:a100:2(IDX:0,3)} and {@code gpu(CNT:2)}. */
+    private static final Pattern GPUS = Pattern.compile("(?:^|,)gpu(?::[^:(,]+)?(?::|\\(CNT:)(\\d+)(?:\\(IDX|\\))");
+
+    /** The shares of the job in which this process runs. Its variables would describe only the first machine. */
+    static List<Share> ofOwnJob(Slurm slurm) {
+        String job = slurm.ownJob();
+        if (slurm.environment().containsKey("SLURM_HET_SIZE"))
+            throw new CommandFailed(
+                    "Mobula cannot use a heterogeneous job. Add other kinds of machine with `mobula autoscale --provider slurm`.");
+        var shares = new ArrayList<Share>();
+        for (Matcher line = LINE.matcher(describe(slurm, job)); line.find(); ) {
+            long bytes = Long.parseLong(line.group(3)) << 20;
+            OptionalLong memory = bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes);
+            for (String machine : slurm.run("scontrol", "show", "hostnames", line.group(1))
+                    .lines()
+                    .toList())
+                shares.add(new Share(machine, countCpus(line.group(2)), memory, countGpus(line.group(4))));
+        }
+        if (shares.isEmpty())
+            throw new CommandFailed("`scontrol --details show job %s` lists no machines. Check that the job still runs."
+                    .formatted(job));
+        return shares;
+    }
+
+    /** The last task of an array has the id of the array, for which Slurm describes all tasks. */
+    private static String describe(Slurm slurm, String job) {
+        return Stream.of(slurm.run("scontrol", "--details", "show", "job", job).split("(?m)^JobId="))
+                .filter(description -> description.startsWith(job + " "))
+                .collect(Collectors.joining());
+    }
+
+    private static int countCpus(String ids) {
+        return CPU_RANGE
+                .matcher(ids)
+                .results()
+                .mapToInt(range -> range.group(2) == null
+                        ? 1
+                        : Integer.parseInt(range.group(2)) - Integer.parseInt(range.group(1)) + 1)
+                .sum();
+    }
+
+    private static int countGpus(String resources) {
+        return GPUS.matcher(resources)
+                .results()
+                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                .sum();
+    }
+}
