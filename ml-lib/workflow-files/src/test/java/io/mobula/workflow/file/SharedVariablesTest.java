@@ -21,7 +21,7 @@ class SharedVariablesTest extends FolderTests {
     private static final String MANIFEST = """
             source: shop
             vars: {bucket: test, tag: v1}
-            environments: {prod: {vars: {bucket: live}}}
+            environments: {dev: {}, prod: {vars: {bucket: live}}}
             """;
 
     private static String reading(String name) {
@@ -37,7 +37,7 @@ class SharedVariablesTest extends FolderTests {
         put("p/mobula.yaml", MANIFEST);
         put("p/a.yaml", reading("bucket"));
         put("p/more/b.yaml", reading("tag"));
-        run(0, "apply p");
+        run(0, "apply p --env dev");
 
         String change = "~ vars.bucket: \"test\" -> \"live\"";
         assertContains(change, run(3, "plan p --env prod --check"));
@@ -62,10 +62,10 @@ class SharedVariablesTest extends FolderTests {
                   a: {shell: echo $B >> $F, env: {B: "${{ vars.bucket }}", F: "%s"}, cache: 1d}
                   b: {value: "${{ vars.tag }}"}
                 """.formatted(calls));
-        result(WorkflowFile.load(file));
+        result(WorkflowFile.load(file, "dev"));
         result(WorkflowFile.load(file, "prod"));
         put("mobula.yaml", MANIFEST.replace("v1", "v2"));
-        result(WorkflowFile.load(file));
+        result(WorkflowFile.load(file, "dev"));
         assertEquals(List.of("test", "live"), Files.readAllLines(calls));
     }
 
@@ -132,10 +132,30 @@ class SharedVariablesTest extends FolderTests {
                 """;
         put("p/a.yaml", file);
         assertContains("; paused", run(0, "apply p --env prod"));
-        String plan = run(0, "plan p");
+        String plan = run(0, "plan p --env dev");
         assertContains("- trigger tag.t", plan);
         assertContains("- notification tag.n", plan);
+        put("p/mobula.yaml", "vars: {bucket: test, tag: v1}");
         assertContains("expected true or false", mistakes(put("p/a.yaml", file.replace(" == 'live'", ""))));
         assertContains("known before the run", mistakes(put("p/a.yaml", file.replace("vars.bucket", "run.id"))));
+    }
+
+    @Test
+    void aForgottenEnvironmentIsRefused() throws IOException {
+        put("p/mobula.yaml", MANIFEST);
+        Path file = put("p/a.yaml", reading("bucket"));
+        String refusal = "Add --env with one of: dev, prod";
+        assertContains(refusal, run(2, "apply p"));
+        assertContains(refusal, command(() -> mobula, "run", file.toString(), "--retry", "bucket-1").err());
+    }
+
+    @Test
+    void aNearerDefaultCannotHideTheValueOfAnEnvironment() throws IOException {
+        put("p/mobula.yaml", MANIFEST);
+        put("p/team/mobula.yaml", "vars: {bucket: team-test}");
+        Path file = put("p/team/a.yaml", reading("bucket"));
+        assertContains("this default would hide", run(2, "plan p --env prod"));
+        put("p/team/mobula.yaml", "{vars: {bucket: team-test}, environments: {prod: {vars: {bucket: team}}}}");
+        assertEquals("team", result(WorkflowFile.load(file, "prod")));
     }
 }

@@ -175,7 +175,7 @@ final class FolderReader implements Closeable {
         if (keys.contains("triggers") || keys.contains("notify")) standalone.add(file);
         Optional<String> chosen = environment.filter(_ -> keys.contains("catalog")
                 || (Files.exists(file)
-                        && SharedVariables.above(file, Optional.empty()).hasEnvironments()));
+                        && SharedVariables.above(file, environment).hasEnvironments()));
         usesEnvironment |= chosen.isPresent();
         Function<FileJars, LoadedFile> read = jars -> reader.read(Places.shown(file), jars, chosen);
         var own = new FileJars();

@@ -35,26 +35,42 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
     static final List<String> KEYS = List.of(VARS, ENVIRONMENTS);
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-    /** Throws {@link Mistake} if a manifest is wrong, or if the manifests have environments but not this one. */
+    /**
+     * Throws {@link Mistake} if a manifest is wrong, or if the manifests have environments and none of them is chosen.
+     * Otherwise a forgotten option would replace the values of production.
+     */
     public static SharedVariables above(Path file, Optional<String> environment) {
         var values = new TreeMap<String, YamlNode>();
+        var ofEnvironment = new TreeMap<String, YamlNode>();
         var environments = new TreeMap<String, YamlNode>();
         for (YamlNode manifest : manifests(file)) {
             for (YamlNode.Field variable : fields(manifest, VARS))
                 values.put(ValueReader.name(variable.key()), constant(variable.value()));
+            Map<String, YamlNode> own = Map.of();
             for (YamlNode.Field one : fields(manifest, ENVIRONMENTS)) {
                 environments.put(one.key().text(), one.key());
                 Map<String, YamlNode> differing = differing(one.value(), values);
-                if (environment.equals(Optional.of(one.key().text()))) values.putAll(differing);
+                if (environment.equals(Optional.of(one.key().text()))) own = differing;
             }
+            for (YamlNode.Field variable : fields(manifest, VARS)) {
+                YamlNode hidden = ofEnvironment.get(variable.key().text());
+                if (hidden != null && !own.containsKey(variable.key().text()))
+                    throw variable.key().mistake("this default would hide the value that %s has for the environment %s. Give a value for that environment here too".formatted(hidden.place().file(), Mistake.quote(environment.orElseThrow())));
+            }
+            ofEnvironment.putAll(own);
         }
-        if (environment.isPresent() && !environments.isEmpty() && !environments.containsKey(environment.get()))
-            throw environments
-                    .firstEntry()
-                    .getValue()
-                    .mistake("the manifest has no environment " + Mistake.quote(environment.get()) + ". "
-                            + Spelling.advice(environment.get(), environments.keySet(), ENVIRONMENTS));
+        if (!environments.isEmpty() && environment.filter(environments::containsKey).isEmpty())
+            throw environments.firstEntry().getValue().mistake(wrongChoice(environment, environments.keySet()));
+        values.putAll(ofEnvironment);
         return new SharedVariables(values, !environments.isEmpty());
+    }
+
+    private static String wrongChoice(Optional<String> environment, Set<String> known) {
+        if (environment.isEmpty())
+            return "no environment is chosen. Add --env with one of: " + String.join(", ", known)
+                    + ". An empty environment, such as \"dev: {}\", has the defaults";
+        return "the manifest has no environment " + Mistake.quote(environment.get()) + ". "
+                + Spelling.advice(environment.get(), known, ENVIRONMENTS);
     }
 
     /** The outermost comes first. Files without variables are not parsed, because they may belong to another tool. */
