@@ -189,10 +189,17 @@ class Announced:
 
 
 def terminate_all():
-    import multiprocessing
-
     os.kill(os.getppid(), signal.SIGTERM)
     os.kill(os.getpid(), signal.SIGTERM)
+
+
+def terminate_with_program():
+    os.system(f"kill {os.getpid()} $$")
+
+
+def terminate_fork():
+    import multiprocessing
+
     fork = multiprocessing.get_context("fork").Process(target=signal.pause)
     fork.start()
     fork.terminate()

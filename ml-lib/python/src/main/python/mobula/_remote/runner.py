@@ -19,7 +19,7 @@ from mobula._remote.context import ActorExit
 from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._remote.refs import ask_async, put
 from mobula._remote.values import Packed, Received
-from mobula._worker import targets
+from mobula._worker import sigterm, targets
 from mobula._worker.open_files import OpenFiles
 
 _CONSTRUCTOR = "<init>"
@@ -39,6 +39,7 @@ class Call:
         self.retried: Any = None
         self.is_stopped = False
         self.task: Any = None
+        self.watch = sigterm.Watch()
 
 
 class Runner:
@@ -229,6 +230,7 @@ class Runner:
     def _end(self, call: Call, end: Outgoing) -> None:
         del self._open[call.number]
         self._flush(call)
+        call.watch.die_if_in_doubt()
         try:
             self._connection.send(end)
         except MobulaError:

@@ -7,7 +7,7 @@ import threading
 import types
 from typing import Any
 
-from mobula._worker import errors, hook, libraries, targets, values
+from mobula._worker import errors, hook, libraries, sigterm, targets, values
 from mobula._worker.link import Closed, Link, Message
 from mobula._worker.open_files import OpenFiles
 
@@ -74,6 +74,7 @@ class Calls:
         global _open_link
         target, form, arguments, keywords = self._link.read()
         _open_link = self._link
+        watch = sigterm.Watch()
         try:
             if self._kept is None:
                 targets.restore_folder()
@@ -84,6 +85,7 @@ class Calls:
             with _lock:
                 _open_link = None
         self._end_if_forked(None)
+        watch.die_if_in_doubt()
         self._files.flush()
         if form == "keep":
             self._kept = result

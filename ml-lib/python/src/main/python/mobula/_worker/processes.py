@@ -17,12 +17,11 @@ import shutil
 import signal
 import socket
 import sys
-import threading
 import traceback
 from typing import NoReturn
 
 from mobula._snapshot import CLOUDPICKLE_FILE
-from mobula._worker import folders, open_files
+from mobula._worker import folders, open_files, sigterm
 from mobula._worker.calls import Calls
 
 
@@ -65,7 +64,7 @@ class _Parent:
         os.set_blocking(self._woken, False)
         signal.set_wakeup_fd(self._woken, warn_on_full_buffer=False)
         signal.signal(signal.SIGCHLD, lambda *_: None)
-        signal.signal(signal.SIGTERM, _carry_on)
+        signal.signal(signal.SIGTERM, sigterm.carry_on)
         self._listener.bind(os.path.join(self._home, "socket"))
         self._listener.listen(socket.SOMAXCONN)
         try:
@@ -162,7 +161,7 @@ def _kill(worker: int) -> None:
 def _work(messages: socket.socket, output: socket.socket) -> NoReturn:
     try:
         os.setsid()
-        _survive_sigterm()
+        sigterm.survive()
         messages.set_inheritable(False)
         os.dup2(output.fileno(), 1)
         os.dup2(output.fileno(), 2)
@@ -178,30 +177,6 @@ def _work(messages: socket.socket, output: socket.socket) -> NoReturn:
     finally:
         _kill(os.getpid())
         os._exit(0)
-
-
-def _carry_on(*_: object) -> None:
-    """Handles SIGTERM, which Slurm and a shutdown send to all processes. The node ends this one after its drain."""
-
-
-def _survive_sigterm() -> None:
-    """Forks of the worker still end on SIGTERM, because `multiprocessing` stops them with it."""
-    masks = threading.local()
-
-    def block() -> None:  # a signal just after the fork would reach the handler
-        masks.before = signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
-
-    def unblock() -> None:
-        signal.pthread_sigmask(signal.SIG_SETMASK, masks.before)
-
-    def restore_default() -> None:
-        if signal.getsignal(signal.SIGTERM) is _carry_on:
-            signal.signal(signal.SIGTERM, signal.SIG_DFL)
-        unblock()
-
-    signal.signal(signal.SIGTERM, _carry_on)
-    signal.siginterrupt(signal.SIGTERM, False)
-    os.register_at_fork(before=block, after_in_parent=unblock, after_in_child=restore_default)
 
 
 def _reseed() -> None:

@@ -132,8 +132,16 @@ class WorkerLifeTest {
     @Test
     void sigtermEndsTheForksOfAWorkerButNeitherItNorItsParent() throws InterruptedException {
         try (var worker = own()) {
-            assertEquals(-15, worker.call(int.class, "work:terminate_all"));
+            worker.call(Void.class, "work:terminate_all");
+            assertEquals(-15, worker.call(int.class, "work:terminate_fork"));
             assertEquals(worker.pid(), worker.call(long.class, "work:pid"));
+        }
+    }
+
+    @Test
+    void aCallIsLostIfSigtermMayHaveEndedItsProgram() throws InterruptedException {
+        try (var worker = own()) {
+            assertThrows(WorkerLostException.class, () -> worker.call(Void.class, "work:terminate_with_program"));
         }
     }
 }
