@@ -188,7 +188,7 @@ public record Command(
         return imageOption(ImageOptions.SHARED_MEMORY, Long.toString(size.count()));
     }
 
-    /** On Kubernetes, makes the pod from this PodTemplate, which must be open to the project. */
+    /** Makes the pod from this PodTemplate, which must be open to the project. Without Kubernetes, the command fails. */
     public Command pod(String template) {
         return imageOption(ImageOptions.POD, template);
     }

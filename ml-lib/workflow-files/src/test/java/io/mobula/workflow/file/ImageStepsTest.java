@@ -141,4 +141,18 @@ class ImageStepsTest extends FileTests {
                 mistakes(write("w.yaml", step("shell: ls, image: '${{ input.name }}'"))));
         assertContains("image", mistakes(write("w.yaml", step("sleep: 1s, image: alpine"))));
     }
+
+    @Test
+    void theResultOfAnEntryPointDoesNotBecomeAnEmptyText() {
+        String file = step("command: [], image: {name: a, entrypoint: true}, outputs: [out]")
+                + "  b: {command: [echo, '${{ %s }}'], join: all-done}";
+        assertContains("steps.a has no text", mistakes(write("w.yaml", file.formatted("steps.a"))));
+        for (String allowed : List.of("steps.a.files.out", "succeeded(steps.a)"))
+            assertEquals("boxed", load(file.formatted(allowed)).name());
+    }
+
+    @Test
+    void anEmptyNameChoosesNoPodTemplate() {
+        assertEquals(load(step("shell: ls, image: a")).fingerprint().hash(), load(step("shell: ls, image: {name: a, pod: ''}")).fingerprint().hash());
+    }
 }

@@ -58,13 +58,12 @@ public final class Container {
         if (OffNodeBody.findAmounts().isPresent())
             throw new IOException("The step was planned as a pod, but this node does not start pods. Set "
                     + Engines.SETTING + " to kubectl on all nodes, or on none");
+        if (options.podTemplate().isPresent())
+            throw new IOException("The step needs the pod template " + options.podTemplate().get() + ", but this node does not start pods. Set " + Engines.SETTING + " to kubectl, or leave out \"pod\"");
         variables.forEach(Container::checkVariable);
         Engine engine = Engines.ofNode();
         Image image = engine.obtain(options.name(), options.pull(), occasion);
         image.recordUse(options.pull());
-        options.podTemplate()
-                .ifPresent(template -> System.err.println(
-                        "This node starts no pods, so the pod template " + template + " is not used"));
         return announced(engine, options, image, folder, variables);
     }
 

@@ -69,6 +69,7 @@ public record ImageOptions(
         code.text(name);
         if (usesEntrypoint) code.text(ENTRYPOINT);
         workdir.ifPresent(code::text);
+        podTemplate.ifPresent(template -> code.text(POD + template));
     }
 
     /** The words of the command that the engine gets. */

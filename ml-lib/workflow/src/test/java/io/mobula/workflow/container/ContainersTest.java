@@ -288,4 +288,10 @@ class ContainersTest {
         assertThrows(
                 IllegalArgumentException.class, Command.of("true").image(IMAGE).environment("A*", "\n")::call);
     }
+
+    @Test
+    void aStepDoesNotRunWithoutItsPodTemplate() throws IOException {
+        var _ = engine("podman");
+        assertContains(failure(Command.of("true").image(IMAGE).pod("sales")), "needs the pod template sales");
+    }
 }

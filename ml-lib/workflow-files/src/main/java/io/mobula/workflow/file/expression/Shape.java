@@ -20,7 +20,9 @@ public record Shape(Kind kind, Map<String, Shape> fields, Optional<Shape> others
         BOOLEAN("true or false"),
         TIME("a time"),
         LIST("a list"),
-        OBJECT("an object");
+        OBJECT("an object"),
+        /** Has only the fields of a command, and no text. */
+        ENTRY_POINT("the result of an entry point");
 
         private final String words;
 
@@ -64,6 +66,11 @@ public record Shape(Kind kind, Map<String, Shape> fields, Optional<Shape> others
         return text(Map.of("files", object(files)));
     }
 
+    /** Whether the value is the result of an entry point, or a list of such results. */
+    boolean lacksText() {
+        return kind == Kind.ENTRY_POINT || others.filter(Shape::lacksText).isPresent();
+    }
+
     /** This shape with one more field. */
     public Shape with(String field, Shape shape) {
         var all = new TreeMap<>(fields);
@@ -89,7 +96,7 @@ public record Shape(Kind kind, Map<String, Shape> fields, Optional<Shape> others
                     case LIST -> ". Add .lines or .json to a reference";
                     case NUMBER -> ". Convert it with number(…)";
                     case BOOLEAN -> ". Write true or false, or a comparison within ${{ }}";
-                    case ANY, TEXT, TIME, OBJECT -> "";
+                    case ANY, TEXT, TIME, OBJECT, ENTRY_POINT -> "";
                 };
         throw new IllegalArgumentException(title + " must be " + wanted.words + ", but it is " + kind.words + remedy);
     }
@@ -117,6 +124,7 @@ public record Shape(Kind kind, Map<String, Shape> fields, Optional<Shape> others
             case OBJECT ->
                 fields.keySet().equals(other.fields.keySet()) && others.isEmpty() ? withAnyFields() : mapOf(ANY);
             case TEXT -> fields.keySet().equals(other.fields.keySet()) ? withAnyFields() : TEXT;
+            case ENTRY_POINT -> withAnyFields();
             case ANY, NUMBER, BOOLEAN, TIME -> this;
         };
     }

@@ -30,13 +30,22 @@ public final class Template {
             var parser = new ExpressionParser(node, next, names);
             Checked inner = parser.parse();
             next = parser.end();
+            // A step may repeat for each item of a whole list, and read its files.
+            if (inner.shape().kind() != Shape.Kind.LIST) requireText(node, inner);
             if (open == 0 && next == text.length()) return inner;
+            requireText(node, inner);
             parts(inner.expression()).forEach(template::add);
         }
         template.fixed.append(text, next, text.length());
         if (template.parts.isEmpty()) return Checked.literal(template.fixed.toString());
         template.endFixed();
         return new Checked(new Text(List.copyOf(template.parts)), Shape.TEXT);
+    }
+
+    /** Refuses a value whose text would always be empty. */
+    public static void requireText(YamlNode node, Checked value) {
+        if (value.shape().lacksText())
+            throw node.mistake(value.expression().title() + " has no text, because the output of an entry point goes only to the log. Read a file of its \"outputs\", or name the program in \"command\"");
     }
 
     /** The pieces of a text. Those that the author has written out are literals. */

@@ -57,7 +57,10 @@ final class ImageKey {
             case "workdir" -> command.workdir(values.fixed(value));
             case "pull" -> command.pull(value.constant(Command.Pull.class));
             case "shared-memory" -> command.sharedMemory(value.size());
-            default -> command.pod(values.fixed(value));
+            default -> {
+String template = values.fixed(value);
+yield template.isEmpty() ? command : command.pod(template);
+}
         });
     }
 }

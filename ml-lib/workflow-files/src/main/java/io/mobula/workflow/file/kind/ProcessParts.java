@@ -113,7 +113,7 @@ final class ProcessParts {
             var entrypoint = new Literal(inImage.orElseThrow().words().getFirst());
             words.addFirst(entrypoint);
             if (!executedWords.isEmpty()) executedWords.addFirst(entrypoint);
-            shape = Shape.object(shape.fields()); // its output is no part of the result
+            shape = new Shape(Shape.Kind.ENTRY_POINT, shape.fields(), Optional.empty());
         }
         if (node.has("artifacts")) shape = shape.with("artifacts", Shape.object(artifacts));
         Function<List<Expression>, Recipe> recipe = all -> {

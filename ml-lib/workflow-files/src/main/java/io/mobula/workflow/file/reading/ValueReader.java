@@ -132,7 +132,9 @@ public record ValueReader(Problems problems, VisibleNames names, boolean hasJoin
 
     /** A single value that becomes text in any case. */
     public Expression text(YamlNode node) {
-        Expression text = template(node).expression();
+        Checked value = template(node);
+        problems.check(() -> Template.requireText(node, value));
+        Expression text = value.expression();
         slips().refuseNull(node, text);
         return text;
     }
