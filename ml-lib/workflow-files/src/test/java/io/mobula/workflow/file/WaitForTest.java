@@ -128,4 +128,18 @@ class WaitForTest extends RunningFileTests {
         var _ = failure(run(job, "2025-03-04T00:00Z"));
         assertEquals("job-1 03", run(job, "2025-03-05T00:00Z").result(LIMIT));
     }
+
+    @Test
+    void aTaskOfTheSameNameInABlockDoesNotStandInForTheAwaitedOne() {
+        String time = "2026-03-01T00:00Z";
+        var _ = run(load("{name: twice, steps: {a: {value: 1, when: false}, main: {steps: {a: {value: 2}}}}, result: 1}"), time).result(LIMIT);
+        var waits = load("{name: down, steps: {w: {wait-for: {workflow: twice, step: a, ends: [succeeded, failed]}}}}");
+        assertEquals(Map.of("run", "twice-1", "state", "failed"), run(waits, time).result(LIMIT));
+    }
+
+    @Test
+    void theLastSuccessOfAMisspelledWorkflowFails() {
+        var job = load("{name: loads, steps: {last: {last-success: laods}}}");
+        assertContains("laods is not registered", failure(run(job, "2025-03-03T00:00Z")));
+    }
 }

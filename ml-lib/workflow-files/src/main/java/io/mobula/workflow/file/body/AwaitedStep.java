@@ -12,11 +12,11 @@ import java.util.Optional;
 record AwaitedStep(String path) {
     /** The state that the run has for the wait. A block may repeat a failed task, so only the run's end makes a failure certain. */
     RunSummary.State stateIn(RunSummary run) {
-        Optional<StepStatus.State> state = Workflows.on(Mobula.current()).find(run.id()).stream()
+        List<StepStatus> steps = Workflows.on(Mobula.current()).find(run.id()).stream()
                 .flatMap(found -> found.steps().stream())
-                .filter(this::matches)
-                .map(StepStatus::state)
-                .reduce((_, later) -> later);
+                .toList();
+        // A file with policies or handlers has its steps in the block "main".
+        Optional<StepStatus.State> state = lastState(steps, path).or(() -> lastState(steps, StepPaths.child("main", path)));
         if (state.filter(List.of(StepStatus.State.SUCCEEDED, StepStatus.State.CACHED)::contains)
                 .isPresent()) return RunSummary.State.SUCCEEDED;
         if (run.state() != RunSummary.State.SUCCEEDED) return run.state();
@@ -26,8 +26,10 @@ record AwaitedStep(String path) {
                         .formatted(run.id(), path));
     }
 
-    /** A file with policies or handlers has its steps in the block {@code main}. */
-    private boolean matches(StepStatus step) {
-        return List.of(path, StepPaths.child("main", path)).contains(StepPaths.inFirstAttempt(step.path()));
+    private static Optional<StepStatus.State> lastState(List<StepStatus> steps, String path) {
+        return steps.stream()
+                .filter(step -> StepPaths.inFirstAttempt(step.path()).equals(path))
+                .map(StepStatus::state)
+                .reduce((_, later) -> later);
     }
 }

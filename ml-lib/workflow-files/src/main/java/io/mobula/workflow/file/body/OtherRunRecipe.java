@@ -148,7 +148,7 @@ public record OtherRunRecipe(
                 slots.size() == 1 ? "" : (slots.size() - open.length) + " of " + slots.size() + " runs are done. ";
         Candidate first = found.get(open[0]);
         if (first != null) return count + describe(first);
-        if (!isKnown(journal))
+        if (!isKnown(workflow, journal))
             return "Workflow " + workflow
                     + " is not registered in this project, and has never run. Check its name, or apply it";
         String time = slots.size() == 1
@@ -161,7 +161,8 @@ public record OtherRunRecipe(
         return "Run " + one.run.id() + step.map(", for step "::concat).orElse("") + ": " + YamlNode.word(one.state);
     }
 
-    private boolean isKnown(RecordJournal journal) {
+    /** Whether the workflow is registered, or has run. */
+    static boolean isKnown(String workflow, RecordJournal journal) {
         return journal.find(Streams.NUMBER.of(workflow)).isPresent()
                 || journal.find(Streams.WORKFLOW.of(workflow)).isPresent();
     }
