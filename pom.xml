@@ -535,6 +535,28 @@
   </build>
 
   <profiles>
+    <!-- Without this, tests that name no address would run on the developer's own hosts. -->
+    <profile>
+      <id>hosts-are-up</id>
+      <activation>
+        <file>
+          <exists>${user.home}/.mobula/hosts.address</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <MOBULA_DIR>${project.build.directory}/mobula</MOBULA_DIR>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Examples with real models, for `./mobula example`. Other builds do not download their large libraries. -->
       <id>models</id>

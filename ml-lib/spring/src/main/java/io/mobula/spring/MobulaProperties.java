@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties {@code mobula.*}. They are named after Mobula's environment variables, so that Spring reads
  * {@code MOBULA_DIR} as {@code mobula.dir}.
  *
- * @param address Addresses of nodes as host:port. Without one, tasks run in this JVM.
+ * @param address Addresses of nodes as host:port. Default: the hosts of the cluster's folder, else this JVM.
  * @param token Token for the cluster. Default: the file "token" in the cluster's folder.
  * @param project Project of the application's work.
  * @param dir Folder with the cluster's token and CA, or with the runs of an embedded node. Default: ~/.mobula.

@@ -56,7 +56,8 @@ public final class RuntimeProvider implements MobulaProvider {
         Optional<String> address = ConnectTarget.address(options, environment);
         if (ConnectTarget.chosen(options, environment).isEmpty()) {
             Path folder = ConnectTarget.folder(options, environment);
-            address = new ClusterFolder(folder).hostsAddress();
+            // The strict mode is for tests, which must not reach a cluster that nobody has named.
+            if (options.mode() != ConnectOptions.Mode.STRICT) address = new ClusterFolder(folder).hostsAddress();
             if (address.isEmpty()) UnusedCluster.warning(folder).ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
         }
         Optional<ProjectName> project = options.project().isPresent()

@@ -1,5 +1,7 @@
 package io.mobula.boot;
 
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -21,5 +23,14 @@ class UnusedClusterTest {
         assertEquals(Optional.empty(), UnusedCluster.warning(folder), "left by a cluster that was killed");
         Files.writeString(state, "{");
         assertEquals(Optional.empty(), UnusedCluster.warning(folder));
+    }
+
+    @Test
+    void aStrictProgramStaysEmbeddedWhileHostsAreUp() throws IOException {
+        Files.writeString(folder.resolve("hosts.address"), "unix:" + folder.resolve("socket"));
+        var options = new ConnectOptions(Optional.empty(), Optional.empty(), Optional.of(folder), ConnectOptions.Mode.STRICT);
+        try (Mobula mobula = Mobula.connect(options)) {
+            assertEquals("embedded", mobula.cluster().nodes().getFirst().name());
+        }
     }
 }
