@@ -1,9 +1,9 @@
 package io.mobula.boot;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,8 @@ class UnusedClusterTest {
     @Test
     void aStrictProgramStaysEmbeddedWhileHostsAreUp() throws IOException {
         Files.writeString(folder.resolve("hosts.address"), "unix:" + folder.resolve("socket"));
-        var options = new ConnectOptions(Optional.empty(), Optional.empty(), Optional.of(folder), ConnectOptions.Mode.STRICT);
+        var options =
+                new ConnectOptions(Optional.empty(), Optional.empty(), Optional.of(folder), ConnectOptions.Mode.STRICT);
         try (Mobula mobula = Mobula.connect(options)) {
             assertEquals("embedded", mobula.cluster().nodes().getFirst().name());
         }

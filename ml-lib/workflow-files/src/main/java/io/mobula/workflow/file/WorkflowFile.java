@@ -26,7 +26,8 @@ public final class WorkflowFile {
      * from the thread's context class loader; the keys {@code class-path}, {@code triggers} and {@code notify} are only for
      * the command {@code mobula workflow}. Warnings about the file go to the log.
      *
-     * <p>Failure: {@link WorkflowFileException} with all mistakes, also if a file cannot be read.
+     * <p>Failure: {@link WorkflowFileException} with all mistakes, also if a file cannot be read, or if a manifest has
+     * environments.
      */
     public static Workflow<Map<String, Object>, @Nullable Object> load(Path file) {
         return load(file, Optional.empty());

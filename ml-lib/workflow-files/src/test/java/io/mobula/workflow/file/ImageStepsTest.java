@@ -153,6 +153,8 @@ class ImageStepsTest extends FileTests {
 
     @Test
     void anEmptyNameChoosesNoPodTemplate() {
-        assertEquals(load(step("shell: ls, image: a")).fingerprint().hash(), load(step("shell: ls, image: {name: a, pod: ''}")).fingerprint().hash());
+        assertEquals(
+                load(step("shell: ls, image: a")).fingerprint().hash(),
+                load(step("shell: ls, image: {name: a, pod: ''}")).fingerprint().hash());
     }
 }

@@ -146,7 +146,10 @@ class SharedVariablesTest extends FolderTests {
         Path file = put("p/a.yaml", reading("bucket"));
         String refusal = "Add --env with one of: dev, prod";
         assertContains(refusal, run(2, "apply p"));
-        assertContains(refusal, command(() -> mobula, "run", file.toString(), "--retry", "bucket-1").err());
+        assertContains(
+                refusal,
+                command(() -> mobula, "run", file.toString(), "--retry", "bucket-1")
+                        .err());
     }
 
     @Test

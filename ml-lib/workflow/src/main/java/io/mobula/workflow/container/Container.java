@@ -59,7 +59,9 @@ public final class Container {
             throw new IOException("The step was planned as a pod, but this node does not start pods. Set "
                     + Engines.SETTING + " to kubectl on all nodes, or on none");
         if (options.podTemplate().isPresent())
-            throw new IOException("The step needs the pod template " + options.podTemplate().get() + ", but this node does not start pods. Set " + Engines.SETTING + " to kubectl, or leave out \"pod\"");
+            throw new IOException("The step needs the pod template "
+                    + options.podTemplate().get() + ", but this node does not start pods. Set " + Engines.SETTING
+                    + " to kubectl, or leave out \"pod\"");
         variables.forEach(Container::checkVariable);
         Engine engine = Engines.ofNode();
         Image image = engine.obtain(options.name(), options.pull(), occasion);

@@ -16,7 +16,8 @@ record AwaitedStep(String path) {
                 .flatMap(found -> found.steps().stream())
                 .toList();
         // A file with policies or handlers has its steps in the block "main".
-        Optional<StepStatus.State> state = lastState(steps, path).or(() -> lastState(steps, StepPaths.child("main", path)));
+        Optional<StepStatus.State> state =
+                lastState(steps, path).or(() -> lastState(steps, StepPaths.child("main", path)));
         if (state.filter(List.of(StepStatus.State.SUCCEEDED, StepStatus.State.CACHED)::contains)
                 .isPresent()) return RunSummary.State.SUCCEEDED;
         if (run.state() != RunSummary.State.SUCCEEDED) return run.state();

@@ -60,10 +60,12 @@ public record LastSuccessRecipe(String workflow, Expression ownTime, FileZone zo
     private Optional<Success> before(long ownMillis, RunStorage storage) {
         RecordJournal journal = RecordJournal.of(storage);
         if (!OtherRunRecipe.isKnown(workflow, journal))
-            throw new StartRecipe.OtherRunException("Workflow " + workflow + " is not registered in this project, and has never run. Check its name, or apply it");
+            throw new StartRecipe.OtherRunException("Workflow " + workflow
+                    + " is not registered in this project, and has never run. Check its name, or apply it");
         var feed = new RunFeed(journal);
         var newestFirst = new TreeMap<Long, RunSummary>(Comparator.reverseOrder());
-        for (RunFeed.Event event : feed.after(Journal.ABSENT, Optional.of(workflow)).events())
+        for (RunFeed.Event event :
+                feed.after(Journal.ABSENT, Optional.of(workflow)).events())
             newestFirst.put(event.run().identity().number(), event.run());
 
         Optional<Success> best = Optional.empty();

@@ -235,7 +235,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                 }
             }
             if (files.size() < paths.size()) return WRONG_FILE;
-            checkTogether(files, jars.getURLs());
+            checkTogether(files, environment, jars.getURLs());
             if (jars.getURLs().length > 0) thread.setContextClassLoader(jars);
             return action.applyAsInt(files);
         } catch (Mistake inManifest) {
@@ -249,7 +249,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
     }
 
     /** One session has one class path, and that decides which program runs a workflow. */
-    private void checkTogether(List<LoadedFile> files, URL[] jars) throws IOException {
+    private void checkTogether(List<LoadedFile> files, Optional<String> environment, URL[] jars) throws IOException {
         var named = new HashMap<String, Path>();
         for (LoadedFile file : files) {
             Path other = named.put(file.name(), file.path());
@@ -258,7 +258,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                         other + " and " + file.path() + " both have the name " + file.name() + ". Rename one"));
             if (jars.length == 0 || files.size() == 1) continue;
             try (var own = new FileJars()) {
-                var _ = reader.read(file.path(), own, Optional.empty());
+                var _ = reader.read(file.path(), own, environment);
                 if (!Arrays.toString(own.getURLs()).equals(Arrays.toString(jars)))
                     throw new IllegalArgumentException(PrintableText.of(file.path()
                             + " has another class-path than the other files. Give only files with the same one"));

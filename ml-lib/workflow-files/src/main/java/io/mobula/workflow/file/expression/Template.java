@@ -45,7 +45,9 @@ public final class Template {
     /** Refuses a value whose text would always be empty. */
     public static void requireText(YamlNode node, Checked value) {
         if (value.shape().lacksText())
-            throw node.mistake(value.expression().title() + " has no text, because the output of an entry point goes only to the log. Read a file of its \"outputs\", or name the program in \"command\"");
+            throw node.mistake(
+                    value.expression().title()
+                            + " has no text, because the output of an entry point goes only to the log. Read a file of its \"outputs\", or name the program in \"command\"");
     }
 
     /** The pieces of a text. Those that the author has written out are literals. */

@@ -55,11 +55,16 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
             for (YamlNode.Field variable : fields(manifest, VARS)) {
                 YamlNode hidden = ofEnvironment.get(variable.key().text());
                 if (hidden != null && !own.containsKey(variable.key().text()))
-                    throw variable.key().mistake("this default would hide the value that %s has for the environment %s. Give a value for that environment here too".formatted(hidden.place().file(), Mistake.quote(environment.orElseThrow())));
+                    throw variable.key()
+                            .mistake(
+                                    "this default would hide the value that %s has for the environment %s. Give a value for that environment here too"
+                                            .formatted(
+                                                    hidden.place().file(), Mistake.quote(environment.orElseThrow())));
             }
             ofEnvironment.putAll(own);
         }
-        if (!environments.isEmpty() && environment.filter(environments::containsKey).isEmpty())
+        if (!environments.isEmpty()
+                && environment.filter(environments::containsKey).isEmpty())
             throw environments.firstEntry().getValue().mistake(wrongChoice(environment, environments.keySet()));
         values.putAll(ofEnvironment);
         return new SharedVariables(values, !environments.isEmpty());

@@ -58,9 +58,9 @@ final class ImageKey {
             case "pull" -> command.pull(value.constant(Command.Pull.class));
             case "shared-memory" -> command.sharedMemory(value.size());
             default -> {
-String template = values.fixed(value);
-yield template.isEmpty() ? command : command.pod(template);
-}
+                String template = values.fixed(value);
+                yield template.isEmpty() ? command : command.pod(template);
+            }
         });
     }
 }
