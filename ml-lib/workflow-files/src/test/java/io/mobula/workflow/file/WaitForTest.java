@@ -132,11 +132,9 @@ class WaitForTest extends RunningFileTests {
     @Test
     void aTaskOfTheSameNameInABlockDoesNotStandInForTheAwaitedOne() {
         String time = "2026-03-01T00:00Z";
-        var _ = run(
-                        load(
-                                "{name: twice, steps: {a: {value: 1, when: false}, main: {steps: {a: {value: 2}}}}, result: 1}"),
-                        time)
-                .result(LIMIT);
+        write("in.yaml", "{name: in, steps: {a: {value: 2}}}");
+        var twice = load("{name: twice, steps: {a: {value: 1, when: false}, main: {workflow: in.yaml}}, result: 1}");
+        var _ = run(twice, time).result(LIMIT);
         var waits = load("{name: down, steps: {w: {wait-for: {workflow: twice, step: a, ends: [succeeded, failed]}}}}");
         assertEquals(
                 Map.of("run", "twice-1", "state", "failed"), run(waits, time).result(LIMIT));
