@@ -131,7 +131,7 @@ class IntervalsTest {
                         given,
                         rig.workflows.interval(given).start(workflow, null).result());
             }
-            assertThrows(IllegalArgumentException.class, () -> new RunInterval(given.end(), given.start()));
+            assertThrows(IllegalArgumentException.class, () -> new RunInterval(/* start= */ given.end(), /* end= */ given.start()));
         }
     }
 }

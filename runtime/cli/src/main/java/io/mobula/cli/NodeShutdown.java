@@ -23,7 +23,6 @@ final class NodeShutdown implements AutoCloseable {
     private static final Duration SUPERVISOR_DELAY = Duration.ofMillis(200);
 
     private final Duration grace;
-    private final Console console;
 
     /** Null while the node starts, and after it has stopped. */
     private volatile @Nullable RunningNode node;
@@ -32,13 +31,12 @@ final class NodeShutdown implements AutoCloseable {
     private volatile boolean isDraining;
     private long signalNanos;
 
-    private NodeShutdown(Duration grace, Console console) {
+    private NodeShutdown(Duration grace) {
         this.grace = grace;
-        this.console = console;
     }
 
     static NodeShutdown install(Duration grace, Console console) {
-        var shutdown = new NodeShutdown(grace, console);
+        var shutdown = new NodeShutdown(grace);
         try {
             Signals.handle("TERM", shutdown::signalled);
         } catch (ReflectiveOperationException noSignals) {

@@ -1,5 +1,6 @@
 package io.mobula.cli.slurm;
 
+import java.util.function.Consumer;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.JvmCommand;
@@ -28,15 +29,16 @@ public final class JobNode {
         var folder = new ClusterFolder(Path.of(arguments[0]));
         var claim = new FolderClaim(slurm, folder, Integer.parseInt(arguments[1]));
         String node = arguments[2];
+        Consumer<String> log = System.err::println;
         try (var stop = new StopSignal();
-                var nodes = new NodeGroup(folder, System.err::println)) {
+                var nodes = new NodeGroup(folder, log)) {
             Contact contact = claim.contact()
                     .orElseThrow(() -> new CommandFailed("The cluster has ended while this job waited."));
             List<String> command = new NodeSettings(folder, contact.overrides())
                     .prepare(node, Share.ofOwnJob(slurm).getFirst(), MachineProbe.here(), contact);
             if (nodes.start(Map.of(node, command), () -> true, stop)) watch(nodes, node, claim, stop);
         } catch (CommandFailed failed) {
-            System.err.println(failed.getMessage());
+            log.accept(failed.getMessage());
             System.exit(1);
         }
     }
