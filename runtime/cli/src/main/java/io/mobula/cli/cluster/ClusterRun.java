@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -44,7 +43,6 @@ public final class ClusterRun {
     private final NodeCounter nodeCounter;
     private final StoredWorkWait stored;
     private final Console console;
-    private final CountDownLatch ended = new CountDownLatch(1);
     private StartReport report = StartReport.EMPTY;
 
     public ClusterRun(UpRequest request, NodeCounter nodeCounter, StoredWorkWait stored, Console console) {
@@ -97,8 +95,7 @@ public final class ClusterRun {
         }
         supervisor.setUpgrades(before -> Installation.takeRequest(folder, before.name())
                 .map(next -> launch(base, next, before.name(), before.log())));
-        Thread hook = new Thread(() -> stopAndWait(supervisor), "stop-nodes");
-        Runtime.getRuntime().addShutdownHook(hook);
+        var signal = new StopSignal(supervisor, console);
         if (request.lifetime() == UpRequest.Lifetime.UNTIL_STDIN_ENDS)
             ParentWatcher.onEnd(System.in, supervisor::requestStop);
         try {
@@ -117,18 +114,7 @@ public final class ClusterRun {
             supervisor.stopAll();
             for (NodePlan plan : plans) JobProcesses.awaitEnd(folder.nodeData(plan.name()), JOBS_GRACE);
             SupervisorState.delete(folder);
-            ended.countDown();
-        }
-    }
-
-    /** Shutdown hook: keeps the JVM alive until the nodes have ended and the state file is deleted. */
-    private void stopAndWait(Supervisor supervisor) {
-        supervisor.requestStop();
-        try {
-            boolean inTime = ended.await(Supervisor.STOP_GRACE.toMillis() * 2, TimeUnit.MILLISECONDS);
-            if (!inTime) console.line("  Some nodes did not stop in time");
-        } catch (InterruptedException hurry) {
-            Thread.currentThread().interrupt();
+            signal.close();
         }
     }
 

@@ -36,9 +36,13 @@ public final class FreePorts {
     }
 
     static boolean isFree(int port) {
+        return canListen(new InetSocketAddress(port));
+    }
+
+    public static boolean canListen(InetSocketAddress address) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(port));
+            socket.bind(address);
             return true;
         } catch (IOException taken) {
             return false;

@@ -60,7 +60,7 @@ public final class HostSupervisor {
     }
 
     private void run() throws IOException, InterruptedException {
-        try (var _ = new StopSignal(supervisor::requestStop);
+        try (var _ = new StopSignal(supervisor, console);
                 var _ = SupervisorLock.take(folder)) {
             var _ = Installation.takeRequest(folder, node); // left by an upgrade of an earlier run
             Installation first = Installation.read(file(INSTALLATION)).orElseThrow();

@@ -1,9 +1,8 @@
 package io.mobula.cli.hosts;
 
+import io.mobula.cli.cluster.FreePorts;
 import io.mobula.cli.cluster.Installation;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,11 +46,6 @@ public final class PortCheck {
     }
 
     private static boolean canListen(String address, int port) {
-        try (var socket = new ServerSocket()) {
-            socket.bind(new InetSocketAddress(address, port));
-            return true;
-        } catch (IOException refused) {
-            return false;
-        }
+        return FreePorts.canListen(new InetSocketAddress(address, port));
     }
 }
