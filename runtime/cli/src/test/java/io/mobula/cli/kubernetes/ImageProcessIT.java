@@ -39,7 +39,7 @@ class ImageProcessIT {
         String status = machine.run("podman exec n2 mobula status");
         assertTrue(status.contains("512 MiB"), "the object store has a quarter of the memory limit: " + status);
 
-        // The first record creates the journal, which needs all control nodes.
+        // A write waits until the journal exists. Its creation needs all control nodes.
         machine.run("echo some-password | podman exec --interactive n2 mobula secret set first");
         machine.run("podman kill n2");
         machine.await("podman exec n3 mobula status --json", json -> !json.contains("10.77.0.2:7400"));

@@ -93,16 +93,31 @@ final class JournalCoordinator {
         return changingTo.contains(replica);
     }
 
-    /** Repairs the group after a lost folder or an unfinished change. Called regularly; does not block. */
+    /**
+     * Repairs the group after a lost folder or an unfinished change, and creates it early for a cluster on several hosts.
+     * Called regularly; does not block.
+     */
     void check(boolean hasReplica) {
         LogStatus now = control.get();
-        if (!now.leads() || (!hasReplica && (now.group().size() == 1 || now.term() == termWithoutJournal))) return;
+        if (!now.leads()) return;
+        boolean isAbsent = !hasReplica && (now.group().size() == 1 || now.term() == termWithoutJournal);
+        if (isAbsent && !canLoseAHost(now)) return;
         var _ = repairs.next();
     }
 
     private void repair() {
-        long term = control.get().term();
-        if (step(goal(false)) instanceof JournalMembers.NoJournal) termWithoutJournal = term;
+        LogStatus now = control.get();
+        if (step(goal(canLoseAHost(now))) instanceof JournalMembers.NoJournal) termWithoutJournal = now.term();
+    }
+
+    /** Such a cluster must not wait for its first write, because the creation needs all control nodes (JRN-7). */
+    private static boolean canLoseAHost(LogStatus status) {
+        long hosts = status.group().stream()
+                .map(Replica::address)
+                .map(address -> address.substring(0, address.lastIndexOf(':')))
+                .distinct()
+                .count();
+        return hosts > 1 && status.group().size() > 2;
     }
 
     void close() {

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The journal's Raft group in the Ratis server of a control node. It has its own log, folder and leader, and exists only
- * after a client has needed it.
+ * The journal's Raft group in the Ratis server of a control node. It has its own log, folder and leader, and is created
+ * later than the control log (JRN-7).
  */
 final class JournalGroup implements JournalLog {
     /** The id of the journal's Raft group: the same in every cluster, and the name of the group's folder. Its last bytes spell "journal". */

@@ -48,7 +48,7 @@ final class JournalMembers {
      *
      * @param control the members of the control log
      * @param wanted the members that the journal should have
-     * @param create whether a client needs the journal
+     * @param create whether a missing journal should be created
      */
     record Goal(Set<Replica> control, Set<Replica> wanted, boolean create) {}
 

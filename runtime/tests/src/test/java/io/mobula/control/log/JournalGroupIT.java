@@ -61,9 +61,13 @@ class JournalGroupIT {
         volatile Optional<RatisLog> log = Optional.empty();
 
         Node(int port) {
+            this("127.0.0.1", port);
+        }
+
+        Node(String host, int port) {
             String name = "node-" + nodes.size();
             settings =
-                    new LogSettings(name, temp.resolve(name), "127.0.0.1", port, "127.0.0.1:" + port, Optional.empty());
+                    new LogSettings(name, temp.resolve(name), host, port, host + ":" + port, Optional.empty());
             replica = new Replica(
                     StorageFolder.create(settings.folder(), cluster, name).replica(),
                     settings.address(),
@@ -155,6 +159,18 @@ class JournalGroupIT {
         FileUtils.deleteFully(node.journalFolder());
         node.open();
         controlLeader().submit(ControlEntry.NOTHING).toCompletableFuture().get();
+        assertEquals(0, count(journal, "a"));
+    }
+
+    @Test
+    void aClusterOnSeveralHostsMayLoseOneBeforeItsFirstWrite() throws Exception {
+        var first = new Node(TestPorts.free());
+        var second = new Node(TestPorts.free());
+        var elsewhere = new Node("localhost", TestPorts.free());
+        changeTo(first, second, elsewhere);
+        for (Node node : nodes) while (!node.log.orElseThrow().journalNeeds(node.replica)) Thread.sleep(20);
+
+        elsewhere.close();
         assertEquals(0, count(journal, "a"));
     }
 
