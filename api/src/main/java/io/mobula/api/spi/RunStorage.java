@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,6 +171,11 @@ public interface RunStorage {
      */
     default CompletableFuture<Void> whenEnded(String process) {
         return new CompletableFuture<Void>().completeOnTimeout(null, 1, TimeUnit.SECONDS);
+    }
+
+    /** The cluster's {@code driver.grace}, for which a killed program counts as alive. Only a driver knows it. */
+    default Optional<Duration> driverGrace() {
+        return Optional.empty();
     }
 
     /** On a cluster only: saves the class path of this program. Repeated calls are cheap. */

@@ -11,6 +11,7 @@ import io.mobula.api.Cluster;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cluster.ProcessSignals;
@@ -146,6 +147,13 @@ class SavedSweepProcessIT {
             var uninterrupted = kind.equals("adaptive") ? ADAPTIVE.fit(mobula, "plain", learning(4)) : expected;
             assertEquals(outcome(uninterrupted), outcome(sweep.results()));
             assertEquals(Sweeps.reports(uninterrupted) + repeated, trace.count("epoch"));
+        }
+    }
+
+    @Test
+    void aProgramKnowsHowLongTheClusterKeepsAKilledOne() {
+        try (Mobula mobula = cluster.connect()) {
+            assertEquals(4, RunStorage.of(mobula).driverGrace().orElseThrow().toSeconds());
         }
     }
 

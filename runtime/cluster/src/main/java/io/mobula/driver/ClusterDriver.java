@@ -170,7 +170,8 @@ public final class ClusterDriver implements AutoCloseable {
                 journal,
                 new ClusterSecrets(target.access(), journal, addresses),
                 (saved, project) -> new ClusterDriver(target, settings.in(project), saved, loader, nameOfSavedCode())
-                        .session.mobula());
+                        .session.mobula(),
+                Optional.of(attachment.driverGrace()));
         JobRuntime.of(session.mobula())
                 .setRunStorage((runtime, project) -> new ClusterRunStorage(
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));

@@ -72,7 +72,7 @@ public final class ClusterRunStorage extends JobRunStorage {
      * The services of the process, which all its jobs share.
      */
     public record Services(
-            StoredValues store, ClusterJournal journal, ProjectSecrets.Source secrets, JobStarter jobs) {}
+            StoredValues store, ClusterJournal journal, ProjectSecrets.Source secrets, JobStarter jobs, Optional<Duration> driverGrace) {}
 
     private final LocalProcess local;
     private final Services services;
@@ -169,6 +169,11 @@ public final class ClusterRunStorage extends JobRunStorage {
     public String process() {
         ProcessId self = local.self();
         return "%s-%s-%s-%s".formatted(self.kind(), self.number(), self.executor(), self.incarnation());
+    }
+
+    @Override
+    public Optional<Duration> driverGrace() {
+        return services.driverGrace;
     }
 
     /** Believes only a death in the control log (CTL-22). */

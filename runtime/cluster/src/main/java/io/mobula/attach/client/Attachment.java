@@ -230,6 +230,10 @@ public final class Attachment implements AutoCloseable {
         return started.infeasibleGrace();
     }
 
+    public Duration driverGrace() {
+        return grace;
+    }
+
     public Map<String, String> traces() {
         return started.traces();
     }
