@@ -260,7 +260,10 @@ public final class AttachedRuns {
 
     /** How long a claim waits for a cluster to notice a killed program. */
     private static Duration holderWait(Optional<Duration> driverGrace) {
-        return driverGrace.map(BEYOND_GRACE::plus).filter(wait -> wait.compareTo(MIN_HOLDER_WAIT) > 0).orElse(MIN_HOLDER_WAIT);
+        return driverGrace
+                .map(BEYOND_GRACE::plus)
+                .filter(wait -> wait.compareTo(MIN_HOLDER_WAIT) > 0)
+                .orElse(MIN_HOLDER_WAIT);
     }
 
     /** Whether nobody executes the run. On a cluster this waits for a holder that may be dead, unless it writes. */
@@ -268,10 +271,7 @@ public final class AttachedRuns {
         if (!isExecuted(run)) return true;
         if (storage.isEmbedded() || !isAttached(run)) return false;
         Duration wait = holderWait(storage.driverGrace());
-        LOG.warn(
-                "Another program holds run {}. Waiting up to {} s, in case it was killed",
-                run.id(),
-                wait.toSeconds());
+        LOG.warn("Another program holds run {}. Waiting up to {} s, in case it was killed", run.id(), wait.toSeconds());
         String log = new RunData(storage, run.id()).log();
         long version = store.journal().version(log);
         long endNanos = System.nanoTime() + wait.toNanos();

@@ -11,7 +11,6 @@ import io.mobula.api.Cluster;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cluster.ProcessSignals;

@@ -94,7 +94,11 @@ final class TaskHosting implements AutoCloseable {
         ProcessValues values = values(node, durable);
         StoredValues stored = stored(node, values);
         var runs = new ClusterRunStorage.Services(
-                stored, node.peers().journal(), node.peers().secrets(), ClusterRunStorage.JobStarter.NONE, Optional.empty());
+                stored,
+                node.peers().journal(),
+                node.peers().secrets(),
+                ClusterRunStorage.JobStarter.NONE,
+                Optional.empty());
         var code = new JobCode(node.control(), loaders, node.peers().bulk(), node.records(), runs, values);
 
         sessions = new NodeSessions(

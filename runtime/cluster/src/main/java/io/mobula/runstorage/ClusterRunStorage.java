@@ -72,7 +72,11 @@ public final class ClusterRunStorage extends JobRunStorage {
      * The services of the process, which all its jobs share.
      */
     public record Services(
-            StoredValues store, ClusterJournal journal, ProjectSecrets.Source secrets, JobStarter jobs, Optional<Duration> driverGrace) {}
+            StoredValues store,
+            ClusterJournal journal,
+            ProjectSecrets.Source secrets,
+            JobStarter jobs,
+            Optional<Duration> driverGrace) {}
 
     private final LocalProcess local;
     private final Services services;

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a cluster on this machine in the foreground: plans the nodes, starts them, waits until all have joined, then supervises them until it is asked to stop.

@@ -20,7 +20,8 @@ public final class StopSignal implements AutoCloseable {
         onSignal(() -> {
             supervisor.requestStop();
             long limitMillis = 2 * Supervisor.STOP_GRACE.toMillis();
-            boolean inTime = closed.completeOnTimeout(false, limitMillis, TimeUnit.MILLISECONDS).join();
+            boolean inTime = closed.completeOnTimeout(false, limitMillis, TimeUnit.MILLISECONDS)
+                    .join();
             if (!inTime) console.line("  Some nodes did not stop in time");
         });
     }

@@ -66,8 +66,7 @@ class JournalGroupIT {
 
         Node(String host, int port) {
             String name = "node-" + nodes.size();
-            settings =
-                    new LogSettings(name, temp.resolve(name), host, port, host + ":" + port, Optional.empty());
+            settings = new LogSettings(name, temp.resolve(name), host, port, host + ":" + port, Optional.empty());
             replica = new Replica(
                     StorageFolder.create(settings.folder(), cluster, name).replica(),
                     settings.address(),
