@@ -173,7 +173,7 @@ public interface RunStorage {
         return new CompletableFuture<Void>().completeOnTimeout(null, 1, TimeUnit.SECONDS);
     }
 
-    /** The cluster's {@code driver.grace}, for which a killed program counts as alive. Only a driver knows it. */
+    /** The cluster's {@code driver.grace}, or its default if that is longer. Only a driver knows it. */
     default Optional<Duration> driverGrace() {
         return Optional.empty();
     }

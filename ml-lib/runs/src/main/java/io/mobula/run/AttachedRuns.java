@@ -45,7 +45,7 @@ public final class AttachedRuns {
     /** Precedes the name of the executing process, which ends the name of a holder. */
     static final char BEFORE_PROCESS = '@';
 
-    private static final Duration MIN_HOLDER_WAIT = Duration.ofSeconds(20);
+    private static final Duration DEFAULT_DRIVER_GRACE = Duration.ofSeconds(8);
 
     /** The time that a slow cluster may need beyond {@code driver.grace} to end a killed program's actors. */
     private static final Duration BEYOND_GRACE = Duration.ofSeconds(12);
@@ -258,19 +258,11 @@ public final class AttachedRuns {
         return run;
     }
 
-    /** How long a claim waits for a cluster to notice a killed program. */
-    private static Duration holderWait(Optional<Duration> driverGrace) {
-        return driverGrace
-                .map(BEYOND_GRACE::plus)
-                .filter(wait -> wait.compareTo(MIN_HOLDER_WAIT) > 0)
-                .orElse(MIN_HOLDER_WAIT);
-    }
-
     /** Whether nobody executes the run. On a cluster this waits for a holder that may be dead, unless it writes. */
     private boolean becomesFree(RunSummary run) {
         if (!isExecuted(run)) return true;
         if (storage.isEmbedded() || !isAttached(run)) return false;
-        Duration wait = holderWait(storage.driverGrace());
+        Duration wait = storage.driverGrace().orElse(DEFAULT_DRIVER_GRACE).plus(BEYOND_GRACE);
         LOG.warn("Another program holds run {}. Waiting up to {} s, in case it was killed", run.id(), wait.toSeconds());
         String log = new RunData(storage, run.id()).log();
         long version = store.journal().version(log);

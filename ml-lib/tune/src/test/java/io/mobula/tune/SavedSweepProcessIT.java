@@ -150,13 +150,6 @@ class SavedSweepProcessIT {
     }
 
     @Test
-    void aProgramKnowsHowLongTheClusterKeepsAKilledOne() {
-        try (Mobula mobula = cluster.connect()) {
-            assertEquals(4, RunStorage.of(mobula).driverGrace().orElseThrow().toSeconds());
-        }
-    }
-
-    @Test
     @Tag("drill")
     void aDetachedSweepContinuesWhenAllNodesWereKilled() throws Exception {
         Trace trace = Trace.in(folder);

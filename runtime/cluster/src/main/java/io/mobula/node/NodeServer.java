@@ -33,6 +33,7 @@ import io.mobula.journal.JournalGuard;
 import io.mobula.journal.JournalServer;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.StorageSpace;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +57,8 @@ final class NodeServer implements AutoCloseable {
         this.setup = setup;
         this.peers = peers;
         var capabilities = new Capabilities(setup.cluster(), setup.secret());
-        leases = new DriverLeases(
-                control,
-                setup.host(),
-                AttachTiming.DEFAULT.withGrace(setup.config().driver().grace()));
+        Duration grace = setup.config().driver().grace();
+        leases = new DriverLeases(control, setup.host(), AttachTiming.DEFAULT.withGrace(grace));
         control.onCutOff(leases::evictAll);
         Optional<ProjectName> confinedTo = ProjectTokens.projectOf(setup.secret());
         var admission = new Admission(
@@ -69,7 +68,7 @@ final class NodeServer implements AutoCloseable {
                 control,
                 leases,
                 capabilities,
-                AttachTiming.DEFAULT,
+                AttachTiming.DEFAULT.withGraceOfAtLeast(grace),
                 Optional.of(admission).filter(_ -> confinedTo.isEmpty()));
         journal = new JournalServer(
                 control::journal,

@@ -135,6 +135,15 @@ class DurableClusterIT {
         }
     }
 
+    /** A saved sweep needs the grace to wait for its killed program. By default, it is the node timeout plus 5 s. */
+    @Test
+    void aProgramLearnsTheDriverGraceOfItsCluster() throws Exception {
+        startAll();
+        try (Mobula mobula = connect()) {
+            assertEquals(15, RunStorage.of(mobula).driverGrace().orElseThrow().toSeconds());
+        }
+    }
+
     private long files(String node) throws IOException {
         try (Stream<Path> files = Files.list(place.resolve(node).resolve("durable"))) {
             return files.count();

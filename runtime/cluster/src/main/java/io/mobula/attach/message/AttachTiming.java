@@ -24,6 +24,11 @@ public record AttachTiming(Duration ping, Duration silence, Duration grace) {
         return new AttachTiming(ping, silence, other);
     }
 
+    /** For a driver's search for a home. A short search gains nothing, because a slow cluster extends the grace. */
+    public AttachTiming withGraceOfAtLeast(Duration other) {
+        return other.compareTo(grace) > 0 ? withGrace(other) : this;
+    }
+
     /**
      * The time without a message after which a home stops confirming its driver to the control log. The driver's grace
      * then counts from its last sign of life, even if the connection still holds.
