@@ -162,6 +162,7 @@ class JournalGroupIT {
     }
 
     @Test
+    @Tag("slow")
     void aClusterOnSeveralHostsMayLoseOneBeforeItsFirstWrite() throws Exception {
         var first = new Node(TestPorts.free());
         var second = new Node(TestPorts.free());
