@@ -20,6 +20,9 @@ _NEVER = (
     ".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
     " .ipynb_checkpoints node_modules .idea .vscode .DS_Store"
 )
+_OF_CLUSTER = (
+    "/token /secrets.key /tls /nodes /logs /slurm /supervisor.json /supervisor.lock /hosts.json /hosts.address"
+)
 _ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml")
 _SURROUNDINGS = ".mobula/upload"
 """The folder of an upload that describes what has stayed behind. `Surroundings` reads it in Java."""
@@ -135,7 +138,7 @@ def _walk(folder: Path, outer: list[_Rule], open_folders: tuple[Path, ...], igno
         raise _refusal(open_folders[0], f"the link {folder} leads to a folder that contains it")
     rules = outer + _rules_in(folder)
     for entry in folder.iterdir():
-        if entry.is_dir() and any(os.path.exists(entry / mark) for mark in _MARKS_OF_ENVIRONMENTS):
+        if entry.is_dir() and _never_travels(entry):
             continue
         if _is_ignored(entry, rules):
             if not _is_ignored(entry, [rule for rule in rules if not rule.is_of_git]):
@@ -146,9 +149,18 @@ def _walk(folder: Path, outer: list[_Rule], open_folders: tuple[Path, ...], igno
             yield from _walk(entry, rules, (*open_folders, folder.resolve()), ignored)
 
 
+def _never_travels(folder: Path) -> bool:
+    return any(os.path.exists(folder / mark) for mark in _MARKS_OF_ENVIRONMENTS) or _is_cluster_folder(folder)
+
+
+def _is_cluster_folder(folder: Path) -> bool:
+    return os.path.exists(folder / "cluster.conf") and os.path.exists(folder / "token")
+
+
 def _rules_above(project: Path, left_out: Sequence[str]) -> list[_Rule]:
     """The defaults, and the rules up to the top of the Git repository, unless they ignore the project."""
-    defaults = list(_parse(project / ".mobulaignore", [*_NEVER.split(), *left_out]))
+    of_cluster = _OF_CLUSTER.split() if _is_cluster_folder(project) else []
+    defaults = list(_parse(project / ".mobulaignore", [*_NEVER.split(), *of_cluster, *left_out]))
     chain = [project, *project.parents]
     top = next((index for index, folder in enumerate(chain) if (folder / ".git").exists()), 0)
     rules = defaults

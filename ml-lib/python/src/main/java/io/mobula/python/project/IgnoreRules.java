@@ -21,6 +21,11 @@ final class IgnoreRules {
                             + " .ipynb_checkpoints node_modules .idea .vscode .DS_Store")
                     .split(" "));
 
+    /** The keys and the data of a cluster whose folder is the project's folder. */
+    static final List<String> OF_CLUSTER = List.of(
+            "/token /secrets.key /tls /nodes /logs /slurm /supervisor.json /supervisor.lock /hosts.json /hosts.address"
+                    .split(" "));
+
     private static final Pattern RANGE = Pattern.compile("(?s)\\[(?:\\[:\\w+:]|.)(?:\\[:\\w+:]|[^]])*]");
     private static final Pattern CLASS_OR_BRACKET = Pattern.compile("\\[(?::(\\w+):])?");
 
@@ -39,6 +44,7 @@ final class IgnoreRules {
     /** The defaults, and the rules of the folders between a project and the top of its Git repository. */
     static IgnoreRules above(Path project) throws IOException {
         IgnoreRules defaults = new IgnoreRules(List.of()).with(project, OWN_FILE, ALWAYS);
+        if (isClusterFolder(project)) defaults = defaults.with(project, OWN_FILE, OF_CLUSTER);
         Path top = project;
         while (top != null && !Files.exists(top.resolve(".git"))) top = top.getParent();
         IgnoreRules all = defaults;
@@ -48,6 +54,10 @@ final class IgnoreRules {
             if (all.ignoresFolder(folder)) return defaults; // the project is not part of that repository
         }
         return all;
+    }
+
+    static boolean isClusterFolder(Path folder) {
+        return Files.exists(folder.resolve("cluster.conf")) && Files.exists(folder.resolve("token"));
     }
 
     /** These rules and those of the folder's own files. */

@@ -93,8 +93,7 @@ final class ProjectFiles {
         IgnoreRules rules = outer.within(folder);
         for (Path entry : entries(folder)) {
             boolean isFolder = Files.isDirectory(entry);
-            if (isFolder ? MARKS.stream().map(entry::resolve).anyMatch(Files::exists) : !Files.isRegularFile(entry))
-                continue;
+            if (isFolder ? neverTravels(entry) : !Files.isRegularFile(entry)) continue;
             if (isFolder ? rules.ignoresFolder(entry) : rules.ignoresFile(entry)) {
                 if (rules.isIgnoredOnlyByGit(entry)) ignoredByGit.add(entry);
             } else if (isFolder) addFolder(entry, rules);
@@ -102,6 +101,10 @@ final class ProjectFiles {
             if (files.size() > MAX_FILES) throw tooMany();
         }
         openFolders.remove(real);
+    }
+
+    private static boolean neverTravels(Path folder) {
+        return MARKS.stream().map(folder::resolve).anyMatch(Files::exists) || IgnoreRules.isClusterFolder(folder);
     }
 
     private String ignoredNote() {

@@ -74,6 +74,17 @@ class ProjectFilesTest extends ProjectFolders {
     }
 
     @Test
+    void theKeysAndTheDataOfAClusterDoNotTravel() throws IOException, InterruptedException {
+        Set<String> kept = Set.of("a.py", "cluster.conf", "lib/token", "lib/nodes/b.py");
+        for (String name : kept) write("ml/" + name, "");
+        for (String name : IgnoreRules.OF_CLUSTER) write("ml" + name, "");
+        for (String name : List.of("cluster.conf", "token", "tls/ca.key")) write("ml/inner/" + name, "");
+
+        assertEquals(kept, names(folder.resolve("ml")));
+        assertEquals(kept, namesInAnUpload(folder.resolve("ml")));
+    }
+
+    @Test
     void aScriptIsAProjectOfOneFile() throws IOException {
         write("other.py", "");
         assertEquals(Set.of("a.py"), names(write("a.py", "")));
