@@ -78,6 +78,16 @@ def test_a_preview_prints_the_answer_for_the_first_start_and_ends_the_program(se
     assert capsys.readouterr().out == "A retry of run a-1 would:\n  a: run\n"
 
 
+def test_a_sweep_and_a_training_run_take_a_key(server, flows):
+    client = mobula.connect()
+    client.sweep("a", flows.loop, key="first")
+    client.train("b", flows.loop, key="second")
+    with pytest.raises(TypeError, match="only one"):
+        client.sweep("a", flows.loop, key="first", retry_run="a-1")
+
+    assert [upload.query["key"] for upload in server.to("/definitions")] == ["first", "second"]
+
+
 def test_a_preview_refuses_other_changes(server, flows, monkeypatch):
     monkeypatch.setenv("MOBULA_PREVIEW", "true")
     with pytest.raises(RuntimeError, match="cannot show its effect"):

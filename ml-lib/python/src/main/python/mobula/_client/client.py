@@ -145,21 +145,35 @@ class Client:
         return Run(self._api, id, allow_pickle=allow_pickle)
 
     def sweep(
-        self, name: str, function: Code | None = None, /, *, retry_run: str | Run[Any] | None = None, **options: object
+        self,
+        name: str,
+        function: Code | None = None,
+        /,
+        *,
+        key: str | None = None,
+        retry_run: str | Run[Any] | None = None,
+        **options: object,
     ) -> Run[Any]:
         """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`.
 
         Args:
             function: without one, programs get the trials from `Run.ask`.
+            key: if the sweep has a run with this key, that run is returned, and none is started.
             retry_run: an ended run of this sweep, or its id. It continues with this code and these options. With
                 `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
         """
         refuse_keywords_of_optuna(options)
-        return self._start_step("sweep", name, function, options, _id_of(retry_run))
+        if key is not None and retry_run is not None:
+            raise TypeError("key and retry_run both name a run. Pass only one of them")
+        return self._start_step("sweep", name, function, options, key=key, retried=_id_of(retry_run))
 
-    def train(self, name: str, function: Code, /, **options: object) -> Run[Any]:
-        """Starts a training run. The options are the keys of the step `train`, with `_` for `-`."""
-        return self._start_step("train", name, function, options, None)
+    def train(self, name: str, function: Code, /, *, key: str | None = None, **options: object) -> Run[Any]:
+        """Starts a training run. The options are the keys of the step `train`, with `_` for `-`.
+
+        Args:
+            key: if a run has this name and this key, that run is returned, and none is started.
+        """
+        return self._start_step("train", name, function, options, key=key)
 
     def deploy(
         self, name: str, cls: Code, /, *, listen: Mapping[str, object] | None = None, **options: object
@@ -201,7 +215,14 @@ class Client:
         return self._start(upload, name, **query)
 
     def _start_step(
-        self, verb: str, name: str, function: Code | None, options: Mapping[str, object], retried: str | None
+        self,
+        verb: str,
+        name: str,
+        function: Code | None,
+        options: Mapping[str, object],
+        *,
+        key: str | None,
+        retried: str | None = None,
     ) -> Run[Any]:
         step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
         upload = Upload(function, self._upload_folder)
@@ -217,7 +238,7 @@ class Client:
         if retried is not None:
             query = {"retry": retried, "from": step, "ifChanged": keys.get("if-changed")}
             upload.files.setdefault(INPUT_FILE, json_file(None))  # the cluster compares it with the run's input
-        return self._start(upload, _OWN_FILE, **query)
+        return self._start(upload, _OWN_FILE, key=key, **query)
 
     def _locate(self, workflow: Workflow[..., Any] | File) -> tuple[Upload, str]:
         """The upload, and the name of the definition in it."""
