@@ -1,6 +1,7 @@
 package io.mobula.python.project;
 
 import io.mobula.api.Secret;
+import io.mobula.api.TaskContext;
 import io.mobula.api.error.MobulaException;
 import io.mobula.python.PythonException;
 import io.mobula.run.host.ProcessGroup;
@@ -52,8 +53,8 @@ public record Environment(String python, Optional<String> lock) implements Seria
             return Uv.onPath(python, variables)
                     .orElseThrow(() -> new PythonException(
                             PythonException.Code.PYTHON_ENVIRONMENT_FAILED,
-                            "This node has no Python interpreter '" + python
-                                    + "'. Install it on every node, or name another interpreter",
+                            "There is no Python interpreter '%s' on %s. Install it on every node, or name another interpreter"
+                                    .formatted(python, thisNode()),
                             null));
         String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
         String key =
@@ -70,7 +71,7 @@ public record Environment(String python, Optional<String> lock) implements Seria
         var logins = new PackageLogins(
                 Requirements.declared(Archive.read(project.archive().bytes())),
                 name -> Optional.ofNullable(cache.variables().get(name)).or(() -> secret(name)));
-        var uv = new Uv(cache.variables(), "Could not build the Python environment on this node", cache.progress())
+        var uv = new Uv(cache.variables(), "Could not build the Python environment on " + thisNode(), cache.progress())
                 .with(logins, "Set it on each node, or store it under that name with `mobula secret set`");
         try (var scratch = ProcessGroup.open()) {
             Path copy = scratch.folder().resolve("project");
@@ -87,6 +88,15 @@ public record Environment(String python, Optional<String> lock) implements Seria
     private static void hideTokens(Path folder, PackageLogins logins) throws IOException {
         try (Stream<Path> notes = Files.find(folder, NOTE_DEPTH, (file, _) -> file.endsWith("direct_url.json"))) {
             for (Path note : notes.toList()) Files.writeString(note, logins.masked(Files.readString(note)));
+        }
+    }
+
+    /** The user reads the message on another machine. */
+    private static String thisNode() {
+        try {
+            return "node " + TaskContext.current().node();
+        } catch (IllegalStateException outsideOfTasks) {
+            return "this node";
         }
     }
 

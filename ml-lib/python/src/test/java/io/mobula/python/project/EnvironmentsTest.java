@@ -4,8 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.TaskContext;
+import io.mobula.python.Python;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,6 +189,18 @@ class EnvironmentsTest extends ProjectFolders {
 
         var own = PackedProject.of(folder.resolve("ml"), Optional.of("/no/python"), Set.of(), variables);
         assertRefused(() -> prepare(own), "no Python interpreter '/no/python'");
+    }
+
+    @Test
+    void aTaskNamesTheNodeThatLacksPython() throws IOException {
+        var code = Python.project(write("a.py", "def f(): pass"), "/no/python");
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            String node = mobula.submit(() -> TaskContext.current().node()).get();
+            var failed = assertThrows(
+                    RuntimeException.class,
+                    () -> mobula.submit(code.function("a:f").task(Long.class)).get());
+            assertTrue(failed.toString().contains("'/no/python' on node " + node), failed.toString());
+        }
     }
 
     @Test
