@@ -7,6 +7,8 @@ import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.StopSignal;
 import io.mobula.cli.control.TimeOption;
 import io.mobula.cli.job.Target;
+import io.mobula.cli.slurm.SlurmFolder;
+import io.mobula.cli.slurm.SlurmNodeProvider;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -92,6 +94,8 @@ final class AutoscaleCommand extends TargetedCommand {
         NodeProvider chosen = provider();
         if (joinTimeout == null) joinTimeout = chosen.joinTimeout();
         AutoscalerFactory.Limits limits = limits();
+        if (chosen instanceof SlurmNodeProvider && !cluster.hasCluster())
+            throw new SlurmFolder(cluster.folder()).noCluster(); // the job may still wait in the queue
         Target target = cluster.target();
         var _ = services.status().get().status(target); // a wrong address or token fails at once
         try (var stop = new StopSignal();

@@ -95,8 +95,9 @@ public sealed class TargetOption permits ProjectTargetOption {
 
     private static CommandFailed noAddress(ClusterFolder chosen) {
         if (Files.exists(chosen.hosts()))
-            return new CommandFailed("The cluster on the hosts of %s is not up. Start it with `mobula cluster up`."
-                    .formatted(chosen.dir()));
+            return new CommandFailed(
+                    "The cluster on the hosts of %s is not up. Start it with `mobula cluster up`. To work on this machine instead, set MOBULA_DIR to another folder."
+                            .formatted(chosen.dir()));
         if (Files.exists(chosen.slurmClaims())) return new SlurmFolder(chosen).noCluster();
         boolean ofOtherMachines = chosen.ca().isPresent() && chosen.size().isEmpty();
         return ofOtherMachines

@@ -66,6 +66,12 @@ class ClusterCommandsTest extends CommandTests {
     }
 
     @Test
+    void anAutoscalerForSlurmAsksForAnAllocation() {
+        assertEquals(1, run("autoscale", "--provider", "slurm", "--max", "1", "--dir", dir.toString()));
+        assertTrue(err.toString().contains("No allocation runs a cluster"), err.toString());
+    }
+
+    @Test
     void downWithoutAClusterIsNoFailure() {
         assertEquals(0, run("cluster", "down", "--dir", dir.toString()));
         assertEquals("No cluster runs from " + dir + ".\n", out.toString());
