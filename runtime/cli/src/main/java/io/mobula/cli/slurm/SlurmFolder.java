@@ -5,7 +5,6 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.SupervisorLock;
 import io.mobula.cli.cluster.SupervisorState;
-import io.mobula.code.Sha256;
 import io.mobula.output.JobProcesses;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
@@ -14,12 +13,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A cluster's folder that allocations use one after another. For any other folder, Slurm is never asked. */
 public record SlurmFolder(ClusterFolder folder) {
     private static final String VALUES = "durable";
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
     /** The address of the cluster, if it is up in an allocation. */
     public Optional<String> runningAddress() {
@@ -92,7 +93,7 @@ public record SlurmFolder(ClusterFolder folder) {
 
     private void moveValue(Path file, List<String> nodes) throws IOException {
         String hash = file.getFileName().toString();
-        if (!Sha256.isName(hash)) return; // a value that was not completely written
+        if (!HASH.matcher(hash).matches()) return; // a value that was not completely written
         String node = nodes.get(Math.floorMod(hash.hashCode(), nodes.size()));
         AtomicFile.rename(
                 file,
