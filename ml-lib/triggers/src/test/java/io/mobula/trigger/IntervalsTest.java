@@ -131,7 +131,9 @@ class IntervalsTest {
                         given,
                         rig.workflows.interval(given).start(workflow, null).result());
             }
-            assertThrows(IllegalArgumentException.class, () -> new RunInterval(/* start= */ given.end(), /* end= */ given.start()));
+            assertThrows(
+                    IllegalArgumentException.class,
+                    () -> new RunInterval(/* start= */ given.end(), /* end= */ given.start()));
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.cli.slurm;
 
-import java.util.function.Consumer;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.JvmCommand;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The process of a job that the autoscaler has submitted. It runs one node for as long as the cluster runs. */
 public final class JobNode {
