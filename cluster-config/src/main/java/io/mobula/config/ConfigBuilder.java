@@ -229,6 +229,7 @@ final class ConfigBuilder {
                 values.duration("executor.interrupt-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1))),
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)),
                 containerEngine(),
+                values.isOn("executor.container-limits"),
                 accounts,
                 confineDefault(apart, accounts));
     }

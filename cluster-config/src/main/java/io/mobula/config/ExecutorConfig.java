@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param interruptGrace time that a task or actor has to end after it was interrupted
  * @param memoryFloor part of the machine's memory that must stay free; if less is free, the node kills the process of the largest job
  * @param containerEngine name or path of the program that runs containers; empty for the first that is installed
+ * @param containerLimits whether that program limits a container to the CPUs and the memory that it has reserved
  * @param accounts the account for each project's processes; empty if all use the node's
  * @param confineDefault whether the jobs of the default project must do without the cluster's token
  */
@@ -27,6 +28,7 @@ public record ExecutorConfig(
         Duration interruptGrace,
         double memoryFloor,
         Optional<String> containerEngine,
+        boolean containerLimits,
         Map<String, String> accounts,
         Confine confineDefault) {
     public enum Mode {

@@ -55,6 +55,12 @@ final class SettingReader {
                 });
     }
 
+    boolean isOn(String key) {
+        if (is(key, "off")) return false;
+        if (!is(key, "on")) refuse(key, "but must be on or off.");
+        return true;
+    }
+
     int integer(String key, Range<Integer> range) {
         return within(key, range, () -> new BigDecimal(plain(key)).intValueExact(), "a whole number");
     }

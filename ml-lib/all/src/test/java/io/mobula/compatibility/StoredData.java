@@ -1,11 +1,11 @@
 package io.mobula.compatibility;
 
+import io.mobula.cli.cluster.FreePorts;
 import io.mobula.cluster.TestCluster;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,12 +48,8 @@ final class StoredData {
         return TestCluster.start(cluster, product(dir), 1);
     }
 
-    private static boolean isTaken(int port) throws IOException {
-        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return false;
-        } catch (BindException taken) {
-            return true;
-        }
+    private static boolean isTaken(int port) {
+        return !FreePorts.canListen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
     /** The class path of a delivered cluster, which has Mobula's libraries as jars. */

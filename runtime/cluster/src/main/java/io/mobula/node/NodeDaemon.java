@@ -129,6 +129,7 @@ public final class NodeDaemon implements AutoCloseable {
         config.executor()
                 .containerEngine()
                 .ifPresent(engine -> System.setProperty("mobula.executor.container-engine", engine));
+        if (!config.executor().containerLimits()) System.setProperty("mobula.executor.container-limits", "off");
         Map<ProjectName, Account> accounts = role.isNode() ? AccountFolders.prepare(config) : Map.of();
         store = NodeStore.open(config, spill);
         control = role.join(setup.description(), this::declaredDead);

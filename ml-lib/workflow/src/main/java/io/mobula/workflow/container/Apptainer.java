@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** apptainer, whose images are files. Its containers are ordinary child processes of the node's user. */
@@ -24,9 +23,6 @@ record Apptainer(EngineProgram program) implements Engine {
 
     /** The hashes of image files, which may have gigabytes. */
     private static final Map<Path, Known> HASHES = new ConcurrentHashMap<>();
-
-    /** For a program and its options for limits, the reason why it cannot set them; empty if it can. */
-    private static final Map<List<String>, Optional<String>> REFUSED_LIMITS = new ConcurrentHashMap<>();
 
     @Override
     public Optional<Image> find(String name) throws IOException, InterruptedException {
@@ -68,6 +64,9 @@ record Apptainer(EngineProgram program) implements Engine {
     @Override
     public void wrap(ProcessBuilder builder, Container container) throws IOException, InterruptedException {
         ImageOptions options = container.options();
+        if (options.sharedMemory().isPresent())
+            throw new IOException("apptainer cannot set the size of shared memory. Leave out \"shared-memory\": "
+                    + "the container may then use half of the machine's memory for it");
         Optional<String> chosen = options.workingFolder(container.folder());
         String workingFolder = chosen.isPresent() ? chosen.get() : workingFolderOf(container.image());
         String verb = options.usesEntrypoint() ? "run" : "exec";
@@ -75,10 +74,7 @@ record Apptainer(EngineProgram program) implements Engine {
         var words = new ArrayList<>(program.words(verb, "--containall", "--no-eval", "--pwd=" + workingFolder));
         words.add("--workdir=" + Files.createDirectory(container.folder().resolveSibling("tmp")));
         words.addAll(container.mountOptions());
-        words.addAll(possibleLimits(container));
-        if (options.sharedMemory().isPresent())
-            System.err.println(
-                    "apptainer cannot set the size of shared memory. It allows half of the machine's memory");
+        words.addAll(container.limitOptions());
         if (!container.gpus().isEmpty()) words.add("--nv");
         container.variables().forEach((name, value) -> builder.environment().put("APPTAINERENV_" + name, value));
         words.add(container.image().source());
@@ -99,30 +95,9 @@ record Apptainer(EngineProgram program) implements Engine {
         return "/";
     }
 
-    /** Without root, limits need control groups that few shared machines give to their users. */
-    private List<String> possibleLimits(Container container) throws IOException, InterruptedException {
-        List<String> limits = container.limitOptions();
-        if (limits.isEmpty()) return limits;
-        List<String> key = program.words(limits.toArray(String[]::new));
-        if (!REFUSED_LIMITS.containsKey(key)) {
-            EngineProgram.Answer limited = probe(container.image(), limits);
-            // The image may lack the program of the probe. So only a failure that the limits cause counts.
-            if (!limited.isSuccess()
-                    && limited.reason()
-                            .equals(probe(container.image(), List.of()).reason())) return limits;
-            REFUSED_LIMITS.put(key, limited.isSuccess() ? Optional.empty() : Optional.of(limited.reason()));
-        }
-        Optional<String> refusal = REFUSED_LIMITS.getOrDefault(key, Optional.empty());
-        if (refusal.isEmpty()) return limits;
-        System.err.println(
-                "Running without limits on CPUs and memory, because apptainer cannot set them here: " + refusal.get());
-        return List.of();
-    }
-
-    private EngineProgram.Answer probe(Image image, List<String> limits) throws IOException, InterruptedException {
-        return program.download(Stream.of(List.of("exec", "--containall"), limits, List.of(image.source(), "true"))
-                .flatMap(List::stream)
-                .toArray(String[]::new));
+    @Override
+    public int codeOfOwnFailure() {
+        return 255;
     }
 
     @Override

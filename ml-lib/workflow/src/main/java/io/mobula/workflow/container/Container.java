@@ -17,9 +17,6 @@ import java.util.OptionalInt;
 
 /** The container of one attempt of a command, or of a server. Confined to the thread that starts it. */
 public final class Container {
-    /** The exit code of podman and docker if they could not start the container. */
-    private static final int ENGINE_FAILED = 125;
-
     private static final int KILLED = 137;
 
     private final Engine engine;
@@ -121,14 +118,14 @@ public final class Container {
     /** An addition to the message about an exit code; may be empty. */
     public String hint(int exitCode) {
         String owner = port.isPresent() ? "deployment" : "step";
-        if (exitCode == KILLED && memoryBytes() > 0)
+        if (exitCode == KILLED && memoryBytes() > 0 && Engines.setsLimits())
             return "\nThe container may have exceeded the " + owner + "'s memory of " + (memoryBytes() >> 20)
                     + " MiB. Raise it";
-        if (exitCode != ENGINE_FAILED) return "";
+        if (exitCode != engine.codeOfOwnFailure()) return "";
         return "\nThis code usually means that " + engine.program().name() + " could not start the container."
                 + (limitOptions().isEmpty()
                         ? ""
-                        : " If it cannot set limits here, give the " + owner + " 0 CPUs and no memory");
+                        : " If it cannot set limits here, as is usual without root, set " + Engines.LIMITS + " to off");
     }
 
     /** Unique on the machine, like the folder of the process group. */
@@ -166,6 +163,7 @@ public final class Container {
     }
 
     List<String> limitOptions() {
+        if (!Engines.setsLimits()) return List.of();
         var limits = new ArrayList<String>();
         // A node may offer more CPUs than its machine has, which docker refuses as a limit.
         double cpus = Math.min(

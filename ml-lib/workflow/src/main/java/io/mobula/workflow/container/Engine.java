@@ -53,4 +53,7 @@ sealed interface Engine permits OciEngine, Apptainer {
                         + pulled.reason() + ". Check the name and the tag; for a private image, log the node's user in"
                         + " to the registry"));
     }
+
+    /** The engine's exit code if it could not start a container. */
+    int codeOfOwnFailure();
 }

@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,11 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Chooses the engine of this node by the setting {@value #SETTING}. */
 final class Engines {
     static final String SETTING = "executor.container-engine";
-
-    /** A node puts its setting here. An embedded program has only this property and {@link #VARIABLE}. */
+    static final String LIMITS = "executor.container-limits";
     static final String PROPERTY = "mobula." + SETTING;
 
-    private static final String VARIABLE = "MOBULA_EXECUTOR_CONTAINER_ENGINE";
     private static final String AUTO = "auto";
     private static final List<String> NAMES = List.of("podman", "docker", "apptainer");
 
@@ -26,7 +25,24 @@ final class Engines {
     private Engines() {}
 
     static String setting() {
-        return System.getProperty(PROPERTY, Objects.requireNonNullElse(System.getenv(VARIABLE), AUTO));
+        return read(SETTING, AUTO);
+    }
+
+    /** Whether the CPUs and the memory that a container has reserved are also its limits. */
+    static boolean setsLimits() {
+        String value = read(LIMITS, "on");
+        return switch (value) {
+            case "on" -> true;
+            case "off" -> false;
+            default -> throw new IllegalArgumentException(LIMITS + " must be on or off, but is '" + value + "'");
+        };
+    }
+
+    /** A node copies its setting to a system property. An embedded program has only that property, or a variable. */
+    private static String read(String setting, String byDefault) {
+        String property = "mobula." + setting;
+        String variable = property.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
+        return System.getProperty(property, Objects.requireNonNullElse(System.getenv(variable), byDefault));
     }
 
     /** Never for {@value #AUTO}: the kubectl of a laptop may lead to any cluster. */

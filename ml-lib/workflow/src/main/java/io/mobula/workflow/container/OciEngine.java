@@ -154,6 +154,11 @@ record OciEngine(EngineProgram program, Optional<NamedUser> user) implements Eng
     }
 
     @Override
+    public int codeOfOwnFailure() {
+        return 125;
+    }
+
+    @Override
     public List<String> removal(Container container) {
         return program.words("rm", "--force", "--volumes", container.name());
     }

@@ -50,7 +50,7 @@ public record PodRequest(
 
     /** Equal for two attempts if the second may take the result of the first. */
     String digest() throws IOException {
-        var hash = new HashInput().list(words, HashInput::text).optional(image.podTemplate(), HashInput::text);
+        var hash = new HashInput().list(words, HashInput::text);
         image.addCodeTo(hash);
         var lasting = new TreeMap<>(variables);
         lasting.keySet().removeAll(VARIABLES_OF_ATTEMPT);

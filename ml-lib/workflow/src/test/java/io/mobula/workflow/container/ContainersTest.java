@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Gpus;
 import io.mobula.api.Mobula;
@@ -58,6 +59,7 @@ class ContainersTest {
     @AfterEach
     void forgetTheEngine() {
         System.clearProperty(Engines.PROPERTY);
+        System.clearProperty("mobula." + Engines.LIMITS);
     }
 
     private StandInEngine engine(String name) throws IOException {
@@ -218,12 +220,26 @@ class ContainersTest {
     }
 
     @Test
-    void apptainerRunsWithoutTheLimitsThatItCannotSet() throws IOException {
+    void apptainerRunsWithoutLimitsOnlyIfTheSettingSaysSo() throws IOException {
         engine("apptainer").refuseLimits();
         Command command = Command.of("echo", "hello")
                 .image(Files.writeString(folder.resolve("a.sif"), "a").toString());
+        Run<Command.Result> limited = start((w, _) -> w.task("a", command));
+        String message = assertThrows(RuntimeException.class, limited::result).getMessage();
+        assertContains(message, "require cgroups v2", "set executor.container-limits to off");
+
+        System.setProperty("mobula." + Engines.LIMITS, "off");
         Run<Command.Result> run = start((w, _) -> w.task("a", command));
         assertEquals("hello\n", run.result().text());
+    }
+
+    @Test
+    void apptainerRefusesASizeOfSharedMemory() throws IOException {
+        var _ = engine("apptainer");
+        Command command = Command.of("true")
+                .image(Files.writeString(folder.resolve("a.sif"), "a").toString())
+                .sharedMemory(Bytes.gibi(1));
+        assertContains(failure(command), "Leave out \"shared-memory\"");
     }
 
     @Test

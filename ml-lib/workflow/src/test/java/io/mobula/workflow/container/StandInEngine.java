@@ -15,7 +15,7 @@ record StandInEngine(Path program) {
             import os, signal, sys
             home, words = os.path.dirname(sys.argv[0]), sys.argv[1:]
             def at(kind, name): return f"{home}/{kind}-{name.replace('/', '_')}"
-            def fail(text): print(text, file=sys.stderr); sys.exit(125)
+            def fail(text, code=125): print(text, file=sys.stderr); sys.exit(code)
             def values(name): return [word.split("=", 1)[1] for word in words if word.startswith(name + "=")]
             with open(home + "/calls", "a") as calls: calls.write(" ".join(words) + "\\n")
             if os.path.exists(home + "/down"): fail("Cannot connect to the daemon")
@@ -34,7 +34,7 @@ record StandInEngine(Path program) {
                 if os.path.exists(at("pid", words[-1])):
                     os.kill(int(open(at("pid", words[-1])).read()), signal.SIGKILL)
             elif words[0] == "exec":
-                if values("--cpus") and os.path.exists(home + "/no-limits"): fail("rootless cgroups require cgroups v2")
+                if values("--cpus") and os.path.exists(home + "/no-limits"): fail("rootless cgroups require cgroups v2", 255)
                 for folder in values("--pwd"): os.chdir(folder)
                 own = {name[13:]: text for name, text in os.environ.items() if name.startswith("APPTAINERENV_")}
                 os.execvpe(program[0], program, own)
