@@ -150,15 +150,7 @@ class PagesTest {
         assertEquals("nightly", WorkflowFile.load(file).name());
     }
 
-    /** {@code DefinitionsProcessIT} runs the program of that page on a cluster. */
-    @Test
-    void thePythonProgramOfTheReadmeIsTheOneOfThePythonPage() throws IOException {
-        Page readme = Page.read("README.md");
-        Page python = Page.read("docs/python-client.md").firstSection();
-        assertEquals(python.blocks("python"), readme.blocks("python"));
-        assertEquals(python.commands().getFirst(), readme.commands().getLast());
-    }
-
+    /** {@code test_remote_tasks.py} runs the Python program. */
     @Test
     void theIndexHasTheProgramsOfTheReadmeAndAFileThatLoads(@TempDir Path folder) throws IOException {
         Page readme = Page.read("README.md");
