@@ -23,6 +23,7 @@ suppress_warnings = ["misc.highlighting_failure"]  # Fragments and unknown langu
 
 default_role = "code"
 autodoc_member_order = "bysource"
+autodoc_mock_imports = ["joblib", "pytest"]
 autodoc_preserve_defaults = True
 toc_object_entries_show_parents = "hide"
 

@@ -27,7 +27,7 @@ def main() -> None:
         "this builds Mobula first",
     )
     java = Java(ROOT, Path(os.environ["JAVA_HOME"]), os.environ["CLASSPATH"]) if parser.parse_args().java else None
-    generated = [python_api.page(), *http_api.pages(ROOT)]
+    generated = [python_api.page(), python_api.modules_page(), *http_api.pages(ROOT)]
     if java:
         generated = [java.commands_page(), java.workflow_keys_page(), JAVADOC_PAGE, *generated]
     if mistakes := build(ROOT, SITE, generated):

@@ -4,6 +4,16 @@ import mobula
 from manual.markdown import fenced
 from manual.sources import GeneratedPage
 
+_MODULES = ("actor", "exceptions", "util", "util.queue", "util.scheduling_strategies", "util.joblib")
+_CLASSES = {
+    "util.placement_group": ("PlacementGroup",),
+    "experimental.tqdm_ray": ("tqdm",),
+    "testing": ("TestKit", "TestRun"),
+}
+"""The modules of which the reference shows only these classes."""
+
+_MEMBERS = "   :members:\n   :undoc-members:\n"
+
 
 def page() -> GeneratedPage:
     """Names each export, because `automodule` would miss those that the package imports at their first use."""
@@ -15,11 +25,21 @@ def page() -> GeneratedPage:
     )
     directives = [".. currentmodule:: mobula\n"]
     for name in names:
-        members = "" if _kind(name) == "function" else "   :members:\n   :undoc-members:\n"
+        members = "" if _kind(name) == "function" else _MEMBERS
         if _kind(name) == "class" and getattr(mobula, name).__base__.__module__.startswith("mobula."):
             members += "   :inherited-members:\n"
         directives.append(f".. auto{_kind(name)}:: {name}\n{members}")
     return GeneratedPage("Python API", "python-api.md", f"{text}\n\n" + fenced("{eval-rst}", "\n".join(directives)))
+
+
+def modules_page() -> GeneratedPage:
+    sections = {module: f".. automodule:: mobula.{module}\n{_MEMBERS}" for module in _MODULES}
+    for module, names in _CLASSES.items():
+        sections[module] = "\n".join(f".. autoclass:: mobula.{module}::{name}\n{_MEMBERS}" for name in names)
+    text = "# Python modules\n\nThese modules have the public names that the package `mobula` does not export itself.\n"
+    for module, directives in sorted(sections.items()):
+        text += f"\n## `mobula.{module}`\n\n" + fenced("{eval-rst}", directives)
+    return GeneratedPage("Python modules", "python-modules.md", text)
 
 
 def exports() -> list[str]:

@@ -118,6 +118,16 @@ def test_the_python_reference_has_every_export_also_those_that_are_imported_late
     assert all(line in text for line in ("autoclass:: Client", "autofunction:: connect", "autoexception:: RunFailed"))
 
 
+def test_the_python_reference_has_every_public_module() -> None:
+    package = Path(mobula.__file__).parent
+    files = (file.relative_to(package.parent).with_suffix("") for file in package.rglob("*.py"))
+    modules = {".".join(file.parts).removesuffix(".__init__") for file in files}
+    exports = [getattr(mobula, name) for name in python_api.exports()] + [mobula.util.ActorPool, mobula.util.Executor]
+    shown_elsewhere = {"mobula", *(export.__module__ for export in exports)}
+    text = python_api.modules_page().text
+    assert [name for name in modules - shown_elsewhere if "._" not in name and f"## `{name}" not in text] == []
+
+
 def test_javadoc_gets_the_public_classes_and_no_internal_ones() -> None:
     sources = public_sources(Path(__file__).resolve().parents[3])
     names = {file.as_posix().rpartition("/io/mobula/")[2].removesuffix(".java") for file in sources}
