@@ -44,8 +44,9 @@ public record ArrowArray(long address) {
             valid.flip(0, length);
             all[0] = bits(buffers, valid, length);
         }
-        long pointers =
-                buffers.longs(children.stream().mapToLong(ArrowArray::address).toArray());
+        long[] addresses = new long[children.size()];
+        for (int i = 0; i < addresses.length; i++) addresses[i] = children.get(i).address();
+        long pointers = addresses.length == 0 ? 0 : buffers.longs(addresses);
         return new ArrowArray(buffers.longs(
                 length,
                 nulls.cardinality(),

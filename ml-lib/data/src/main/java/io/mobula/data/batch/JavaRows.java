@@ -1,5 +1,6 @@
 package io.mobula.data.batch;
 
+import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.arrow.ArrowType;
@@ -15,11 +16,18 @@ import java.util.stream.IntStream;
 
 /** Makes the batches of Java code a relation of a session. */
 final class JavaRows {
+    private static final KnownAnswers<List<ArrowType>> ARROW_TYPES = new KnownAnswers<>();
+
     private JavaRows() {}
 
     /** Asks DuckDB how it takes these columns. Call it before the connection streams a result. */
     static List<ArrowType> arrowTypes(Session session, Schema schema, QueryStream.Types types) {
-        try (var empty = new QueryStream(session.connection().createStatement(), Sql.empty(schema), 1, types)) {
+        String query = Sql.empty(schema);
+        return ARROW_TYPES.get(session.zone() + " " + types + " " + query, () -> askForTypes(session, query, types));
+    }
+
+    private static List<ArrowType> askForTypes(Session session, String query, QueryStream.Types types) {
+        try (var empty = new QueryStream(session.connection().createStatement(), query, 1, types)) {
             return empty.type().children();
         } catch (SQLException e) {
             throw session.failure(e);

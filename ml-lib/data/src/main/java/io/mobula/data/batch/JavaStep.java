@@ -113,6 +113,7 @@ public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRo
         private final Slices slices;
         private final List<ArrowType> made;
         private final RecordMap map;
+        private RowReader.@Nullable Columns copied;
         private Object[] input = {};
         private int written;
 
@@ -127,7 +128,8 @@ public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRo
         public @Nullable ArrowArray next(Buffers buffers) throws Exception {
             if (written == slices.count()) {
                 if (!slices.next()) return null;
-                input = reader.converted(reader.copy(slices));
+                copied = copied == null ? reader.copy(slices) : reader.copyOver(copied, slices);
+ input = reader.converted(copied);
                 written = 0;
             }
             RecordMap.Results results = map.apply(input, written, slices.count(), Slices.BATCH_BYTES);

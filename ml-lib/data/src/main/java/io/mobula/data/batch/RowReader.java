@@ -1,5 +1,7 @@
 package io.mobula.data.batch;
 
+import io.mobula.data.arrow.ArrowType;
+import io.mobula.data.arrow.ArrowArray;
 import io.mobula.data.Row;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
@@ -21,10 +23,9 @@ import java.util.stream.IntStream;
 /** Reads rows as records, as {@link Row}s, or as the values of a table's only column. */
 public final class RowReader<T> {
     private final Class<T> type;
-    private final Schema schema;
 
-    /** The positions of the columns that the type needs, in its order. */
-    private final int[] positions;
+    /** The names of the columns that the type needs, in its order. */
+    private final List<String> names;
 
     /** One batch as a Java array for each column, before any conversion. In this form rows travel to the driver. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -33,13 +34,10 @@ public final class RowReader<T> {
     /** Failure: {@code TABLE_BAD_COLUMN} if the schema lacks a column that the type needs. */
     public RowReader(Class<T> type, Schema schema) {
         this.type = type;
-        this.schema = schema;
         if (type.isRecord()) {
-            positions = RecordShape.of(type).names().stream()
-                    .mapToInt(this::position)
-                    .toArray();
+            names = RecordShape.of(type).names().stream().map(component -> column(schema, component)).toList();
         } else if (type == Row.class || schema.columns().size() == 1) {
-            positions = IntStream.range(0, schema.columns().size()).toArray();
+            names = schema.names();
         } else {
             throw new TableException(
                     TableException.Code.TABLE_BAD_COLUMN,
@@ -48,9 +46,9 @@ public final class RowReader<T> {
         }
     }
 
-    private int position(String component) {
+    private String column(Schema schema, String component) {
         try {
-            return schema.columns().indexOf(schema.column(component));
+            return schema.column(component).name();
         } catch (TableException e) {
             throw new TableException(
                     e.code(),
@@ -68,20 +66,28 @@ public final class RowReader<T> {
 
     /** Starts a query that returns only the columns that the type needs. */
     Slices openNeeded(Session session, Relation rows, int batchRows) {
-        List<String> needed = names().stream().distinct().toList();
+        List<String> needed = names.stream().distinct().toList();
         String columns = needed.isEmpty() ? "1" : Sql.names(needed);
         return new Slices(session, "SELECT " + columns + rows.from(), batchRows, QueryStream.Types.LOSSLESS);
     }
 
     Columns copy(Slices slices) {
-        List<String> present = slices.type().childNames();
-        List<String> names = names();
-        Object[] arrays = new Object[positions.length];
+        return copy(slices, new Object[names.size()]);
+    }
+
+    /** Copies the slice, and overwrites an earlier copy where its arrays fit. That saves the garbage of each batch. */
+    Columns copyOver(Columns earlier, Slices slices) {
+        return copy(slices, earlier.arrays());
+    }
+
+    private Columns copy(Slices slices, Object[] arrays) {
         for (int i = 0; i < arrays.length; i++) {
-            int index = present.indexOf(names.get(i));
+            int index = slices.indexOf(names.get(i));
+            ArrowType columnType = slices.type().children().get(index);
+            ArrowArray column = slices.column(index);
+            if (ColumnReader.tryToReadInto(arrays[i], columnType, column, slices.from(), slices.count())) continue;
             try {
-                arrays[i] = ColumnReader.read(
-                        slices.type().children().get(index), slices.column(index), slices.from(), slices.count());
+                arrays[i] = ColumnReader.read(columnType, column, slices.from(), slices.count());
             } catch (Mismatch e) {
                 throw explained(e, i);
             }
@@ -93,7 +99,7 @@ public final class RowReader<T> {
     List<T> rows(Columns columns) {
         Object[] arrays = columns.arrays();
         if (type == Row.class)
-            return (List<T>) Arrays.asList(Arrays.stream(Fields.rows(names(), arrays, columns.rows()))
+            return (List<T>) Arrays.asList(Arrays.stream(Fields.rows(names, arrays, columns.rows()))
                     .map(Row::of)
                     .toArray());
         Object[] converted = converted(columns);
@@ -118,13 +124,7 @@ public final class RowReader<T> {
         return converted;
     }
 
-    private List<String> names() {
-        return Arrays.stream(positions)
-                .mapToObj(i -> schema.columns().get(i).name())
-                .toList();
-    }
-
     private TableException explained(Mismatch mismatch, int index) {
-        return mismatch.reading(names().get(index), SqlTypes.describe(type, index));
+        return mismatch.reading(names.get(index), SqlTypes.describe(type, index));
     }
 }

@@ -23,6 +23,7 @@ public final class Slices {
 
     private final Session session;
     private final QueryStream stream;
+    private final List<String> names;
     private @Nullable InputBatch batch;
     private int from;
     private int count;
@@ -36,6 +37,7 @@ public final class Slices {
             throw session.failure(e);
         }
         session.closeFirst(this::close);
+        names = stream.type().childNames();
     }
 
     ArrowType type() {
@@ -79,6 +81,10 @@ public final class Slices {
             }
             return null;
         };
+    }
+
+    int indexOf(String column) {
+        return names.indexOf(column);
     }
 
     ArrowArray column(int index) {

@@ -1,5 +1,6 @@
 package io.mobula.data.operator;
 
+import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.sql.Relation;
@@ -17,7 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
 record Expression(String text, ObjectNode tree) {
     private static final String QUERY = "/statements/0/node";
 
-    /** The tree of {@code SELECT 1}, which nobody changes. Each call of the parser costs a query. */
+    /** The results of DuckDB's parser, and of its inverse. */
+    private static final KnownAnswers<String> TRANSLATIONS = new KnownAnswers<>();
+
+    /** The tree of {@code SELECT 1}, which nobody changes. */
     private static volatile @Nullable JsonNode plainStatement;
 
     /** Refuses text that is more than one expression, and expressions that would see only the rows of one shard. */
@@ -85,9 +89,8 @@ record Expression(String text, ObjectNode tree) {
     }
 
     private static String call(Session session, String function, String argument) {
-        return String.valueOf(session.rows("SELECT CAST(" + function + "(" + Sql.text(argument) + ") AS VARCHAR)")
-                .getFirst()
-                .getFirst());
+        String query = "SELECT CAST(" + function + "(" + Sql.text(argument) + ") AS VARCHAR)";
+        return TRANSLATIONS.get(query, () -> String.valueOf(session.rows(query).getFirst().getFirst()));
     }
 
     private static boolean sameBut(String property, ObjectNode one, ObjectNode other) {

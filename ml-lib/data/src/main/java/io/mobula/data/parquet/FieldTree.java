@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A field of a Parquet file with the fields inside it. The root's children are the columns. */
 record FieldTree(String name, boolean hasInt96, List<FieldTree> children) {
-    /** The columns of {@code parquet_schema} that {@link #read} takes, and those that tell two schemas apart. */
-    static final String COLUMNS = "name, type, coalesce(num_children, 0), \"precision\" > 38,"
-            + " type_length, repetition_type, converted_type, scale, \"precision\", logical_type";
+    /** The columns of {@code parquet_schema} that {@link #read} takes. */
+    static final String COLUMNS = "name, type, coalesce(num_children, 0), \"precision\" > 38";
 
     /** Refuses the fields that DuckDB would change without a word. */
     static FieldTree read(Iterator<List<@Nullable Object>> rows, String file) {

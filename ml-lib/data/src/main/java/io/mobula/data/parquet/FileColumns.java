@@ -20,7 +20,7 @@ import java.util.StringJoiner;
 record FileColumns(Schema schema, String select, boolean hasNanos) implements Serializable {
     /** @param units one for each column, or none */
     static FileColumns of(Session session, Path file, List<Unit> units, boolean hasNanos) {
-        Schema stored = session.describe("SELECT *" + from(file, hasNanos));
+        Schema stored = session.describeAfresh("SELECT *" + from(file, hasNanos));
         var replaced = new StringJoiner(", ", "* REPLACE (", ")").setEmptyValue("*");
         for (int i = 0; units.size() == stored.columns().size() && i < units.size(); i++) {
             Column column = stored.columns().get(i);
@@ -28,7 +28,7 @@ record FileColumns(Schema schema, String select, boolean hasNanos) implements Se
         }
         String select = replaced.toString();
         return new FileColumns(
-                select.equals("*") ? stored : session.describe("SELECT " + select + from(file, hasNanos)),
+                select.equals("*") ? stored : session.describeAfresh("SELECT " + select + from(file, hasNanos)),
                 select,
                 hasNanos);
     }

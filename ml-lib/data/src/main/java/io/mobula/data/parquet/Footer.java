@@ -1,5 +1,6 @@
 package io.mobula.data.parquet;
 
+import io.mobula.data.parquet.ArrowDurations.Unit;
 import io.mobula.data.Column;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
@@ -34,86 +35,53 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
     /** @param bytes an estimate of the size in memory */
     record RowGroup(long rows, long bytes) implements Serializable {}
 
-    /** Reads all files with the same queries, because a query costs more than a footer. */
+    /** The columns of a file as DuckDB reads them, and those of them that have INT96 times. */
+    private record Fields(FileColumns columns, List<Column> int96) {
+        static Fields of(Session session, InputFile file, Path path, List<Unit> units, boolean withNanos) {
+            var rows = session.rows("SELECT " + FieldTree.COLUMNS + " FROM parquet_schema(" + Sql.fileToRead(path) + ")");
+            FieldTree tree = FieldTree.read(rows.iterator(), file.name());
+            FileColumns columns = FileColumns.of(session, path, units, withNanos);
+            return new Fields(columns, int96Columns(tree, columns.schema()));
+        }
+    }
+
+    /** Asks DuckDB only about the first file of each schema, because a query costs more than a footer. */
     static List<Footer> read(Session session, List<InputFile> files, boolean withNanos) {
-        var paths = new ArrayList<Path>();
+        var known = new HashMap<Object, Fields>();
+        var footers = new ArrayList<Footer>();
         for (InputFile file : files) {
             try {
-                paths.add(file.fetch(session).toAbsolutePath());
+                footers.add(read(session, file, known, withNanos));
             } catch (IOException e) {
-                throw unreadable(file.name(), e.toString(), e);
+                file.verify();
+                throw unreadable(file.name(), e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString(), e);
+            } catch (TableException e) {
+                if (e.code() != TableException.Code.TABLE_QUERY_FAILED) throw e;
+                file.verify();
+                throw unreadable(file.name(), e.detail(), e);
             }
-        }
-        return read(session, files, paths, withNanos);
-    }
-
-    private static List<Footer> read(Session session, List<InputFile> files, List<Path> paths, boolean withNanos) {
-        try {
-            return query(session, files, paths, withNanos);
-        } catch (TableException e) {
-            if (e.code() != TableException.Code.TABLE_QUERY_FAILED) throw e;
-            if (files.size() > 1) {
-                for (int i = 0; i < files.size(); i++) {
-                    var _ = read(
-                            session, List.of(files.get(i)), List.of(paths.get(i)), withNanos); // finds the bad file
-                }
-                throw e;
-            }
-            files.getFirst().verify();
-            throw unreadable(files.getFirst().name(), e.detail(), e);
-        }
-    }
-
-    private static List<Footer> query(Session session, List<InputFile> files, List<Path> paths, boolean withNanos) {
-        String list = paths.stream().distinct().map(Sql::fileToRead).collect(Collectors.joining(", ", "([", "])"));
-        var fields = byFile(session.rows("SELECT file_name, " + FieldTree.COLUMNS + " FROM parquet_schema" + list));
-        // Dictionaries make the stored size far smaller than the rows, so each value counts at least 8 bytes.
-        var groups = byFile(session.rows("SELECT file_name, max(row_group_num_rows),"
-                + " sum(greatest(total_uncompressed_size, 8 * num_values)) FROM parquet_metadata" + list
-                + " GROUP BY file_name, row_group_id ORDER BY row_group_id"));
-        var onlyNulls = byFile(
-                session.rows(
-                        "SELECT file_name, path_in_schema FROM parquet_metadata" + list
-                                + " GROUP BY ALL HAVING sum(stats_null_count) = sum(row_group_num_rows) AND sum(num_values) = sum(row_group_num_rows)"));
-        var metadata =
-                byFile(session.rows("SELECT file_name, max(CAST(value AS VARCHAR)) FILTER (CAST(key AS VARCHAR) = "
-                        + Sql.text(ArrowDurations.KEY) + "), bool_or(starts_with(CAST(key AS VARCHAR), "
-                        + Sql.text(SPARK)
-                        + ")) FROM parquet_kv_metadata" + list + " GROUP BY file_name"));
-        var known = new HashMap<Object, FileColumns>();
-        var footers = new ArrayList<Footer>();
-        for (int i = 0; i < files.size(); i++) {
-            Path path = paths.get(i);
-            var own = Objects.requireNonNull(fields.get(path), files.get(i).name());
-            FieldTree tree = FieldTree.read(own.iterator(), files.get(i).name());
-            List<@Nullable Object> written =
-                    metadata.getOrDefault(path, List.of(List.of("", false))).getFirst();
-            var units = ArrowDurations.of(Objects.toString(written.getFirst(), ""));
-            FileColumns columns =
-                    known.computeIfAbsent(List.of(own, units), _ -> FileColumns.of(session, path, units, withNanos));
-            List<RowGroup> rows = groups.getOrDefault(path, List.of()).stream()
-                    .map(row -> new RowGroup(
-                            Long.parseLong(String.valueOf(row.get(0))), Long.parseLong(String.valueOf(row.get(1)))))
-                    .toList();
-            var times = new Int96Times(session, path, int96Columns(tree, columns.schema()));
-            if (withNanos) times.requireNearYears(files.get(i).name());
-            footers.add(new Footer(
-                    files.get(i),
-                    columns,
-                    rows,
-                    withoutValues(columns.schema(), rows, onlyNulls.getOrDefault(path, List.of())),
-                    !withNanos && !Boolean.TRUE.equals(written.getLast()) && times.haveNanos()));
         }
         return footers;
     }
 
-    /** The statistics of a nested field have a longer path than any column's name, so they do not count. */
-    private static Set<String> withoutValues(
-            Schema schema, List<RowGroup> groups, List<List<@Nullable Object>> onlyNulls) {
-        boolean isEmpty = groups.stream().allMatch(group -> group.rows == 0);
-        return schema.names().stream()
-                .filter(name -> isEmpty || (!name.contains(", ") && onlyNulls.contains(List.of(name))))
-                .collect(Collectors.toCollection(TreeSet::new));
+    private static Footer read(Session session, InputFile file, Map<Object, Fields> known, boolean withNanos)
+            throws IOException {
+        Path path = file.fetch(session);
+        FileMetadata metadata = FileMetadata.read(path);
+        List<Unit> units = ArrowDurations.of(metadata.properties().getOrDefault(ArrowDurations.KEY, ""));
+        Fields fields = known.computeIfAbsent(
+                List.of(metadata.encodedSchema(), units), _ -> Fields.of(session, file, path, units, withNanos));
+        var times = new Int96Times(session, path, fields.int96());
+        if (withNanos) times.requireNearYears(file.name());
+        boolean isFromSpark = metadata.properties().keySet().stream().anyMatch(key -> key.startsWith(SPARK));
+        return new Footer(
+                file,
+                fields.columns(),
+                metadata.groups(),
+                fields.columns().schema().names().stream()
+                        .filter(metadata::hasOnlyNulls)
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                !withNanos && !isFromSpark && times.haveNanos());
     }
 
     private static List<Column> int96Columns(FieldTree tree, Schema schema) {
@@ -126,16 +94,6 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
 
     Schema schema() {
         return columns.schema();
-    }
-
-    /** Divides rows by their first column, which is left out. */
-    private static Map<Path, List<List<@Nullable Object>>> byFile(List<List<@Nullable Object>> rows) {
-        var files = new HashMap<Path, List<List<@Nullable Object>>>();
-        for (List<@Nullable Object> row : rows) {
-            files.computeIfAbsent(Path.of(String.valueOf(row.getFirst())), _ -> new ArrayList<>())
-                    .add(row.subList(1, row.size()));
-        }
-        return files;
     }
 
     static TableException unreadable(String file, String reason, @Nullable Throwable cause) {

@@ -1,5 +1,6 @@
 package io.mobula.data.parquet;
 
+import java.util.Optional;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.file.InputFile;
@@ -14,15 +15,35 @@ import java.util.OptionalLong;
 
 /** A range of rows in one large file, or several small files. */
 record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
-    /** The column through which DuckDB skips row groups. */
+    /** DuckDB's column with the position of a row in its file. A column of the file with this name hides it. */
     static final String ROW_NUMBER = "file_row_number";
+
+    /** DuckDB's column with the position of the row group. A filter on it costs nothing for each row. */
+    static final String GROUP_NUMBER = "file_row_group_number";
 
     /**
      * @param columns the list of a {@code SELECT} that turns the file's columns into those of the table
      * @param end the row after the last one
+     * @param filter the SQL condition that selects these rows, unless they are the whole file
      */
-    record Range(InputFile file, FileColumns stored, String columns, long start, long end, long fileRows)
-            implements Serializable {}
+    record Range(InputFile file, FileColumns stored, String columns, long start, long end, Optional<String> filter)
+            implements Serializable {
+        /** Some of these rows, by their positions in the file. */
+        Range rows(long from, long to) {
+            if (from == start && to == end) return this;
+            return new Range(file, stored, columns, from, to, within(ROW_NUMBER, from, to));
+        }
+
+        /** The same rows, which must be exactly the row groups from {@code from} to before {@code to}. */
+        Range asGroups(int from, int to) {
+            if (stored.schema().find(GROUP_NUMBER).isPresent()) return this;
+            return new Range(file, stored, columns, start, end, within(GROUP_NUMBER, from, to));
+        }
+
+        private static Optional<String> within(String column, long from, long to) {
+            return Optional.of(column + " >= " + from + " AND " + column + " < " + to);
+        }
+    }
 
     @Override
     public String open(Session session) throws IOException {
@@ -30,9 +51,7 @@ record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
         for (Range range : ranges) {
             Path file = range.file().fetch(session);
             if (range.start() == 0) Checksum.verify(file, range.file().name());
-            String rows = range.end() - range.start() == range.fileRows()
-                    ? ""
-                    : " WHERE " + ROW_NUMBER + " >= " + range.start() + " AND " + ROW_NUMBER + " < " + range.end();
+            String rows = range.filter().map(" WHERE "::concat).orElse("");
             selects.add("SELECT " + range.columns() + " FROM (SELECT "
                     + range.stored().select() + range.stored().from(file) + rows + ")");
         }
@@ -56,7 +75,7 @@ record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
                 if (done % partRows == 0) divided.add(new ArrayList<>());
                 end = Math.min(range.end(), start + partRows - done % partRows);
                 divided.getLast()
-                        .add(new Range(range.file(), range.stored(), range.columns(), start, end, range.fileRows()));
+                        .add(range.rows(start, end));
                 done += end - start;
             }
         }

@@ -1,5 +1,7 @@
 package io.mobula.data.parquet;
 
+import java.util.Optional;
+import java.util.Arrays;
 import io.mobula.data.Column;
 import io.mobula.data.IfColumnsDiffer;
 import io.mobula.data.Schema;
@@ -82,8 +84,26 @@ public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Fil
 
     /** @param columns the list of a {@code SELECT} that turns its columns into those of the table */
     private record WholeFile(Footer footer, String columns) {
-        ParquetShard.Range range(long start, long end) {
-            return new ParquetShard.Range(footer.file(), footer.columns(), columns, start, end, footer.rows());
+        ParquetShard.Range range() {
+            return new ParquetShard.Range(footer.file(), footer.columns(), columns, 0, footer.rows(), Optional.empty());
+        }
+
+        /** The ranges up to each of these rows. A range of whole row groups is selected by their numbers. */
+        List<ParquetShard.Range> cutAt(List<Long> ends) {
+            long[] groupStarts = new long[footer.groups().size() + 1];
+            for (int i = 1; i < groupStarts.length; i++)
+                groupStarts[i] = groupStarts[i - 1] + footer.groups().get(i - 1).rows();
+            ParquetShard.Range whole = range();
+            var ranges = new ArrayList<ParquetShard.Range>();
+            long start = 0;
+            for (long end : ends) {
+                ParquetShard.Range part = whole.rows(start, end);
+                int from = Arrays.binarySearch(groupStarts, start);
+                int to = Arrays.binarySearch(groupStarts, end);
+                ranges.add(from >= 0 && to >= 0 ? part.asGroups(from, to) : part);
+                start = end;
+            }
+            return ranges;
         }
     }
 
@@ -131,15 +151,12 @@ public record ParquetSource(String pattern, IfColumnsDiffer rule) implements Fil
             // A column of the file would hide DuckDB's row numbers.
             if (footer.bytes() <= shardBytes
                     || footer.schema().find(ParquetShard.ROW_NUMBER).isPresent()) {
-                small.add(file.range(0, footer.rows()));
+                small.add(file.range());
                 smallBytes += footer.bytes();
                 continue;
             }
-            long start = 0;
-            for (long end : ends(footer, shardBytes)) {
-                shards.add(new ParquetShard(schema, List.of(file.range(start, end))));
-                start = end;
-            }
+            for (ParquetShard.Range range : file.cutAt(ends(footer, shardBytes)))
+                shards.add(new ParquetShard(schema, List.of(range)));
         }
         if (!small.isEmpty()) shards.add(new ParquetShard(schema, List.copyOf(small)));
         return shards;

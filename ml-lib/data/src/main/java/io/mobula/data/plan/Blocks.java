@@ -1,5 +1,6 @@
 package io.mobula.data.plan;
 
+import java.util.stream.Collectors;
 import io.mobula.data.Schema;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
@@ -113,22 +114,32 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
     public String open(Session session) throws IOException {
         if (blocks.isEmpty()) return Sql.empty(schema);
         blocks.stream().limit(MAX_OPEN_FILES).forEach(Block::prefetch);
-        if (blocks.size() <= MAX_OPEN_FILES) {
-            var selects = new ArrayList<String>();
-            for (Block block : blocks) selects.add(select(session, block.fetch(session)));
-            return String.join(" UNION ALL ", selects);
-        }
+        if (blocks.size() <= MAX_OPEN_FILES) return union(session, fetch(session, 0));
         String table = session.newName();
-        for (int i = 0; i < blocks.size(); i++) {
-            if (i + MAX_OPEN_FILES < blocks.size())
-                blocks.get(i + MAX_OPEN_FILES).prefetch();
-            Path file = blocks.get(i).fetch(session);
-            session.execute((i == 0 ? "CREATE TEMP TABLE " + table + " AS " : "INSERT INTO " + table + " ")
-                    + select(session, file));
-            session.detach(file);
-            if (!(blocks.get(i) instanceof Block.InFile)) Files.delete(file);
+        for (int from = 0; from < blocks.size(); from += MAX_OPEN_FILES) {
+            List<Path> files = fetch(session, from);
+            session.execute((from == 0 ? "CREATE TEMP TABLE " + table + " AS " : "INSERT INTO " + table + " ")
+                    + union(session, files));
+            for (int i = 0; i < files.size(); i++) {
+                session.detach(files.get(i));
+                if (!(blocks.get(from + i) instanceof Block.InFile)) Files.delete(files.get(i));
+            }
         }
         return "SELECT * FROM " + table;
+    }
+
+    /** Fetches as many blocks as may be open at once, and begins to load the next ones. */
+    private List<Path> fetch(Session session, int from) throws IOException {
+        var files = new ArrayList<Path>();
+        for (int i = from; i < Math.min(blocks.size(), from + MAX_OPEN_FILES); i++) {
+            if (i + MAX_OPEN_FILES < blocks.size()) blocks.get(i + MAX_OPEN_FILES).prefetch();
+            files.add(blocks.get(i).fetch(session));
+        }
+        return files;
+    }
+
+    private String union(Session session, List<Path> files) {
+        return files.stream().map(file -> select(session, file)).collect(Collectors.joining(" UNION ALL "));
     }
 
     private String select(Session session, Path file) {

@@ -37,6 +37,7 @@ public final class Session implements AutoCloseable {
     private static final long INTERRUPT_CHECK_MILLIS = 50;
     private static final ScheduledThreadPoolExecutor WATCH = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("mobula-table-interrupts").factory());
+    private static final KnownAnswers<Schema> SCHEMAS = new KnownAnswers<>();
 
     private final DuckDBConnection database;
     private final long memoryBytes;
@@ -95,6 +96,10 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    public ZoneId zone() {
+        return zone;
+    }
+
     /** Computes the rows, and goes on in UTC. In other zones, the text of an instant can lack the seconds of its offset. */
     public Relation forText(Relation rows) {
         if (zone.equals(ZoneOffset.UTC) || !rows.schema().toString().matches("(?s).*TIMESTAMP(TZ| WITH).*"))
@@ -138,8 +143,13 @@ public final class Session implements AutoCloseable {
         return Long.parseLong(String.valueOf(rows(query).getFirst().getFirst()));
     }
 
-    /** The columns of a query, which is not run. */
+    /** The columns of a query that names no file and no table. The query is not run, and the answer is remembered. */
     public Schema describe(String query) {
+        return SCHEMAS.get(zone + " " + query, () -> describeAfresh(query));
+    }
+
+    /** The columns of any query, which is not run. */
+    public Schema describeAfresh(String query) {
         return new Schema(rows("DESCRIBE " + query).stream()
                 .map(row -> new Column(String.valueOf(row.get(0)), String.valueOf(row.get(1))))
                 .toList());

@@ -8,6 +8,9 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.lang.reflect.Array;
 import io.mobula.data.arrow.ArrowArray;
 import io.mobula.data.arrow.ArrowType;
 import java.math.BigDecimal;
@@ -42,6 +45,23 @@ public final class ColumnReader {
     /** Returns an array of primitives or of objects. */
     public static Object read(ArrowType type, ArrowArray array, long from, int count) {
         return new ColumnReader(type, array, from, count, new BitSet()).read();
+    }
+
+    /** Overwrites an array of numbers, if it has the exact type and number of the values, and none of them is null. */
+    public static boolean tryToReadInto(@Nullable Object target, ArrowType type, ArrowArray array, long from, int count) {
+        ValueLayout layout = switch (type.format()) {
+            case "s" -> JAVA_SHORT_UNALIGNED;
+            case "i" -> JAVA_INT_UNALIGNED;
+            case "l" -> JAVA_LONG_UNALIGNED;
+            case "f" -> JAVA_FLOAT_UNALIGNED;
+            case "g" -> JAVA_DOUBLE_UNALIGNED;
+            default -> null;
+        };
+        if (target == null || layout == null || type.dictionary() != null) return false;
+        if (target.getClass().componentType() != layout.carrier() || Array.getLength(target) != count) return false;
+        if (!array.nulls(from, count).isEmpty()) return false;
+        MemorySegment.copy(array.values((int) layout.byteSize(), from, count), layout, 0, target, 0, count);
+        return true;
     }
 
     private Object read() {

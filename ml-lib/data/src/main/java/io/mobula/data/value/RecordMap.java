@@ -4,6 +4,7 @@ import static java.lang.invoke.MethodHandles.collectArguments;
 import static java.lang.invoke.MethodHandles.filterReturnValue;
 import static java.lang.invoke.MethodType.methodType;
 
+import java.util.ArrayList;
 import io.mobula.api.Fn;
 import io.mobula.data.TableException;
 import java.lang.invoke.MethodHandle;
@@ -17,30 +18,34 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes columns through a function from one record to another. One method handle builds a record, calls the function
  * and takes its result apart. So the JIT compiler sees all three steps, and often allocates neither record.
+ *
+ * <p>Thread safety: for one thread.
  */
 public final class RecordMap {
-    /** For each class of functions, by the two classes of records. A handle that is used again stays compiled. */
-    private static final ClassValue<Map<List<Class<?>>, MethodHandle>> HANDLES = new ClassValue<>() {
+    /** For each class of functions, by the two classes of records. A loop that is used again stays compiled. */
+    private static final ClassValue<Map<List<Class<?>>, RecordLoop>> LOOPS = new ClassValue<>() {
         @Override
-        protected Map<List<Class<?>>, MethodHandle> computeValue(Class<?> function) {
+        protected Map<List<Class<?>>, RecordLoop> computeValue(Class<?> function) {
             return new ConcurrentHashMap<>();
         }
     };
 
     private final Fn<?, ?> function;
     private final RecordShape out;
-    /** {@code (Object[] results, int position, Fn function, Object[] columns, int row) -> void} */
-    private final MethodHandle step;
+    private final RecordLoop loop;
 
-    /** One array for each component of the results. */
+    /** The arrays of the last batch, if all are primitive. The next batch of the same size fills them again. */
+    private @Nullable Results reusable;
+
+    /** One array for each component of the results. The next batch may overwrite them. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Results(Object[] columns, int rows) {}
 
     public RecordMap(Class<?> in, Fn<?, ?> function, Class<?> out) {
         this.function = function;
         this.out = RecordShape.of(out);
-        step = HANDLES.get(function.getClass())
-                .computeIfAbsent(List.of(in, out), _ -> step(in, function.getClass(), out));
+        loop = LOOPS.get(function.getClass())
+                .computeIfAbsent(List.of(in, out), _ -> RecordLoop.of(step(in, function.getClass(), out)));
     }
 
     private static MethodHandle step(Class<?> in, Class<?> function, Class<?> out) {
@@ -71,17 +76,13 @@ public final class RecordMap {
 
     /** Maps the rows from {@code from} to before {@code to}. It ends earlier when the results have this many bytes. */
     public Results apply(Object[] columns, int from, int to, long maxBytes) throws Exception {
-        Object[] results = out.newColumns(to - from);
-        Object[][] references = Arrays.stream(results)
-                .filter(Object[].class::isInstance)
-                .map(Object[].class::cast)
-                .toArray(Object[][]::new);
-        int count = 0;
+        Object[] results = reusable != null && reusable.rows() == to - from ? reusable.columns() : out.newColumns(to - from);
+        var references = new ArrayList<Object[]>();
+        for (Object column : results) if (column instanceof Object[] objects) references.add(objects);
+        if (references.isEmpty()) reusable = new Results(results, to - from);
+        int count;
         try {
-            for (long bytes = 0; from + count < to && bytes < maxBytes; count++) {
-                step.invokeExact(results, count, function, columns, from + count);
-                for (Object[] column : references) bytes += Sizes.of(column[count]);
-            }
+            count = loop.run(function, new RecordLoop.Batch(columns, from, to, results, references.toArray(new Object[0][])), maxBytes);
         } catch (Exception | Error e) {
             throw e;
         } catch (Throwable e) {
