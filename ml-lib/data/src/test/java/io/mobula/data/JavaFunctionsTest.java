@@ -71,6 +71,24 @@ class JavaFunctionsTest extends TableFixture {
                 parquet("ids.parquet", "SELECT range AS id, [range, NULL] AS list FROM range(" + ROWS + ")"));
     }
 
+    record Numbers(short tiny, int small, long widened, float half, double third, Long id) {}
+
+    @Test
+    void aBatchHoldsNoValuesOfAnEarlierOne() {
+        String numbers =
+                "SELECT (i % 999)::SMALLINT AS tiny, i::INT AS small, -i::INT AS widened, (i / 2)::FLOAT AS half,"
+                        + " i / 3 AS third, nullif(i, 20000) AS id FROM range(45000) t(i)";
+        DataTable table = DataTable.parquet(parquet("numbers.parquet", numbers));
+
+        assertEquals(
+                query("SELECT * REPLACE (widened::BIGINT AS widened) FROM (" + numbers + ")"),
+                writtenRows(table.map(Numbers.class, Numbers.class, row -> row)));
+        assertEquals(
+                query("SELECT 2 * range FROM range(45000)"),
+                writtenRows(table.map(Numbers.class, Twice.class, row -> new Twice(2L * row.small()))));
+        assertFails(TABLE_BAD_VALUE, () -> writtenRows(table.map(Id.class, Id.class, row -> row)), "null");
+    }
+
     @Test
     void recordsComeBackUnchanged() {
         var rows = List.of(new Mixed(

@@ -1,6 +1,7 @@
 package io.mobula.bytecode;
 
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.ClassFiles;
 import io.mobula.bytecode.ProgramCode.Declared;
 import io.mobula.bytecode.StaticAccess.Kind;
 import java.lang.classfile.ClassFile;
@@ -48,11 +49,12 @@ final class StaticUseFinder {
     }
 
     /**
-     * Checks one body.
+     * Checks one body. The bodies of an optional module are left out: they lead only to its own many classes.
      *
      * @param around further classes of the program that the body's class may not mention, such as its callers
      */
     static List<StaticUse> read(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
+        if (ProgramClasses.isOptionalModule(new ClassFiles(owner.getClassLoader()), code.owner())) return List.of();
         SoftReference<ProgramCode>[] kept = CODE.get(owner);
         synchronized (kept) {
             ProgramCode program = kept[0] == null ? null : kept[0].get();

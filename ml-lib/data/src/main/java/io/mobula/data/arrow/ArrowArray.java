@@ -45,7 +45,8 @@ public record ArrowArray(long address) {
             all[0] = bits(buffers, valid, length);
         }
         long[] addresses = new long[children.size()];
-        for (int i = 0; i < addresses.length; i++) addresses[i] = children.get(i).address();
+        for (int i = 0; i < addresses.length; i++)
+            addresses[i] = children.get(i).address();
         long pointers = addresses.length == 0 ? 0 : buffers.longs(addresses);
         return new ArrowArray(buffers.longs(
                 length,

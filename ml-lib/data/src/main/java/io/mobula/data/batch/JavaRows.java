@@ -1,11 +1,11 @@
 package io.mobula.data.batch;
 
-import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.JavaStream;
 import io.mobula.data.arrow.QueryStream;
+import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.sql.SQLException;

@@ -129,7 +129,7 @@ public record JavaStep<A>(Effect effect, Class<A> in, RowWriter out, int batchRo
             if (written == slices.count()) {
                 if (!slices.next()) return null;
                 copied = copied == null ? reader.copy(slices) : reader.copyOver(copied, slices);
- input = reader.converted(copied);
+                input = reader.converted(copied);
                 written = 0;
             }
             RecordMap.Results results = map.apply(input, written, slices.count(), Slices.BATCH_BYTES);

@@ -1,10 +1,10 @@
 package io.mobula.data.batch;
 
-import io.mobula.data.arrow.ArrowType;
-import io.mobula.data.arrow.ArrowArray;
 import io.mobula.data.Row;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
+import io.mobula.data.arrow.ArrowArray;
+import io.mobula.data.arrow.ArrowType;
 import io.mobula.data.arrow.QueryStream;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
@@ -18,7 +18,6 @@ import java.io.Serializable;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** Reads rows as records, as {@link Row}s, or as the values of a table's only column. */
 public final class RowReader<T> {
@@ -35,7 +34,9 @@ public final class RowReader<T> {
     public RowReader(Class<T> type, Schema schema) {
         this.type = type;
         if (type.isRecord()) {
-            names = RecordShape.of(type).names().stream().map(component -> column(schema, component)).toList();
+            names = RecordShape.of(type).names().stream()
+                    .map(component -> column(schema, component))
+                    .toList();
         } else if (type == Row.class || schema.columns().size() == 1) {
             names = schema.names();
         } else {

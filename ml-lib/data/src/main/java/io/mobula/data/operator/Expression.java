@@ -1,8 +1,8 @@
 package io.mobula.data.operator;
 
-import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
+import io.mobula.data.sql.KnownAnswers;
 import io.mobula.data.sql.Relation;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
@@ -90,7 +90,8 @@ record Expression(String text, ObjectNode tree) {
 
     private static String call(Session session, String function, String argument) {
         String query = "SELECT CAST(" + function + "(" + Sql.text(argument) + ") AS VARCHAR)";
-        return TRANSLATIONS.get(query, () -> String.valueOf(session.rows(query).getFirst().getFirst()));
+        return TRANSLATIONS.get(
+                query, () -> String.valueOf(session.rows(query).getFirst().getFirst()));
     }
 
     private static boolean sameBut(String property, ObjectNode one, ObjectNode other) {

@@ -1,10 +1,10 @@
 package io.mobula.data.parquet;
 
-import io.mobula.data.parquet.ArrowDurations.Unit;
 import io.mobula.data.Column;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.file.InputFile;
+import io.mobula.data.parquet.ArrowDurations.Unit;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -38,7 +37,8 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
     /** The columns of a file as DuckDB reads them, and those of them that have INT96 times. */
     private record Fields(FileColumns columns, List<Column> int96) {
         static Fields of(Session session, InputFile file, Path path, List<Unit> units, boolean withNanos) {
-            var rows = session.rows("SELECT " + FieldTree.COLUMNS + " FROM parquet_schema(" + Sql.fileToRead(path) + ")");
+            var rows =
+                    session.rows("SELECT " + FieldTree.COLUMNS + " FROM parquet_schema(" + Sql.fileToRead(path) + ")");
             FieldTree tree = FieldTree.read(rows.iterator(), file.name());
             FileColumns columns = FileColumns.of(session, path, units, withNanos);
             return new Fields(columns, int96Columns(tree, columns.schema()));
@@ -54,7 +54,10 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
                 footers.add(read(session, file, known, withNanos));
             } catch (IOException e) {
                 file.verify();
-                throw unreadable(file.name(), e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString(), e);
+                throw unreadable(
+                        file.name(),
+                        e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString(),
+                        e);
             } catch (TableException e) {
                 if (e.code() != TableException.Code.TABLE_QUERY_FAILED) throw e;
                 file.verify();

@@ -1,6 +1,5 @@
 package io.mobula.data.parquet;
 
-import java.util.Optional;
 import io.mobula.data.Schema;
 import io.mobula.data.TableException;
 import io.mobula.data.file.InputFile;
@@ -11,6 +10,7 @@ import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A range of rows in one large file, or several small files. */
@@ -74,8 +74,7 @@ record ParquetShard(Schema schema, List<Range> ranges) implements Shard {
             for (long start = range.start(), end; start < range.end(); start = end) {
                 if (done % partRows == 0) divided.add(new ArrayList<>());
                 end = Math.min(range.end(), start + partRows - done % partRows);
-                divided.getLast()
-                        .add(range.rows(start, end));
+                divided.getLast().add(range.rows(start, end));
                 done += end - start;
             }
         }

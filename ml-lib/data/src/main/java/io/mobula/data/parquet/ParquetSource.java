@@ -1,7 +1,5 @@
 package io.mobula.data.parquet;
 
-import java.util.Optional;
-import java.util.Arrays;
 import io.mobula.data.Column;
 import io.mobula.data.IfColumnsDiffer;
 import io.mobula.data.Schema;
@@ -19,10 +17,12 @@ import io.mobula.data.sql.Sql;
 import io.mobula.data.sql.Types;
 import io.mobula.data.sql.UnitedSchema;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 

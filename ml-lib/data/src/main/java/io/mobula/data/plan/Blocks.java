@@ -1,6 +1,5 @@
 package io.mobula.data.plan;
 
-import java.util.stream.Collectors;
 import io.mobula.data.Schema;
 import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -132,7 +132,8 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
     private List<Path> fetch(Session session, int from) throws IOException {
         var files = new ArrayList<Path>();
         for (int i = from; i < Math.min(blocks.size(), from + MAX_OPEN_FILES); i++) {
-            if (i + MAX_OPEN_FILES < blocks.size()) blocks.get(i + MAX_OPEN_FILES).prefetch();
+            if (i + MAX_OPEN_FILES < blocks.size())
+                blocks.get(i + MAX_OPEN_FILES).prefetch();
             files.add(blocks.get(i).fetch(session));
         }
         return files;

@@ -25,7 +25,9 @@ public final class KnownAnswers<V> {
         V answer = find(question);
         if (answer != null) return answer;
         answer = ask.get();
-        add(question, new Known<>(answer, (long) question.length() + answer.toString().length()));
+        add(
+                question,
+                new Known<>(answer, (long) question.length() + answer.toString().length()));
         return answer;
     }
 

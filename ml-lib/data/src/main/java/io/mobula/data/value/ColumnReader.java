@@ -8,11 +8,11 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.data.arrow.ArrowArray;
+import io.mobula.data.arrow.ArrowType;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.reflect.Array;
-import io.mobula.data.arrow.ArrowArray;
-import io.mobula.data.arrow.ArrowType;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -48,7 +48,8 @@ public final class ColumnReader {
     }
 
     /** Overwrites an array of numbers, if it has the exact type and number of the values, and none of them is null. */
-    public static boolean tryToReadInto(@Nullable Object target, ArrowType type, ArrowArray array, long from, int count) {
+    public static boolean tryToReadInto(
+            @Nullable Object target, ArrowType type, ArrowArray array, long from, int count) {
         ValueLayout layout = switch (type.format()) {
             case "s" -> JAVA_SHORT_UNALIGNED;
             case "i" -> JAVA_INT_UNALIGNED;

@@ -4,12 +4,11 @@ import static java.lang.invoke.MethodHandles.collectArguments;
 import static java.lang.invoke.MethodHandles.filterReturnValue;
 import static java.lang.invoke.MethodType.methodType;
 
-import java.util.ArrayList;
 import io.mobula.api.Fn;
 import io.mobula.data.TableException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -76,13 +75,17 @@ public final class RecordMap {
 
     /** Maps the rows from {@code from} to before {@code to}. It ends earlier when the results have this many bytes. */
     public Results apply(Object[] columns, int from, int to, long maxBytes) throws Exception {
-        Object[] results = reusable != null && reusable.rows() == to - from ? reusable.columns() : out.newColumns(to - from);
+        Object[] results =
+                reusable != null && reusable.rows() == to - from ? reusable.columns() : out.newColumns(to - from);
         var references = new ArrayList<Object[]>();
         for (Object column : results) if (column instanceof Object[] objects) references.add(objects);
         if (references.isEmpty()) reusable = new Results(results, to - from);
         int count;
         try {
-            count = loop.run(function, new RecordLoop.Batch(columns, from, to, results, references.toArray(new Object[0][])), maxBytes);
+            count = loop.run(
+                    function,
+                    new RecordLoop.Batch(columns, from, to, results, references.toArray(new Object[0][])),
+                    maxBytes);
         } catch (Exception | Error e) {
             throw e;
         } catch (Throwable e) {

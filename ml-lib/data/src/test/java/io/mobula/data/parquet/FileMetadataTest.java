@@ -37,10 +37,14 @@ class FileMetadataTest extends TableFixture {
         assertEquals(
                 query("SELECT max(row_group_num_rows), sum(greatest(total_uncompressed_size, 8 * num_values))::BIGINT"
                         + " FROM parquet_metadata(" + Sql.text(file) + ") GROUP BY row_group_id ORDER BY row_group_id"),
-                metadata.groups().stream().map(group -> List.of(group.rows(), group.bytes())).toList());
+                metadata.groups().stream()
+                        .map(group -> List.of(group.rows(), group.bytes()))
+                        .toList());
         assertEquals(
                 List.of("never"),
-                Stream.of("text", "items", "never", "nested", "a", "early", "late").filter(metadata::hasOnlyNulls).toList());
+                Stream.of("text", "items", "never", "nested", "a", "early", "late")
+                        .filter(metadata::hasOnlyNulls)
+                        .toList());
     }
 
     @Test
@@ -96,7 +100,10 @@ class FileMetadataTest extends TableFixture {
     private static void assertReadBy(String column, String file, long shardBytes, int parts) throws IOException {
         var rows = new ArrayList<Object>();
         try (var job = new Job(mobula, new Limits(shardBytes, Limits.DEFAULT.memoryBytes()))) {
-            for (Shard shard : new ParquetSource(file, IfColumnsDiffer.FAIL).open(job).shards().get()) {
+            for (Shard shard : new ParquetSource(file, IfColumnsDiffer.FAIL)
+                    .open(job)
+                    .shards()
+                    .get()) {
                 for (Shard part : shard.divide(parts)) {
                     String query = part.open(job.session());
                     assertTrue(query.contains("WHERE " + column), query);
