@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -114,33 +113,22 @@ public record Blocks(Schema schema, List<Block> blocks, Optional<String> filter)
     public String open(Session session) throws IOException {
         if (blocks.isEmpty()) return Sql.empty(schema);
         blocks.stream().limit(MAX_OPEN_FILES).forEach(Block::prefetch);
-        if (blocks.size() <= MAX_OPEN_FILES) return union(session, fetch(session, 0));
-        String table = session.newName();
-        for (int from = 0; from < blocks.size(); from += MAX_OPEN_FILES) {
-            List<Path> files = fetch(session, from);
-            session.execute((from == 0 ? "CREATE TEMP TABLE " + table + " AS " : "INSERT INTO " + table + " ")
-                    + union(session, files));
-            for (int i = 0; i < files.size(); i++) {
-                session.detach(files.get(i));
-                if (!(blocks.get(from + i) instanceof Block.InFile)) Files.delete(files.get(i));
-            }
+        if (blocks.size() <= MAX_OPEN_FILES) {
+            var selects = new ArrayList<String>();
+            for (Block block : blocks) selects.add(select(session, block.fetch(session)));
+            return String.join(" UNION ALL ", selects);
         }
-        return "SELECT * FROM " + table;
-    }
-
-    /** Fetches as many blocks as may be open at once, and begins to load the next ones. */
-    private List<Path> fetch(Session session, int from) throws IOException {
-        var files = new ArrayList<Path>();
-        for (int i = from; i < Math.min(blocks.size(), from + MAX_OPEN_FILES); i++) {
+        String table = session.newName();
+        for (int i = 0; i < blocks.size(); i++) {
             if (i + MAX_OPEN_FILES < blocks.size())
                 blocks.get(i + MAX_OPEN_FILES).prefetch();
-            files.add(blocks.get(i).fetch(session));
+            Path file = blocks.get(i).fetch(session);
+            session.execute((i == 0 ? "CREATE TEMP TABLE " + table + " AS " : "INSERT INTO " + table + " ")
+                    + select(session, file));
+            session.detach(file);
+            if (!(blocks.get(i) instanceof Block.InFile)) Files.delete(file);
         }
-        return files;
-    }
-
-    private String union(Session session, List<Path> files) {
-        return files.stream().map(file -> select(session, file)).collect(Collectors.joining(" UNION ALL "));
+        return "SELECT * FROM " + table;
     }
 
     private String select(Session session, Path file) {
