@@ -94,6 +94,8 @@ record Benchmark(String name, Unit unit, String description) {
                     NewFiles.ALL,
                     PageTimes.ALL,
                     IdleCluster.ALL,
+                    JournalWrites.ALL,
+                    ContinuedRuns.ALL,
                     DURABLE)
             .flatMap(List::stream)
             .toList();

@@ -6,6 +6,7 @@ import io.mobula.api.Mobula;
 import io.mobula.run.log.Digests;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
+import io.mobula.workflow.Command;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
@@ -40,12 +41,21 @@ final class TriggerCosts {
             "triggers, webhook running, first",
             Unit.MILLISECONDS,
             "one request before those, to processes that are new");
+    private static final Benchmark COMMAND_MEDIAN = new Benchmark(
+            "triggers, webhook to command, median",
+            Unit.MILLISECONDS,
+            "300 in 20 s, until the program of its first step runs");
+    private static final Benchmark COMMAND =
+            new Benchmark("triggers, webhook to command, p99", Unit.MILLISECONDS, "the same");
     private static final Benchmark NONE = new Benchmark(
             "triggers, idle CPU without", Unit.MILLISECONDS, "for each second, in all processes of the cluster");
     private static final Benchmark MANY = new Benchmark(
             "triggers, idle CPU with 10,000", Unit.MILLISECONDS, "the same with schedules that are not due");
     static final List<Benchmark> ALL = Stream.of(
-                    List.of(STORED, MEDIAN, RUNNING, FIRST), RunEndDelays.ALL, RenameDelays.ALL, List.of(NONE, MANY))
+                    List.of(STORED, MEDIAN, RUNNING, FIRST, COMMAND_MEDIAN, COMMAND),
+                    RunEndDelays.ALL,
+                    RenameDelays.ALL,
+                    List.of(NONE, MANY))
             .flatMap(List::stream)
             .toList();
 
@@ -59,34 +69,58 @@ final class TriggerCosts {
 
     private record Sent(long atMillis, long answeredMillis, String run) {}
 
+    /** The milliseconds after its request at which each run was on disk, and at which its step read the clock. */
+    private record Delays(long first, List<Long> stored, List<Long> running) {}
+
     /** A class of its own, so that nodes need not initialise the list of benchmarks. */
     private static final class Work {
         static final Workflow<Order, Long> CLOCK =
                 Workflow.durable("clock", Order.class, (w, _) -> w.task("read", () -> System.currentTimeMillis()));
+        static final Workflow<Order, Long> DATE =
+                Workflow.durable("date", Order.class, (w, _) -> w.task("read", () -> readDate()));
+
+        private static long readDate() throws Exception {
+            byte[] nanos = Command.of("sh", "-c", "date +%s%N >now")
+                    .output("now")
+                    .call()
+                    .files()
+                    .get("now");
+            return TimeUnit.NANOSECONDS.toMillis(Long.parseLong(new String(nanos, UTF_8).strip()));
+        }
     }
 
     private TriggerCosts() {}
 
     static void measure(List<Benchmark> chosen, Results results) throws IOException, InterruptedException {
-        if (Stream.of(STORED, MEDIAN, RUNNING, FIRST).anyMatch(chosen::contains)) webhooks(results);
+        if (Stream.of(STORED, MEDIAN, RUNNING, FIRST).anyMatch(chosen::contains)) {
+            Delays delays = webhooks(Work.CLOCK);
+            results.add(FIRST.name(), (double) delays.first());
+            results.add(STORED.name(), percentile(delays.stored(), 99));
+            results.add(MEDIAN.name(), percentile(delays.running(), 50));
+            results.add(RUNNING.name(), percentile(delays.running(), 99));
+        }
+        if (Stream.of(COMMAND_MEDIAN, COMMAND).anyMatch(chosen::contains)) {
+            Delays delays = webhooks(Work.DATE);
+            results.add(COMMAND_MEDIAN.name(), percentile(delays.running(), 50));
+            results.add(COMMAND.name(), percentile(delays.running(), 99));
+        }
         if (RunEndDelays.ALL.stream().anyMatch(chosen::contains)) RunEndDelays.measure(results);
         if (RenameDelays.ALL.stream().anyMatch(chosen::contains)) RenameDelays.measure(results);
         if (Stream.of(NONE, MANY).anyMatch(chosen::contains)) idle(results);
     }
 
-    private static void webhooks(Results results) throws IOException, InterruptedException {
+    private static Delays webhooks(Workflow<Order, Long> clock) throws IOException, InterruptedException {
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2);
                 Mobula mobula = Mobula.connect(cluster.options());
                 HttpClient http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .build()) {
             mobula.secrets().set("hook", SECRET);
-            Triggers.on(mobula).set(Trigger.webhook("orders", "hook"), Work.CLOCK);
+            Triggers.on(mobula).set(Trigger.webhook("orders", "hook"), clock);
             Thread.sleep(SETTLE);
             URI uri = URI.create(cluster.apiUrl() + "/api/v1/webhooks/orders");
             Workflows workflows = Workflows.on(mobula);
-            results.add(
-                    FIRST.name(), millisUntilTask(workflows, send(http, uri, -1).join()));
+            long first = millisUntilTask(workflows, clock, send(http, uri, -1).join());
 
             // Requests leave on time, whether or not the earlier ones have been answered.
             var answers = new ArrayList<CompletableFuture<Sent>>();
@@ -98,28 +132,25 @@ final class TriggerCosts {
             List<Sent> sent = answers.stream().map(CompletableFuture::join).toList();
             if (sent.stream().map(Sent::run).distinct().count() != REQUESTS)
                 throw new IOException("Not every request has a run of its own");
-            long[] stored = sent.stream()
-                    .mapToLong(one -> one.answeredMillis() - one.atMillis())
-                    .sorted()
-                    .toArray();
-            long[] running = sent.stream()
-                    .mapToLong(one -> millisUntilTask(workflows, one))
-                    .sorted()
-                    .toArray();
-            results.add(STORED.name(), percentile(stored, 99));
-            results.add(MEDIAN.name(), percentile(running, 50));
-            results.add(RUNNING.name(), percentile(running, 99));
+            return new Delays(
+                    first,
+                    sent.stream()
+                            .map(one -> one.answeredMillis() - one.atMillis())
+                            .toList(),
+                    sent.stream()
+                            .map(one -> millisUntilTask(workflows, clock, one))
+                            .toList());
         } catch (CompletionException failed) {
             throw new IOException("A webhook has failed: " + failed.getCause(), failed);
         }
     }
 
-    private static double percentile(long[] sorted, int percent) {
-        return (double) sorted[Math.ceilDiv(sorted.length * percent, 100) - 1];
+    private static double percentile(List<Long> millis, int percent) {
+        return (double) millis.stream().sorted().toList().get(Math.ceilDiv(millis.size() * percent, 100) - 1);
     }
 
-    private static int millisUntilTask(Workflows workflows, Sent sent) {
-        return (int) (workflows.find(Work.CLOCK, sent.run()).orElseThrow().result() - sent.atMillis());
+    private static long millisUntilTask(Workflows workflows, Workflow<Order, Long> clock, Sent sent) {
+        return workflows.find(clock, sent.run()).orElseThrow().result() - sent.atMillis();
     }
 
     private static CompletableFuture<Sent> send(HttpClient http, URI uri, int number) {
@@ -170,7 +201,7 @@ final class TriggerCosts {
         return (cpuMillis(processes) - before) / (double) SPAN.toSeconds();
     }
 
-    private static long cpuMillis(List<ProcessHandle> processes) {
+    static long cpuMillis(List<ProcessHandle> processes) {
         return processes.stream()
                 .mapToLong(process ->
                         process.info().totalCpuDuration().orElseThrow().toMillis())
