@@ -173,8 +173,9 @@ public record RegisteredWorkflows(RunClient client) {
                         FormField.of(entry.registration().takesInput() ? FormField.Type.ANY : FormField.Type.NOTHING));
     }
 
-    /** An early release has stored no description, except that a workflow takes no input. */
-    private void checkInput(Entry entry, String json) {
+    /** Like {@link #checkInput(String, String)}, for a registration that was read already. */
+    public void checkInput(Entry entry, String json) {
+        // An early release has stored no description, except that a workflow takes no input.
         JsonChecks checks = JsonChecks.load(entry.code().checks(), values());
         if (checks.has(JsonChecks.INPUT)) checks.check(JsonChecks.INPUT, json);
         else if (!entry.registration().takesInput())
@@ -188,9 +189,8 @@ public record RegisteredWorkflows(RunClient client) {
      * @param otherChanges gets the id of the run
      */
     public Optional<String> tryStart(CausedRun run, Function<String, Transaction> otherChanges) {
-        Entry entry = read(client.journal().monotonic(), run.workflow());
+        Entry entry = recent(run.workflow());
         Registration registration = entry.registration();
-        checkStartable(registration);
         var start = new RunCommand.Start(
                 values().save(run.json(), "the input of " + run.workflow()),
                 run.scheduledForMillis(),
@@ -204,8 +204,7 @@ public record RegisteredWorkflows(RunClient client) {
 
     /** Starts the workflow's decider, so that its next run begins at once. Throws {@link Refusal} if it cannot start. */
     public void prepare(String workflow) {
-        Entry entry = read(client.journal().monotonic(), workflow);
-        checkStartable(entry.registration());
+        Entry entry = recent(workflow);
         client.requireDecider(entry.registration().program(), entry.code());
     }
 
@@ -225,6 +224,13 @@ public record RegisteredWorkflows(RunClient client) {
     /** The registered code. Throws {@link Refusal} if the workflow cannot be started. */
     public Entry latest(String workflow) {
         Entry entry = read(client.journal(), workflow);
+        checkStartable(entry.registration());
+        return entry;
+    }
+
+    /** Like {@link #latest}, with the cheaper read of {@link RecordJournal#monotonic}. */
+    public Entry recent(String workflow) {
+        Entry entry = read(client.journal().monotonic(), workflow);
         checkStartable(entry.registration());
         return entry;
     }

@@ -8,6 +8,7 @@ import io.mobula.run.log.RunFeed;
 import io.mobula.run.log.StreamChanges;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ public final class Duties implements AutoCloseable {
     public static Duties start(RunClient client, List<Duty> all) {
         var duties = new Duties(client);
         client.storage().beforeClose(duties::close);
-        all.forEach(duties::add);
+        duties.add(all);
         LostRuns.watch(client.storage());
         Threads.start(() -> duties.follow(Streams.RUN, duties::readFeed));
         Threads.start(duties.workers::followClock);
@@ -54,13 +55,16 @@ public final class Duties implements AutoCloseable {
     /** Makes an embedded program do this duty for as long as it runs. Does nothing on a cluster. */
     public static void startIfEmbedded(RunClient client, Duty duty) {
         if (!client.storage().isEmbedded()) return;
-        OF_PROGRAM.computeIfAbsent(client, _ -> start(client, List.of())).add(duty);
+        OF_PROGRAM.computeIfAbsent(client, _ -> start(client, List.of())).add(List.of(duty));
     }
 
-    private void add(Duty duty) {
+    /** These duties share one thread and its reads, because the change of any item wakes all who follow the folder. */
+    private void add(List<Duty> duties) {
+        var added = new ArrayList<Duty>();
+        for (Duty duty : duties) if (kinds.add(duty.kind())) added.add(duty);
+        if (added.isEmpty()) return;
         var streams = new HashSet<String>();
-        if (kinds.add(duty.kind()))
-            Threads.start(() -> follow(Streams.DUTY, cursor -> readItems(duty, streams, cursor)));
+        Threads.start(() -> follow(Streams.DUTY, cursor -> readItems(added, streams, cursor)));
     }
 
     public boolean isClosed() {
@@ -85,19 +89,23 @@ public final class Duties implements AutoCloseable {
         }
     }
 
-    /** @param streams the items that have workers */
-    private long readItems(Duty duty, Set<String> streams, long cursor) {
-        String prefix = Duty.stream(duty.kind(), "");
+    /** @param streams the known items, also those of other duties */
+    private long readItems(List<Duty> duties, Set<String> streams, long cursor) {
+        String prefix = Streams.DUTY.of();
         StreamChanges changes = StreamChanges.since(journal, prefix, cursor);
         for (Journal.Stream stream : changes.changed()) {
-            String name = stream.name().substring(prefix.length());
-            streams.add(stream.name());
-            workers.changed(stream.name(), () -> duty.workers().apply(client, name));
+            String item = stream.name();
+            streams.add(item);
+            for (Duty duty : duties)
+                duty.nameIn(item)
+                        .ifPresent(name ->
+                                workers.changed(item, () -> duty.workers().apply(client, name)));
         }
         if (changes.streams() < streams.size()) {
             var deleted = new HashSet<>(streams);
             journal.forEach(prefix, stream -> deleted.remove(stream.name()));
-            deleted.forEach(workers::remove);
+            for (String item : deleted)
+                if (duties.stream().anyMatch(duty -> duty.nameIn(item).isPresent())) workers.remove(item);
             streams.removeAll(deleted);
         }
         return changes.upTo();
@@ -105,9 +113,13 @@ public final class Duties implements AutoCloseable {
 
     private long readFeed(long cursor) {
         var feed = new RunFeed(journal);
-        // A worker that begins to watch is called again, and reads with its own cursor.
-        long present = feed.present();
-        if (!workers.watchesRuns()) return present;
+        if (!workers.watchesRuns()) {
+            if (!workers.awaitWatcher()) return cursor;
+            // The workers read the events before this point with their own cursors.
+            long present = feed.present();
+            workers.wakeWatchers();
+            return present;
+        }
         RunFeed.Page page = feed.after(cursor, Optional.empty());
         workers.runsChanged(page.events().stream()
                 .map(event -> event.run().identity().workflow())

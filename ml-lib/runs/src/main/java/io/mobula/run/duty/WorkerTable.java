@@ -66,6 +66,16 @@ final class WorkerTable {
         return !byWorkflow.isEmpty();
     }
 
+    /** Waits until a worker watches runs. Returns false if the table is closed first. */
+    synchronized boolean awaitWatcher() {
+        while (!closed && !watchesRuns()) pause(CLOCK_CHECK_MILLIS);
+        return !closed;
+    }
+
+    synchronized void wakeWatchers() {
+        runsChanged(byWorkflow.keySet());
+    }
+
     synchronized void runsChanged(Set<String> workflows) {
         for (String workflow : workflows)
             byWorkflow.getOrDefault(workflow, Set.of()).forEach(this::wake);
@@ -83,11 +93,16 @@ final class WorkerTable {
             while (!byTime.isEmpty() && byTime.getFirst().wake.atMillis() <= upTo) wake(byTime.removeFirst());
             long next =
                     byTime.isEmpty() ? Long.MAX_VALUE : byTime.getFirst().wake.atMillis();
-            try {
-                wait(Math.min(next, now + CLOCK_CHECK_MILLIS) - now);
-            } catch (InterruptedException ignored) {
-                // Only close() ends the loop.
-            }
+            pause(Math.min(next, now + CLOCK_CHECK_MILLIS) - now);
+        }
+    }
+
+    @SuppressWarnings("WaitNotInLoop") // the callers have the loops
+    private synchronized void pause(long millis) {
+        try {
+            wait(millis);
+        } catch (InterruptedException ignored) {
+            // Only close() ends the loops.
         }
     }
 
@@ -118,6 +133,7 @@ final class WorkerTable {
         // A run may have changed after the worker has looked, and before this table has begun to watch for it.
         boolean beginsToWatch = next.runsOf().isPresent() && !next.runsOf().equals(entry.wake.runsOf());
         setWake(entry, next);
+        if (beginsToWatch) notifyAll();
         if (entry.isWokenAgain || beginsToWatch || next.atMillis() <= clockMillis.getAsLong()) wake(entry);
         else next.signal().ifPresent(signal -> wakeOn(signal, entry, next));
     }

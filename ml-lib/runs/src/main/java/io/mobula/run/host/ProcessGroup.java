@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,9 @@ public final class ProcessGroup implements AutoCloseable {
     static final int STARTS_BEFORE_LINKING = 100;
 
     private static final AtomicLong STARTS = new AtomicLong();
+
+    /** Completes when {@link PosixSpawn} is linked. Commands do not wait for that. */
+    static final CompletableFuture<Optional<PosixSpawn>> LINKED = new CompletableFuture<>();
 
     private final Launcher launcher;
     private final String variable;
@@ -114,7 +118,14 @@ public final class ProcessGroup implements AutoCloseable {
 
     /** Like {@link #start}, but cheaper. The program gets no input, and the builder must send its output to an existing file. */
     public Process startWithoutInput(ProcessBuilder builder) throws IOException {
-        if (STARTS.incrementAndGet() <= STARTS_BEFORE_LINKING) return start(builder);
+        if (STARTS.incrementAndGet() == STARTS_BEFORE_LINKING)
+            // A virtual thread would block its carrier, which the steps of other runs need.
+            Thread.ofPlatform()
+                    .name("mobula-command-linking")
+                    .daemon()
+                    .inheritInheritableThreadLocals(false)
+                    .start(() -> LINKED.complete(PosixSpawn.OF_MACHINE));
+        if (!LINKED.isDone()) return start(builder);
         builder.environment().put(variable, "1");
         startedNanos = System.nanoTime();
         Optional<Process> spawned = launcher.spawn(builder);

@@ -85,6 +85,22 @@ class WorkerTableTest {
     }
 
     @Test
+    void theReaderOfTheFeedWaitsForAWatcherAndThenWakesIt() throws Exception {
+        var watched = CompletableFuture.supplyAsync(table::awaitWatcher, Thread::startVirtualThread);
+        Wake watch = Wake.NEVER.orOnRunsOf("job");
+        CompletableFuture<Wake> first = nextCall();
+        assertFalse(watched.isDone());
+        first.complete(watch);
+        nextCall().complete(watch);
+        assertTrue(watched.get(1, TimeUnit.MINUTES));
+
+        table.wakeWatchers();
+        nextCall().complete(Wake.NEVER);
+        table.close();
+        assertFalse(table.awaitWatcher());
+    }
+
+    @Test
     void aWorkerIsCalledAtItsSignalAndAtItsTime() throws Exception {
         var signal = new CompletableFuture<Boolean>();
         nextCall().complete(Wake.NEVER.orOn(signal));

@@ -8,7 +8,6 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
-import io.mobula.run.log.Registration;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.view.JsonText;
@@ -160,9 +159,11 @@ public final class Webhooks {
     private Optional<String> input(StoredTrigger trigger, Verified request) {
         if (trigger.definition().inputJson().isPresent()) return Optional.empty();
         var registered = new RegisteredWorkflows(client);
-        Registration workflow = registered.requireStartable(trigger.definition().workflow());
-        if (!workflow.takesInput()) return Optional.empty();
-        registered.checkInput(workflow.workflow(), JsonText.check("body", request.body()));
+        // The request began with a read of the newest state, so this read misses no earlier registration.
+        RegisteredWorkflows.Entry workflow =
+                registered.recent(trigger.definition().workflow());
+        if (!workflow.registration().takesInput()) return Optional.empty();
+        registered.checkInput(workflow, JsonText.check("body", request.body()));
         return Optional.of(request.body());
     }
 

@@ -86,6 +86,7 @@ class PosixSpawnTest {
                 assertEquals(
                         0, outcome(group.startWithoutInput(builder("true"))).getFirst());
             }
+        assertTrue(ProcessGroup.LINKED.get().isPresent());
         try (var group = ProcessGroup.open()) {
             Process program = group.startWithoutInput(builder("sh", "-c", "env -i sleep 600 &"));
             assertInstanceOf(SpawnedProcess.class, program).waitFor();
