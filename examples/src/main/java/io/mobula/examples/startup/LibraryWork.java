@@ -12,6 +12,7 @@ import io.mobula.tune.Scheduler;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.Uniform;
+import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
@@ -27,6 +28,9 @@ final class LibraryWork {
     private static final int TRIALS = 3;
     private static final int EPOCHS = 3;
     private static final int REQUESTS = 20;
+    /** Enough for the JVMs to compile the methods that each step calls once. The cache notes only compiled methods. */
+    private static final int STEPS = 400;
+
     private static final String BODY = "{\"text\":\"a\",\"count\":1,\"numbers\":[0.5],\"pixels\":[1]}";
 
     record Config(@Uniform(min = 0, max = 1) double rate) {}
@@ -57,6 +61,17 @@ final class LibraryWork {
         return w.task("train", () -> train(Mobula.current(), rate + config.rate()));
     });
 
+    private static final Signal<Integer> GO = Signal.of("go", Integer.class);
+
+    private static final Workflow<Integer, Integer> CHAIN = Workflow.durable("chain", Integer.class, (w, steps) -> {
+        int sum = w.signal(GO);
+        for (int i = 0; i < steps; i++) {
+            int item = i;
+            sum += w.task("echo", () -> item);
+        }
+        return sum;
+    });
+
     private LibraryWork() {}
 
     static void run(Mobula mobula) throws IOException {
@@ -66,6 +81,16 @@ final class LibraryWork {
         serve(mobula);
         var _ = counted.result();
         var _ = fitted.result();
+        runAndReplay(workflows);
+    }
+
+    /** Each step of a chain is one write of the journal. The retry replays all steps but the last. */
+    private static void runAndReplay(Workflows workflows) {
+        var chain = workflows.start(CHAIN, STEPS);
+        chain.send(GO, 0);
+        var _ = chain.result();
+        chain.retryFrom("echo#" + STEPS);
+        var _ = chain.result();
     }
 
     private static double tune(Mobula mobula) {

@@ -19,11 +19,11 @@ class LibraryWorkTest {
             LibraryWork.run(mobula);
 
             assertEquals(
-                    List.of("count", "fit"),
+                    List.of("chain", "count", "fit"),
                     Workflows.on(mobula).list().stream()
                             .filter(run -> run.state() == RunStatus.State.SUCCEEDED)
                             .map(RunStatus::workflow)
-                            .filter(List.of("count", "fit")::contains)
+                            .filter(List.of("chain", "count", "fit")::contains)
                             .sorted()
                             .toList());
             assertEquals(
