@@ -3,6 +3,7 @@ package io.mobula.control.log;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -64,6 +65,7 @@ final class RatisSettings {
         var properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(folder.resolve("raft").toFile()));
+        RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
         GrpcConfigKeys.Server.setHost(properties, settings.host());
         GrpcConfigKeys.Server.setPort(properties, settings.port());
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);

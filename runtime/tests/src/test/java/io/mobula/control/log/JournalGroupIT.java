@@ -175,6 +175,26 @@ class JournalGroupIT {
     }
 
     @Test
+    void writesContinueWithEitherFollower() throws Exception {
+        changeTo(new Node(TestPorts.free()), new Node(TestPorts.free()), new Node(TestPorts.free()));
+        int written = 0;
+        while (written < 10) assertEquals(written++, count(journal, "a"));
+        List<Node> followers = nodes.stream()
+                .filter(node -> node.log
+                        .flatMap(RatisLog::journal)
+                        .orElseThrow()
+                        .leading()
+                        .isEmpty())
+                .toList();
+        // The first follower is behind when it returns, and is then needed for the majority (JRN-14).
+        for (Node follower : followers) {
+            follower.close();
+            for (int i = 0; i < 10; i++) assertEquals(written++, count(journal, "a"));
+            follower.open();
+        }
+    }
+
+    @Test
     void theOnlyReplicaContinuesAtAnotherAddress() throws Exception {
         var node = new Node(0);
         count(journal, "a");
