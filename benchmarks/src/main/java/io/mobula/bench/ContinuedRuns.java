@@ -14,6 +14,7 @@ final class ContinuedRuns {
     static final List<Benchmark> ALL = List.of(CONTINUED);
 
     private static final int STEPS = 4_900;
+    private static final int QUICK_STEPS = 20;
 
     private ContinuedRuns() {}
 
@@ -21,22 +22,23 @@ final class ContinuedRuns {
         Path jar = ProgramJar.compile(
                         folders, "long-run", List.of(folders.root().resolve("dist/lib")), "LongRun.java")
                 .file();
+        int steps = timing.equals(Timing.QUICK) ? QUICK_STEPS : STEPS;
         for (int i = 0; i < timing.starts(); i++) {
             try (DiskFolder folder = DiskFolder.create()) {
-                run(folders, jar, "begin", folder);
+                run(folders, jar, "begin", steps, folder);
                 if (!timing.equals(Timing.QUICK)) IdleWait.await();
                 long startNanos = System.nanoTime();
-                run(folders, jar, "continue", folder);
+                run(folders, jar, "continue", steps, folder);
                 results.add(CONTINUED.name(), Timing.secondsSince(startNanos));
             }
         }
     }
 
-    private static void run(Folders folders, Path jar, String action, DiskFolder runs)
+    private static void run(Folders folders, Path jar, String action, int steps, DiskFolder runs)
             throws IOException, InterruptedException {
         Map<String, String> environment = Map.of("MOBULA_DIR", runs.path().toString());
         try (ChildProcess program = ChildProcess.run(
-                folders.root(), jar.toString(), "LongRun", environment, action, Integer.toString(STEPS))) {
+                folders.root(), jar.toString(), "LongRun", environment, action, Integer.toString(steps))) {
             var _ = program.finish();
         }
     }
