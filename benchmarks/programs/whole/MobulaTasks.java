@@ -22,6 +22,8 @@ public class MobulaTasks {
             long sum = switch (program) {
                 case "tasks" -> atOnce(count, item -> mobula.submit(() -> Work.empty(item)));
                 case "compute" -> atOnce(count, item -> mobula.submit(() -> Work.compute(item)));
+                case "items" ->
+                    mobula.mapLazily(IntStream.range(0, count).boxed(), Work::small).mapToLong(n -> n).sum();
                 case "in-turn" -> inTurn(count, item -> mobula.submit(() -> Work.empty(item)));
                 case "actor" -> {
                     ActorHandle<Counter> counter = mobula.start(Counter::new);

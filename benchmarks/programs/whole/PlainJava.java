@@ -19,6 +19,7 @@ public class PlainJava {
                 case "tasks" -> Work.atOnce(count, item -> pool.submit(() -> Work.empty(item)));
                 case "in-turn", "actor" -> Work.inTurn(count, item -> pool.submit(() -> Work.empty(item)));
                 case "compute" -> IntStream.range(0, count).parallel().mapToLong(Work::compute).sum();
+                case "items" -> IntStream.range(0, count).parallel().mapToLong(Work::small).sum();
                 case "map" -> saved(count, count, Path.of(arguments[2]));
                 case "chain" -> saved(count, 1, Path.of(arguments[2]));
                 case "commands" -> IntStream.range(0, count).parallel().mapToLong(PlainJava::echo).sum();

@@ -19,6 +19,13 @@ final class Work {
         return x;
     }
 
+    /** Keeps one core busy for about a microsecond. It returns the item, but the compiler cannot know that. */
+    static long small(int item) {
+        long x = item;
+        for (int i = 0; i < 750; i++) x = x * 6364136223846793005L + (x >>> 29) + 1;
+        return x == 0 ? -1 : item;
+    }
+
     /** Submits all tasks, and then adds up their results. */
     static long atOnce(int count, IntFunction<Future<Long>> submit) throws Exception {
         List<Future<Long>> results = new ArrayList<>();

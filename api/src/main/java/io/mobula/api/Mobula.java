@@ -1,5 +1,6 @@
 package io.mobula.api;
 
+import java.util.stream.Stream;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
@@ -78,6 +79,49 @@ public interface Mobula extends AutoCloseable {
     <T> ObjectStream<T> stream(StreamTask<T> body);
 
     /**
+     * Applies a function to all items in parallel, waits, and returns the results in the order of the items. Items and
+     * results may be null.
+     *
+     * {@snippet :
+     * List<Integer> lengths = mobula.map(List.of("manta", "ray"), String::length);
+     * }
+     *
+     * <p>The items run in batches, whose sizes follow their measured time. So an item may take a microsecond or an hour.
+     * This thread reads the items as they are needed, and copies each at once. The function may capture what a
+     * {@link Task} may, but must not change it. Large captured values are sent to each node once.
+     *
+     * <p>Delivery: at least once for each item. If a node dies, its batches run again.
+     *
+     * <p>Failure: {@code TaskFailedException} for the first item, in their order, for which the function throws. Its
+     * cause is the function's exception, and its context has the index as {@code item}. Later items are cancelled, but
+     * some may have run.
+     */
+    @CanIgnoreReturnValue
+    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function) {
+        return task().map(items, function);
+    }
+
+    /**
+     * Like {@link #map}, for items or results that do not fit into memory, or never end. The work starts when the
+     * returned stream is read, and stays a bounded distance ahead of its reader.
+     *
+     * {@snippet :
+     * try (Stream<Integer> lengths = mobula.mapLazily(Files.lines(file), String::length)) {
+     *   lengths.limit(10).forEach(System.out::println);
+     * }
+     * }
+     *
+     * <p>Closing the stream cancels the remaining work, and closes {@code items}.
+     *
+     * <p>Thread safety: another thread reads {@code items}, so results arrive also while that stream blocks.
+     *
+     * <p>Failure: an exception of the function or of {@code items} is thrown after the results of all earlier items.
+     */
+    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function) {
+        return task().mapLazily(items, function);
+    }
+
+    /**
      * Stores a value once, so that many tasks can read it through the ref.
      *
      * <p>Cost: arrays, buffers and memory segments are copied once into the store, and once more for each reader. The
@@ -107,7 +151,7 @@ public interface Mobula extends AutoCloseable {
      */
     CompletableFuture<Void> persist(ObjectRef<?> ref);
 
-    /** Options for {@code submit} and {@code stream}: {@code mobula.task().cpus(2).submit(body)}. */
+    /** Options for {@code submit}, {@code map} and {@code stream}: {@code mobula.task().cpus(2).submit(body)}. */
     TaskBuilder task();
 
     /**

@@ -1,5 +1,6 @@
 package io.mobula.api;
 
+import java.util.stream.Stream;
 import io.mobula.api.resource.Strategy;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,22 @@ public interface TaskBuilder extends RemoteOptions<TaskBuilder> {
      */
     @CanIgnoreReturnValue
     <R extends @Nullable Object> List<ObjectRef<R>> submitMany(int count, Task<? extends List<? extends R>> body);
+
+    /**
+     * {@link Mobula#map} with these options. Each running batch reserves the resources. {@link #retry} applies to each
+     * item, and {@link #timeout} to the whole map, from this call on.
+     *
+     * <p>Failure: {@code IllegalArgumentException} with {@code isolated} or {@link #buffer}.
+     */
+    @CanIgnoreReturnValue
+    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
+    }
+
+    /** {@link Mobula#mapLazily} with these options, which apply as in {@link #map}. */
+    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
+    }
 
     /**
      * How many elements a {@link #stream} task may emit before its consumer takes them. Default:

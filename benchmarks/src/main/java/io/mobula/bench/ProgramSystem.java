@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import static io.mobula.bench.WholeProgram.SMALL_ITEMS;
 import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
 import static io.mobula.bench.WholeProgram.BACK_TO_BACK;
 import static io.mobula.bench.WholeProgram.CHAIN;
@@ -47,7 +48,7 @@ record ProgramSystem(
         return new ProgramSystem(
                 "plain Java",
                 Role.LIMIT,
-                List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS, MAP, CHAIN, COMMANDS),
+                List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, SMALL_ITEMS, ACTOR_CALLS, MAP, CHAIN, COMMANDS),
                 ONE_TASK,
                 folder -> new Server(folder.toString(), Map.of(), () -> {}),
                 (program, size, folder) ->
@@ -86,7 +87,7 @@ record ProgramSystem(
     private static List<String> mobulaArguments(WholeProgram program, int size, Folders folders) {
         String count = Integer.toString(size);
         return switch (program) {
-            case ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, ACTOR_CALLS ->
+            case ONE_TASK, BACK_TO_BACK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, SMALL_ITEMS, ACTOR_CALLS ->
                 List.of("MobulaTasks", program.word(), count);
             case MAP, CHAIN -> List.of("MobulaSteps", program.word(), count);
             case SWEEP -> List.of("Sweep", count, Integer.toString(REPORTS_PER_TRIAL), "1");

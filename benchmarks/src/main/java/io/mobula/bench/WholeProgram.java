@@ -11,6 +11,7 @@ enum WholeProgram {
     MANY_TASKS("100,000 empty tasks", "tasks", 100_000),
     TASKS_IN_TURN("5,000 tasks in a row", "in-turn", 5_000),
     COMPUTING_TASKS("2,000 tasks that compute", "compute", 2_000),
+    SMALL_ITEMS("map of 10 million small items", "items", 10_000_000),
     ACTOR_CALLS("5,000 actor calls in a row", "actor", 5_000),
     SWEEP("sweep of 100 trials", "sweep", 100),
     MAP("workflow, map of 1,000 steps", "map", 1_000),

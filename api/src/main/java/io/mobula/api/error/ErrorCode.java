@@ -47,6 +47,7 @@ public enum ErrorCode {
     CAPTURE_NOT_A_LAMBDA(CaptureException.class),
     CAPTURE_PACKAGE_CLOSED(CaptureException.class),
     CAPTURE_STATIC_STATE(CaptureException.class),
+    CAPTURE_CHANGED(CaptureException.class),
     VALUE_UNSHIPPABLE(ValueException.class),
     VALUE_CORRUPT(ValueException.class),
     VALUE_TOO_LARGE(ValueException.class),

@@ -55,6 +55,11 @@ public interface MobulaProvider {
      */
     <T extends @Nullable Object> Outlet<T> outlet(StreamBuffer buffer);
 
+    /** Runs a batch in the task of this thread. */
+    default MapBatch.Answer run(MapBatch batch) throws Exception {
+        throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
+    }
+
     default KeyService keys() {
         throw new UnsupportedOperationException(getClass().getName() + " has no actors by key");
     }

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class CommonWork {
     private static final int TASKS = 20_000;
+    private static final int ITEMS = 200_000;
     private static final int CALLS = 2_000;
     private static final int STORED_BYTES = 1 << 20;
 
@@ -48,6 +49,8 @@ public final class CommonWork {
         mobula.getAll(many);
         for (int i = 0; i < CALLS; i++) tasks.submit(() -> "one at a time").get();
 
+        tasks.map(List.of("one", "two"), String::length);
+        var _ = tasks.mapLazily(IntStream.range(0, ITEMS).boxed(), number -> (long) number).count();
         ObjectRef<byte[]> stored = mobula.put(new byte[STORED_BYTES]);
         tasks.submit(() -> stored.get().clone()).get();
         tasks.submit(() -> Mobula.current().submit(() -> List.of("nested")).get())

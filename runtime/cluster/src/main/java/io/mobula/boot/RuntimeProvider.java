@@ -1,5 +1,7 @@
 package io.mobula.boot;
 
+import io.mobula.session.host.BatchRun;
+import io.mobula.api.spi.MapBatch;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -191,6 +193,11 @@ public final class RuntimeProvider implements MobulaProvider {
     public <T extends @Nullable Object> ObjectRef<T> flatten(ObjectRef<? extends ObjectRef<? extends T>> ref) {
         return Sessions.flatten(ref);
     }
+
+    @Override
+    public MapBatch.Answer run(MapBatch batch) throws Exception {
+return BatchRun.run(batch);
+}
 
     @Override
     public KeyService keys() {

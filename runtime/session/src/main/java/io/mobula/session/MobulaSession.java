@@ -267,6 +267,13 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
         return new MobulaSession(free, derived, inherited, namespace, project);
     }
 
+    /** This session for work that differs each time the body runs, and so must not shift the body's {@link ChildIds}. */
+    MobulaSession withOwnIds(long deadline) {
+        var ids = new ChildIds(nextLife(0), runtime().process(), null);
+        var own = new Scope(runtime(), scope.job, ids, scope.closing, scope.inherited, deadline, scope.openChildren);
+        return new MobulaSession(own, deadline, inherited, namespace, project);
+    }
+
     /** Submits a task or an actor call. */
     <R extends @Nullable Object> CellRef<R> launch(Body body, Submission launch) {
         checkOpen();
@@ -329,9 +336,12 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
 
     /** The ref of a new object. The caller completes its cell. */
     public <T extends @Nullable Object> CellRef<T> beginPut(String name) {
-        MobulaSession here = here();
-        here.checkOpen();
-        return here.handle(Cell.ofPut(runtime().self(), runtime().process().nextNumber(), name, here.nextId(PUT_CODE)));
+        return here().newObject(name);
+    }
+
+    <T extends @Nullable Object> CellRef<T> newObject(String name) {
+        checkOpen();
+        return handle(Cell.ofPut(runtime().self(), runtime().process().nextNumber(), name, nextId(PUT_CODE)));
     }
 
     @Override

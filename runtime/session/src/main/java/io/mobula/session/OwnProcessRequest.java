@@ -77,14 +77,7 @@ final class OwnProcessRequest {
 
     /** Throws an exception unless all nodes know detached groups (ADR 40). */
     void requireDetachedProcesses() {
-        session.checkOpen();
-        var answer = session.runtime().process().directory().hasProtocol(OwnProcess.DETACHED_SINCE_PROTOCOL);
-        if (Boolean.TRUE.equals(BlockingWaits.forFuture(answer, "A process for " + what, Long.MAX_VALUE))) return;
-        throw new ConnectionException(
-                ErrorCode.VERSION_MISMATCH,
-                "%s needs a process of its own that outlives this program, but the cluster does not speak protocol version %d yet. Upgrade all nodes, and start the control nodes that are down; `mobula cluster control status` shows the version"
-                        .formatted(what, OwnProcess.DETACHED_SINCE_PROTOCOL),
-                null);
+ClusterProtocol.require(session, OwnProcess.DETACHED_SINCE_PROTOCOL, what + " needs a process of its own that outlives this program");
     }
 
     private RemoteSettings ask(RemoteSettings settings, boolean detached) {

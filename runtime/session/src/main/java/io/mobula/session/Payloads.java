@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.wire.value.Isolation;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.SharedMemory;
@@ -66,6 +67,12 @@ public interface Payloads {
      * @param again whether the body may run more than once: each run gets the captured values unchanged
      */
     Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again);
+
+    /** Throws what {@link #prepare} would throw, for a body that travels as a value. */
+    void check(Body body);
+
+    /** Copies and measures values within this process. */
+    Isolation isolation();
 
     /** Prepares an actor's factory. Throws {@code CaptureException} if it captures a value that cannot travel. */
     Creation creation(Body factory, String name);

@@ -104,6 +104,9 @@ public final class RunningTask implements TaskContext {
     /** The result for which the thread of an actor's call waits. */
     private volatile @Nullable Cell awaited;
 
+    /** In a batch of a map, the failed attempts of the present item. */
+    private volatile int retriesOfItem;
+
     private volatile boolean ended;
 
     private RunningTask(
@@ -140,6 +143,12 @@ public final class RunningTask implements TaskContext {
 
     public static @Nullable RunningTask current() {
         return CURRENT.isBound() ? CURRENT.get() : null;
+    }
+
+    /** Makes work for another thread a part of this thread's task, if there is one. */
+    static Runnable inCurrent(Runnable work) {
+        RunningTask running = current();
+        return running == null ? work : () -> ScopedValue.where(CURRENT, running).run(work);
     }
 
     public JobRuntime runtime() {
@@ -321,8 +330,12 @@ public final class RunningTask implements TaskContext {
 
     @Override
     public int attempt() {
-        return subject.attempt;
+        return subject.attempt + retriesOfItem;
     }
+
+    public void setRetriesOfItem(int count) {
+retriesOfItem = count;
+}
 
     @Override
     public String node() {

@@ -1,5 +1,7 @@
 package io.mobula.session;
 
+import io.mobula.api.Fn;
+import java.util.stream.Stream;
 import io.mobula.api.Action;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
@@ -53,6 +55,11 @@ record TaskSettings(
         var draft = new Draft(this);
         draft.remote = next;
         return draft.settings();
+    }
+
+    /** The settings for the tasks of a map, which applies the retry policy and the timeout itself. */
+    TaskSettings ofBatches(String name, List<ObjectRef<?>> dependencies) {
+        return new TaskSettings(remote.named(name), anywhere, maxRetries, Retry.none(), Optional.empty(), priority, dependencies, buffer);
     }
 
     TaskOptions options(RemoteSettings.JobShapes jobShapes, InheritedSettings inherited, Body body) {
@@ -166,6 +173,16 @@ record TaskSettings(
         public TaskBuilder buffer(StreamBuffer buffer) {
             return with(draft -> draft.buffer = buffer);
         }
+
+    @Override
+    public <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function){
+return new MapTasks(session.here(), settings, function).map(items);
+}
+
+    @Override
+    public <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function){
+return new MapTasks(session.here(), settings, function).mapLazily(items);
+}
 
         @Override
         public <T> ObjectStream<T> stream(StreamTask<T> body) {

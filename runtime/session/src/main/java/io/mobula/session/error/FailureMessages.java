@@ -1,5 +1,8 @@
 package io.mobula.session.error;
 
+import org.jspecify.annotations.Nullable;
+import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.MapBatch;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
@@ -35,6 +38,8 @@ public final class FailureMessages {
         /** Called with the exception that reports the death of a ref's owner, before it is thrown. */
         void ownerDied(RefKey ref, MobulaException exception);
     }
+
+    private static final int MAX_ITEM_CHARS = 80;
 
     private FailureMessages() {}
 
@@ -154,6 +159,23 @@ public final class FailureMessages {
                 ? null
                 : session.thrownByFactory(died.failure()).error();
         return DeadActorMessages.exception(name, died, thrown);
+    }
+
+    /** The exception for an item of a map. */
+    public static TaskFailedException ofItem(String map, long index, @Nullable Object item, MapBatch.Failure failure) {
+        String subject = "Item " + index + " (" + shortText(item) + ") of " + map;
+        TaskFailedException plain = failed(new Thrown(subject, failure.node(), failure.attempt(), failure.error()));
+        return new TaskFailedException(plain.code(), plain.detail(), Map.of("item", index), failure.error());
+    }
+
+    private static String shortText(@Nullable Object item) {
+        if (item == null) return "null";
+        try {
+            String text = item.getClass().isArray() ? item.getClass().getTypeName() : SecretMask.ofProcess().apply(item.toString());
+            return text.length() <= MAX_ITEM_CHARS ? text : text.substring(0, MAX_ITEM_CHARS) + "…";
+        } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
+            return item.getClass().getTypeName();
+        }
     }
 
     private static TaskFailedException failed(Thrown thrown) {

@@ -1,5 +1,6 @@
 package io.mobula.session.value;
 
+import io.mobula.wire.value.Isolation;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
@@ -67,6 +68,7 @@ public final class EncodedPayloads implements Payloads {
     private static final int NO_CAPTURES_BYTES = 2;
 
     private final Code code;
+    private final Isolation isolation;
     private final BodyLoader bodies;
     private final ExceptionCodec exceptions;
     private final ActorFactories factories;
@@ -80,6 +82,7 @@ public final class EncodedPayloads implements Payloads {
 
     public EncodedPayloads(Code code, StoredValues store, long inlineLimitBytes) {
         this.code = code;
+        this.isolation = new Isolation(code.loader);
         this.bodies = new BodyLoader(code.loader);
         this.exceptions = new ExceptionCodec(code.codec);
         this.factories = new ActorFactories(this, code, store, inlineLimitBytes);
@@ -174,6 +177,16 @@ public final class EncodedPayloads implements Payloads {
         runtime().process().complete(cell, store(captures, cell.key(), 0, cell.name()));
         return handle;
     }
+
+    @Override
+    public void check(Body body) {
+var _ = lay(body, new RefPorts.Encoding(runtime()));
+}
+
+    @Override
+    public Isolation isolation() {
+return isolation;
+}
 
     @Override
     public Creation creation(Body factory, String name) {

@@ -101,13 +101,27 @@ public final class SharedPayloads implements Payloads {
 
     @Override
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
+        return new Prepared(new SharedWork(copy(body), result, again), List.of(), List.of(), List.of());
+    }
+
+    private Body copy(Body body) {
         try {
             checkCaptured(body);
-            return new Prepared(new SharedWork(isolation.copy(body), result, again), List.of(), List.of(), List.of());
+            return isolation.copy(body);
         } catch (Unshippable refusal) {
             throw EncodedPayloads.captureException(body, refusal);
         }
     }
+
+    @Override
+    public void check(Body body) {
+var _ = copy(body);
+}
+
+    @Override
+    public Isolation isolation() {
+return isolation;
+}
 
     @Override
     public Creation creation(Body factory, String name) {

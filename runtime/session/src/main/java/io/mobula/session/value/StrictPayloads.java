@@ -1,5 +1,6 @@
 package io.mobula.session.value;
 
+import io.mobula.wire.value.Isolation;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
@@ -115,6 +116,17 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
     public Element element(HostedTask task, long index, @Nullable Object value) {
         return tasks.element(task, index, value);
     }
+
+    @Override
+    public void check(Body body) {
+StaticState.refuse(body);
+here().check(body);
+}
+
+    @Override
+    public Isolation isolation() {
+return here().isolation();
+}
 
     @Override
     public Creation creation(Body factory, String name) {

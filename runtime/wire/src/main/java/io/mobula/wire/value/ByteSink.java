@@ -1,5 +1,7 @@
 package io.mobula.wire.value;
 
+import java.util.function.Consumer;
+import java.nio.ByteBuffer;
 import io.mobula.code.Blob;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -178,17 +180,22 @@ final class ByteSink {
 
     /** Hashes everything that was written. */
     byte[] hash(MessageDigest digest) {
+forEachPiece(digest::update);
+return digest.digest();
+}
+
+/** Visits everything that was written, in order. */
+void forEachPiece(Consumer<ByteBuffer> each) {
         int from = 0;
         for (DeferredCopy large : deferred) {
-            digest.update(buffer, from, large.at - from);
+            each.accept(ByteBuffer.wrap(buffer, from, large.at - from));
             from = large.at;
             for (long done = 0, size = large.array.byteSize(); done < size; done += HASH_PIECE_BYTES)
-                digest.update(large.array
+                each.accept(ByteBuffer.wrap(large.array
                         .asSlice(done, Math.min(HASH_PIECE_BYTES, size - done))
-                        .toArray(ValueLayout.JAVA_BYTE));
+                        .toArray(ValueLayout.JAVA_BYTE)));
         }
-        digest.update(buffer, from, at - from);
-        return digest.digest();
+        each.accept(ByteBuffer.wrap(buffer, from, at - from));
     }
 
     byte[] toBytes() {

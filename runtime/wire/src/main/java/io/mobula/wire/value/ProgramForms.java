@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread safety: any thread. Cost: the class path is searched for serializers once, on first need.
  */
-sealed class ProgramForms permits ArchiveForms, SavedForms {
+sealed class ProgramForms permits ArchiveForms, MeasuringForms, SavedForms {
     /** The result for a program without serializers. {@link #of} checks for it first, because it runs for every object. */
     private static final Found NONE = new Found(List.of(), Optional.empty());
 

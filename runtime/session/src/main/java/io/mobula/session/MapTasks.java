@@ -1,0 +1,174 @@
+package io.mobula.session;
+
+import java.util.Objects;
+import io.mobula.api.Fn;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.StreamBuffer;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.Body;
+import io.mobula.api.spi.MapBatch;
+import io.mobula.api.spi.RetryRule;
+import io.mobula.core.control.ClusterView;
+import io.mobula.core.message.Demand;
+import io.mobula.core.message.Failure;
+import io.mobula.core.message.Outcome;
+import io.mobula.core.message.Selector;
+import io.mobula.session.error.FailureMessages;
+import io.mobula.session.error.InterruptedWaits;
+import io.mobula.session.map.BatchTasks;
+import io.mobula.session.map.ItemSource;
+import io.mobula.session.map.Items;
+import io.mobula.session.map.IteratorSource;
+import io.mobula.session.map.MapResults;
+import io.mobula.session.map.ParallelMap;
+import io.mobula.session.map.StreamSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a parallel map, and submits its batches. */
+final class MapTasks implements BatchTasks {
+    /** Earlier nodes lack the class {@link MapBatch}. */
+    private static final int SINCE_PROTOCOL = 6;
+
+    /** One map may fill this part of the heap, or of the object store. */
+    private static final int MEMORY_DIVISOR = 8;
+
+    /** Reads the answers, so that refs and sessions in them do not get the map's deadline. */
+    private final MobulaSession caller;
+
+    /** Submits the tasks. */
+    private final MobulaSession session;
+
+    private final TaskSettings settings;
+    private final String name;
+    private final RetryRule retry;
+    private final ObjectRef<Fn<@Nullable Object, ?>> function;
+
+    @SuppressWarnings("unchecked") // the function gets only the items of its map
+    MapTasks(MobulaSession caller, TaskSettings given, Fn<?, ?> function) {
+        if (given.remote().isolation().isPresent())
+            throw new IllegalArgumentException("A map cannot be isolated(…), because its items share tasks."
+                    + " Submit a task for each item, or use an ActorPool of isolated actors");
+        if (!given.buffer().equals(StreamBuffer.DEFAULT))
+            throw new IllegalArgumentException("buffer(…) is only for stream(…). A map limits its memory by itself");
+        Body body = Body.of(function);
+        name = given.remote().name().orElseGet(() -> "map of " + body.taskName());
+        caller.checkBody(body);
+        caller.runtime().payloads().check(body);
+        if (!caller.runtime().isEmbedded())
+            ClusterProtocol.require(caller, SINCE_PROTOCOL, name + " needs nodes that can run maps");
+        this.caller = caller;
+        session = caller.withOwnIds(given.deadlineNanos(caller.deadlineNanos()));
+        settings = given.ofBatches(name, List.copyOf(Dependencies.of(body, given.after(), caller.runtime())));
+        retry = TaskSettings.rule(given.retry());
+        this.function = put((Fn<@Nullable Object, ?>) function, " function");
+    }
+
+    <R extends @Nullable Object> List<R> map(Iterable<?> items) {
+        return MapResults.list(over(new IteratorSource(items.iterator(), payloads().isolation())));
+    }
+
+    <R extends @Nullable Object> Stream<R> mapLazily(Stream<?> items) {
+        var source = new StreamSource(items, payloads().isolation(), MapTasks::inputThread);
+        return MapResults.<R>stream(over(source)).onClose(items::close);
+    }
+
+    private static Thread inputThread(Runnable reading) {
+        return Thread.ofPlatform().name("mobula-map-input").daemon().unstarted(RunningTask.inCurrent(reading));
+    }
+
+    private ParallelMap over(ItemSource source) {
+        long memory = Math.min(Runtime.getRuntime().maxMemory(), payloads().storeBytes().orElse(Long.MAX_VALUE));
+        return new ParallelMap(source, this, memory / MEMORY_DIVISOR);
+    }
+
+    private Payloads payloads() {
+        return session.runtime().payloads();
+    }
+
+    private <T> ObjectRef<T> put(T value, String suffix) {
+        CellRef<T> ref = session.newObject(name + suffix);
+        var _ = payloads().seal(value, ref.cell);
+        return ref;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public int slots() {
+        RemoteSettings remote = settings.remote();
+        Demand demand = Demands.of(remote.resources(), remote.selector(), Selector.ANY);
+        Demand each = demand.resources();
+        if (remote.bundle().isPresent()) return each.timesIn(remote.bundle().get().demand());
+        int slots = 0;
+        for (ClusterView.Node node : session.runtime().view().nodes())
+            if (demand.fitsIn(node.capacity())) slots += each.timesIn(node.capacity());
+        return Math.max(1, slots);
+    }
+
+    /** The items are an object, because only the garbage collector would free large captured values. */
+    @Override
+    public Started start(Items items, long maxResultBytes, Runnable onEnd) {
+        ObjectRef<List<@Nullable Object>> stored = put(new ArrayList<>(items.values()), " items");
+        Body body = Body.of(new MapBatch(function, stored, retry, maxResultBytes));
+        CellRef<MapBatch.Answer> answer = session.launch(body, settings, Optional.empty());
+        answer.cell.onEnd(_ -> onEnd.run());
+        return new Started() {
+            @Override
+            public boolean hasEnded() {
+                return answer.cell.isDone();
+            }
+
+            @Override
+            public MapBatch.Answer answer() {
+                if (answer.await() instanceof Outcome.Failed(var failure))
+                    throw exception(failure, name + " (" + items + ")");
+                return (MapBatch.Answer) Objects.requireNonNull(answer.reading(found -> payloads().open(found, caller)));
+            }
+
+            @Override
+            public void close() {
+                answer.cancel();
+                answer.release();
+                stored.release();
+            }
+        };
+    }
+
+    @Override
+    public void checkMayContinue() {
+        if (session.lifecycle().endReason().isPresent()) throw session.endOf(name);
+        if (Thread.currentThread().isInterrupted()) throw InterruptedWaits.exception("Waiting for " + name);
+        if (session.deadlineNanos() != Long.MAX_VALUE && System.nanoTime() - session.deadlineNanos() >= 0)
+            throw exception(new Failure.DeadlinePassed(), name);
+    }
+
+    private MobulaException exception(Failure failure, String subject) {
+        return FailureMessages.exception(failure, subject, new SessionFailureContext(caller));
+    }
+
+    @Override
+    public void await(Semaphore news, long nanos) {
+        Runnable resume = BlockingWaits.lendCpus();
+        try {
+            var _ = news.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            throw InterruptedWaits.exception("Waiting for " + name);
+        } finally {
+            resume.run();
+        }
+    }
+
+    @Override
+    public void close() {
+        function.release();
+    }
+}

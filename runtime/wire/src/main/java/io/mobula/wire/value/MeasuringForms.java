@@ -1,0 +1,28 @@
+package io.mobula.wire.value;
+
+import org.jspecify.annotations.Nullable;
+
+/** The forms for bytes that are only counted or compared. Refs, handles and sessions are written as null, so they need no port. */
+final class MeasuringForms extends ProgramForms {
+    private static final Form LEFT_OUT = new Form.WriteOnly() {
+        @Override
+        void write(Encoder out, Object value) {
+            out.sink.u8(Tag.NULL);
+        }
+
+        @Override
+        Object copy(Copier copier, Object value) {
+            return value;
+        }
+    };
+
+    MeasuringForms(@Nullable ClassLoader program) {
+        super(program);
+    }
+
+    @Override
+    Form of(Class<?> type) {
+        Form form = super.of(type);
+        return form instanceof SessionForms.Shared ? LEFT_OUT : form;
+    }
+}
