@@ -28,6 +28,8 @@ if TYPE_CHECKING:
     from mobula._remote.functions import remote as remote
     from mobula._remote.generators import ObjectRefGenerator as ObjectRefGenerator
     from mobula._remote.keys import by_key as by_key
+    from mobula._remote.maps import map as map
+    from mobula._remote.maps import map_lazily as map_lazily
     from mobula._remote.program import init as init
     from mobula._remote.program import is_initialized as is_initialized
     from mobula._remote.program import shutdown as shutdown
@@ -54,6 +56,7 @@ else:
         "_remote.functions": ("remote",),
         "_remote.generators": ("ObjectRefGenerator",),
         "_remote.keys": ("by_key",),
+        "_remote.maps": ("map", "map_lazily"),
         "_remote.program": ("init", "is_initialized", "shutdown"),
         "_remote.refs": ("ObjectRef", "get", "put"),
         "_remote.state": ("Restorable",),

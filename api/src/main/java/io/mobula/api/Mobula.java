@@ -1,6 +1,5 @@
 package io.mobula.api;
 
-import java.util.stream.Stream;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
@@ -9,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +97,8 @@ public interface Mobula extends AutoCloseable {
      * some may have run.
      */
     @CanIgnoreReturnValue
-    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function) {
+    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(
+            Iterable<T> items, Fn<? super T, ? extends R> function) {
         return task().map(items, function);
     }
 
@@ -117,7 +118,8 @@ public interface Mobula extends AutoCloseable {
      *
      * <p>Failure: an exception of the function or of {@code items} is thrown after the results of all earlier items.
      */
-    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function) {
+    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(
+            Stream<T> items, Fn<? super T, ? extends R> function) {
         return task().mapLazily(items, function);
     }
 

@@ -1,9 +1,9 @@
 package io.mobula.api;
 
-import java.util.stream.Stream;
 import io.mobula.api.resource.Strategy;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +89,14 @@ public interface TaskBuilder extends RemoteOptions<TaskBuilder> {
      * <p>Failure: {@code IllegalArgumentException} with {@code isolated} or {@link #buffer}.
      */
     @CanIgnoreReturnValue
-    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function) {
+    default <T extends @Nullable Object, R extends @Nullable Object> List<R> map(
+            Iterable<T> items, Fn<? super T, ? extends R> function) {
         throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
     }
 
     /** {@link Mobula#mapLazily} with these options, which apply as in {@link #map}. */
-    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function) {
+    default <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(
+            Stream<T> items, Fn<? super T, ? extends R> function) {
         throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.bench;
 
-import static io.mobula.bench.WholeProgram.SMALL_ITEMS;
 import static io.mobula.bench.WholeProgram.ACTOR_CALLS;
 import static io.mobula.bench.WholeProgram.BACK_TO_BACK;
 import static io.mobula.bench.WholeProgram.CHAIN;
@@ -10,6 +9,7 @@ import static io.mobula.bench.WholeProgram.LIST_RUNS;
 import static io.mobula.bench.WholeProgram.MANY_TASKS;
 import static io.mobula.bench.WholeProgram.MAP;
 import static io.mobula.bench.WholeProgram.ONE_TASK;
+import static io.mobula.bench.WholeProgram.SMALL_ITEMS;
 import static io.mobula.bench.WholeProgram.TASKS;
 import static io.mobula.bench.WholeProgram.TASKS_IN_TURN;
 
@@ -48,7 +48,17 @@ record ProgramSystem(
         return new ProgramSystem(
                 "plain Java",
                 Role.LIMIT,
-                List.of(ONE_TASK, TASKS, MANY_TASKS, TASKS_IN_TURN, COMPUTING_TASKS, SMALL_ITEMS, ACTOR_CALLS, MAP, CHAIN, COMMANDS),
+                List.of(
+                        ONE_TASK,
+                        TASKS,
+                        MANY_TASKS,
+                        TASKS_IN_TURN,
+                        COMPUTING_TASKS,
+                        SMALL_ITEMS,
+                        ACTOR_CALLS,
+                        MAP,
+                        CHAIN,
+                        COMMANDS),
                 ONE_TASK,
                 folder -> new Server(folder.toString(), Map.of(), () -> {}),
                 (program, size, folder) ->

@@ -8,6 +8,7 @@ import os
 import sys
 import types
 import warnings
+import zlib
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
@@ -37,7 +38,8 @@ class Constant:
         return self
 
 
-_CONSTANTS = (Constant, type, types.ModuleType, types.FunctionType, types.NoneType, int, float, complex, str, bytes)
+_CODE = (Constant, type, types.ModuleType, types.FunctionType)
+_CONSTANTS = (*_CODE, types.NoneType, int, float, complex, str, bytes)
 
 
 class _Variable(NamedTuple):
@@ -75,8 +77,7 @@ class Code:
             map(_is_constant, [self.target, *(variable.value for variable in variables)])
         )
         if can_change and packed.size > _MAX_QUIET_BYTES:
-            message = f"Each call of {self.name} pickles the {packed.size >> 20} MiB that it reads. {_REMEDY}"
-            warnings.warn(message, stacklevel=3)
+            self._warn_of_size(packed.size)
         used = modules.of([self.target, *(variable.value for variable in variables)])
         modules.check_unchanged(connection, used)
         for module in used:  # a reload gives it a new spec
@@ -89,6 +90,9 @@ class Code:
             (held,) = connection.order(packed.write(connection, Outgoing(Kind.CODE, int(os.urandom(7).hex(), 16))))
         self._sent = _Version(held, content, None if can_change else variables)
         return held
+
+    def _warn_of_size(self, size: int) -> None:
+        warnings.warn(f"Each call of {self.name} pickles the {size >> 20} MiB that it reads. {_REMEDY}", stacklevel=4)
 
     def _pack(self, by_value: list[Any]) -> Packed:
         try:
@@ -105,6 +109,20 @@ class Code:
                 f" travel with code. {_REMEDY}"
             )
         return packed
+
+
+class FixedCode(Code):
+    """Keeps the values that its variables have now."""
+
+    def __init__(self, target: Any, name: str, connection: Connection) -> None:
+        super().__init__(target, name)
+        self._held = super().held(connection)
+
+    def held(self, connection: Connection) -> Held:
+        return self._held
+
+    def _warn_of_size(self, size: int) -> None:
+        """It is pickled only once."""
 
 
 def _log_level() -> int:
@@ -138,6 +156,39 @@ def sent_with(target: Any) -> list[Any]:
     by_value: list[Any] = []
     Packed(target, target.__name__, functools.partial(_ListingPickler, by_value))
     return by_value
+
+
+class VariableWatch:
+    """Notices changes of the variables that have travelled with a function, and of a callable object itself."""
+
+    def __init__(self, function: Any, name: str) -> None:
+        by_value: list[Any] = []
+        Packed(function, name, functools.partial(_ListingPickler, by_value))
+        variables = (*_variables(by_value), _Variable("self", lambda: function, function))
+        self._checksums = [(variable, _checksum(variable.value)) for variable in variables]
+
+    def changed(self) -> str | None:
+        """The name of a changed variable."""
+        for (name, read, value), checksum in self._checksums:
+            if read() is not value or _checksum(value) != checksum:
+                return name
+        return None
+
+
+def _checksum(value: object) -> int | None:
+    """None if the value can no longer be pickled."""
+    try:
+        pieces = [] if _is_constant(value) else Packed(value, "A variable", _DataPickler).pieces
+    except TypeError:
+        return None
+    return functools.reduce(lambda checksum, piece: zlib.crc32(piece, checksum), pieces, 0)
+
+
+class _DataPickler(Pickler):
+    """Leaves out code, whose pickle changes when a module is imported."""
+
+    def reducer_override(self, part: Any) -> Any:
+        return (tuple, ()) if part is not tuple and isinstance(part, _CODE) else super().reducer_override(part)
 
 
 class _ListingPickler(Pickler):

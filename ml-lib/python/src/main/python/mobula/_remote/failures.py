@@ -2,6 +2,7 @@
 
 import os
 import pickle
+import reprlib
 import traceback
 from collections.abc import Callable
 
@@ -13,6 +14,7 @@ from mobula._worker.errors import summary
 from mobula.exceptions import RayTaskError
 
 _OWN_FOLDER = os.path.dirname(__file__) + os.sep
+_MAX_ITEM_CHARS = 80
 
 _CLASSES: dict[str, type[MobulaError]] = {
     "ACTOR_CREATION_FAILED": exceptions.ActorDiedError,
@@ -73,6 +75,20 @@ def read(message: Incoming) -> Callable[[], BaseException]:
         return error
 
     return make
+
+
+def of_item(name: str, index: int, item: object, raised: bytes) -> BaseException:
+    """The exception for an item of a map, from the pickle of `pack`."""
+    short = reprlib.Repr()
+    short.maxstring = short.maxother = _MAX_ITEM_CHARS
+    try:
+        shown = short.repr(item)[:_MAX_ITEM_CHARS]
+    except ValueError:  # a number with too many digits
+        shown = type(item).__name__
+    line, text, pickled = pickle.loads(raised)
+    error = _task_error(line, f"Item {index} ({shown}) of {name} failed. {text}", pickled)
+    vars(error)["item_index"] = index
+    return error
 
 
 def _in_python_words(text: str) -> str:

@@ -12,7 +12,7 @@ from mobula._remote.connection import Connection, Held, current
 from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.options import Given
 
-_DEFAULT_RETRIES = 3
+DEFAULT_RETRIES = 3
 
 
 @overload
@@ -68,7 +68,7 @@ class RemoteFunction(Constant):
         own = {
             "name": self.__name__,
             "results": self._results or 1,
-            "retries": options.retries(given.get("max_retries", _DEFAULT_RETRIES)),
+            "retries": options.retries(given.get("max_retries", DEFAULT_RETRIES)),
             "retriesExceptions": bool(given.get("retry_exceptions")),
             "maxCalls": given.get("max_calls", 0),
         }

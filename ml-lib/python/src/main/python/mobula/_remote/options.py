@@ -109,6 +109,7 @@ _PLACED = (*_RESOURCES, "resources", "name", "runtime_env", "scheduling_strategy
 _OF_CALL = ("num_returns", "retry_exceptions")
 OF_METHOD = (*_OF_CALL, "enable_task_events")
 OF_TASK = (*_PLACED, *_OF_CALL, "max_retries", "max_calls")
+OF_MAP = (*_PLACED, "retry_exceptions", "max_retries")
 _OF_NAMED = ("namespace", "lifetime", "get_if_exists")
 OF_ACTOR = (*_PLACED, *_OF_NAMED, "max_restarts", "max_task_retries", "max_concurrency", "snapshot_every")
 OF_KEYS = ("sleep_after", "where", "runtime_env")
@@ -150,6 +151,11 @@ def results(given: Given, is_generator: bool) -> int:
 
 def retries(count: int) -> int:
     return _UNLIMITED if count < 0 else count
+
+
+def retried(option: Any) -> tuple[type[Exception], ...]:
+    """The classes that a value of `retry_exceptions` stands for."""
+    return (Exception,) if option is True else tuple(option or ())
 
 
 def nanos(name: str, seconds: Any) -> int:

@@ -221,7 +221,7 @@ class Runner:
             return self._finish(call, () if call.results == options.STREAM else None)
         if call.form is not None:
             return java.failure(error).write(self._connection, Outgoing(Kind.RETURNED, call.number, 1))
-        is_retried = isinstance(error, Exception if call.retried is True else tuple(call.retried or ()))
+        is_retried = isinstance(error, options.retried(call.retried))
         summary, pickled = failures.pack(error)
         message = Outgoing(Kind.RAISED, call.number, is_retried).text(summary)
         message.blobs.append(pickled)

@@ -41,6 +41,10 @@ def _held_at(position: int) -> Held:
     return _inside.get()[position]
 
 
+def cannot_travel(what: str, error: Exception) -> TypeError:
+    return TypeError(f"{what} cannot travel: {error}. Create such an object inside the task or actor")
+
+
 class Packed:
     """A pickled value. Its arrays are copied only when it is written."""
 
@@ -50,7 +54,7 @@ class Packed:
         try:
             self.pieces = pickles.Pickle(value, pickler_class=pickler).pieces()
         except (TypeError, pickle.PicklingError) as error:
-            raise TypeError(f"{what} cannot travel: {error}. Create such an object inside the task or actor") from None
+            raise cannot_travel(what, error) from None
         finally:
             _inside.reset(token)
         self.size = sum([piece.nbytes for piece in self.pieces])

@@ -2,6 +2,7 @@
 
 import contextlib
 import time
+from collections.abc import Callable
 from queue import Empty, SimpleQueue
 from typing import Any, TypeVar
 
@@ -38,6 +39,12 @@ def wait(
             positions = connection.ask(_question(connection, work, num_returns, timeout, fetch_local), _positions)
     ready = dict.fromkeys(sorted(positions)[:num_returns])
     return [work[at] for at in ready], [one for at, one in enumerate(work) if at not in ready]
+
+
+def when_ready(ref: ObjectRef[Any], action: Callable[[], None]) -> None:
+    """The action runs on the connection's thread, and must not block."""
+    connection = current()
+    connection.ask_later(_question(connection, [ref], 1, None, False), _positions, lambda _: action())
 
 
 def _question(connection: Connection, refs: list[Any], count: int, timeout: float | None, fetches: bool) -> Outgoing:

@@ -50,7 +50,8 @@ public final class CommonWork {
         for (int i = 0; i < CALLS; i++) tasks.submit(() -> "one at a time").get();
 
         tasks.map(List.of("one", "two"), String::length);
-        var _ = tasks.mapLazily(IntStream.range(0, ITEMS).boxed(), number -> (long) number).count();
+        var _ = tasks.mapLazily(IntStream.range(0, ITEMS).boxed(), number -> (long) number)
+                .count();
         ObjectRef<byte[]> stored = mobula.put(new byte[STORED_BYTES]);
         tasks.submit(() -> stored.get().clone()).get();
         tasks.submit(() -> Mobula.current().submit(() -> List.of("nested")).get())

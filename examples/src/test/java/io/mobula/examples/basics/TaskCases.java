@@ -17,9 +17,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The code of {@code docs/guides/tasks.md}, and that of {@code debugging.md}. */
 final class TaskCases {
@@ -70,17 +70,15 @@ final class TaskCases {
         for (ObjectRef<String> answer : first.ready()) IO.println(answer.get());
     }
 
-    private static long sumOfSquares(List<Integer> numbers) {
-        return numbers.stream().mapToLong(n -> (long) n * n).sum();
-    }
-
     private static void batches(Mobula mobula) {
         List<Integer> numbers = IntStream.range(0, 100_000).boxed().toList();
-        List<ObjectRef<Long>> sums = numbers.stream()
-                .gather(Gatherers.windowFixed(5_000))
-                .map(batch -> mobula.submit(() -> sumOfSquares(batch)))
-                .toList();
-        IO.println(mobula.getAll(sums).size() + " tasks for " + numbers.size() + " numbers");
+        List<Long> squares = mobula.map(numbers, n -> (long) n * n);
+        IO.println("the last square is " + squares.getLast());
+
+        Stream<Integer> frames = Stream.iterate(0, frame -> frame + 1);
+        try (Stream<byte[]> images = mobula.mapLazily(frames, frame -> render(frame))) {
+            IO.println("sizes: " + images.limit(3).map(image -> image.length).toList());
+        }
     }
 
     private static byte[] render(int frame) {

@@ -1,7 +1,5 @@
 package io.mobula.boot;
 
-import io.mobula.session.host.BatchRun;
-import io.mobula.api.spi.MapBatch;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -13,6 +11,7 @@ import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.KeyService;
+import io.mobula.api.spi.MapBatch;
 import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
@@ -33,6 +32,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.SessionBound;
 import io.mobula.session.StreamRef;
+import io.mobula.session.host.BatchRun;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.keys.RuntimeKeys;
 import io.mobula.system.LazyLogger;
@@ -196,8 +196,8 @@ public final class RuntimeProvider implements MobulaProvider {
 
     @Override
     public MapBatch.Answer run(MapBatch batch) throws Exception {
-return BatchRun.run(batch);
-}
+        return BatchRun.run(batch);
+    }
 
     @Override
     public KeyService keys() {

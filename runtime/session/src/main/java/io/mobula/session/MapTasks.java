@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import java.util.Objects;
 import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
@@ -24,6 +23,7 @@ import io.mobula.session.map.ParallelMap;
 import io.mobula.session.map.StreamSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +70,8 @@ final class MapTasks implements BatchTasks {
     }
 
     <R extends @Nullable Object> List<R> map(Iterable<?> items) {
-        return MapResults.list(over(new IteratorSource(items.iterator(), payloads().isolation())));
+        return MapResults.list(
+                over(new IteratorSource(items.iterator(), payloads().isolation())));
     }
 
     <R extends @Nullable Object> Stream<R> mapLazily(Stream<?> items) {
@@ -78,12 +79,14 @@ final class MapTasks implements BatchTasks {
         return MapResults.<R>stream(over(source)).onClose(items::close);
     }
 
+    /** Unlike the runtime's own threads, it inherits the caller's class loader and output, because it runs the caller's code. */
     private static Thread inputThread(Runnable reading) {
         return Thread.ofPlatform().name("mobula-map-input").daemon().unstarted(RunningTask.inCurrent(reading));
     }
 
     private ParallelMap over(ItemSource source) {
-        long memory = Math.min(Runtime.getRuntime().maxMemory(), payloads().storeBytes().orElse(Long.MAX_VALUE));
+        long memory = Math.min(
+                Runtime.getRuntime().maxMemory(), payloads().storeBytes().orElse(Long.MAX_VALUE));
         return new ParallelMap(source, this, memory / MEMORY_DIVISOR);
     }
 
@@ -107,7 +110,8 @@ final class MapTasks implements BatchTasks {
         RemoteSettings remote = settings.remote();
         Demand demand = Demands.of(remote.resources(), remote.selector(), Selector.ANY);
         Demand each = demand.resources();
-        if (remote.bundle().isPresent()) return each.timesIn(remote.bundle().get().demand());
+        if (remote.bundle().isPresent())
+            return each.timesIn(remote.bundle().get().demand());
         int slots = 0;
         for (ClusterView.Node node : session.runtime().view().nodes())
             if (demand.fitsIn(node.capacity())) slots += each.timesIn(node.capacity());
@@ -131,7 +135,8 @@ final class MapTasks implements BatchTasks {
             public MapBatch.Answer answer() {
                 if (answer.await() instanceof Outcome.Failed(var failure))
                     throw exception(failure, name + " (" + items + ")");
-                return (MapBatch.Answer) Objects.requireNonNull(answer.reading(found -> payloads().open(found, caller)));
+                return (MapBatch.Answer) Objects.requireNonNull(
+                        answer.reading(found -> payloads().open(found, caller)));
             }
 
             @Override

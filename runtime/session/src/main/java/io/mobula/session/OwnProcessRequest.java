@@ -1,7 +1,6 @@
 package io.mobula.session;
 
 import io.mobula.api.Isolation;
-import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.spi.ProcessVariables;
@@ -77,7 +76,10 @@ final class OwnProcessRequest {
 
     /** Throws an exception unless all nodes know detached groups (ADR 40). */
     void requireDetachedProcesses() {
-ClusterProtocol.require(session, OwnProcess.DETACHED_SINCE_PROTOCOL, what + " needs a process of its own that outlives this program");
+        ClusterProtocol.require(
+                session,
+                OwnProcess.DETACHED_SINCE_PROTOCOL,
+                what + " needs a process of its own that outlives this program");
     }
 
     private RemoteSettings ask(RemoteSettings settings, boolean detached) {

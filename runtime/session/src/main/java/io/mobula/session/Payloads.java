@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import io.mobula.wire.value.Isolation;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.SharedMemory;
@@ -14,6 +13,7 @@ import io.mobula.durable.DurableValues;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalWork;
 import io.mobula.session.error.Thrown;
+import io.mobula.wire.value.Isolation;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

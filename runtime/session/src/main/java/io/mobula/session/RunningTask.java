@@ -148,7 +148,9 @@ public final class RunningTask implements TaskContext {
     /** Makes work for another thread a part of this thread's task, if there is one. */
     static Runnable inCurrent(Runnable work) {
         RunningTask running = current();
-        return running == null ? work : () -> ScopedValue.where(CURRENT, running).run(work);
+        return running == null
+                ? work
+                : () -> ScopedValue.where(CURRENT, running).run(work);
     }
 
     public JobRuntime runtime() {
@@ -334,8 +336,8 @@ public final class RunningTask implements TaskContext {
     }
 
     public void setRetriesOfItem(int count) {
-retriesOfItem = count;
-}
+        retriesOfItem = count;
+    }
 
     @Override
     public String node() {

@@ -1,8 +1,7 @@
 package io.mobula.session;
 
-import io.mobula.api.Fn;
-import java.util.stream.Stream;
 import io.mobula.api.Action;
+import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.Priority;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Options of a task, as set by the user. */
@@ -59,7 +59,15 @@ record TaskSettings(
 
     /** The settings for the tasks of a map, which applies the retry policy and the timeout itself. */
     TaskSettings ofBatches(String name, List<ObjectRef<?>> dependencies) {
-        return new TaskSettings(remote.named(name), anywhere, maxRetries, Retry.none(), Optional.empty(), priority, dependencies, buffer);
+        return new TaskSettings(
+                remote.named(name),
+                anywhere,
+                maxRetries,
+                Retry.none(),
+                Optional.empty(),
+                priority,
+                dependencies,
+                buffer);
     }
 
     TaskOptions options(RemoteSettings.JobShapes jobShapes, InheritedSettings inherited, Body body) {
@@ -174,15 +182,17 @@ record TaskSettings(
             return with(draft -> draft.buffer = buffer);
         }
 
-    @Override
-    public <T extends @Nullable Object, R extends @Nullable Object> List<R> map(Iterable<T> items, Fn<? super T, ? extends R> function){
-return new MapTasks(session.here(), settings, function).map(items);
-}
+        @Override
+        public <T extends @Nullable Object, R extends @Nullable Object> List<R> map(
+                Iterable<T> items, Fn<? super T, ? extends R> function) {
+            return new MapTasks(session.here(), settings, function).map(items);
+        }
 
-    @Override
-    public <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(Stream<T> items, Fn<? super T, ? extends R> function){
-return new MapTasks(session.here(), settings, function).mapLazily(items);
-}
+        @Override
+        public <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(
+                Stream<T> items, Fn<? super T, ? extends R> function) {
+            return new MapTasks(session.here(), settings, function).mapLazily(items);
+        }
 
         @Override
         public <T> ObjectStream<T> stream(StreamTask<T> body) {

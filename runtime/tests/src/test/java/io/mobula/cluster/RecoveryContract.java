@@ -12,7 +12,9 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.PlacementException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,24 @@ abstract class RecoveryContract extends OwnersContract {
                     return stored();
                 },
                 bytes -> bytes < before + 2L * kept * Bodies.LARGE_BYTES);
+    }
+
+    @Test
+    void aMapSurvivesTheDeathOfANode() throws Exception {
+        String folder = dir.toString();
+        List<Integer> items = IntStream.range(0, 5_000).boxed().toList();
+        try (Mobula mobula = connect()) {
+            var results = new FutureTask<>(() -> elsewhere(mobula)
+                    .map(items, n -> n == 3_000 ? Bodies.behindGate(folder, n).value() : n));
+            Thread.ofPlatform().start(results);
+            Until.holds("the item runs", LIMIT, () -> Bodies.runs(dir, 3_000) == 1);
+
+            kill(whereAlone(3_000).orElseThrow());
+            Bodies.openGate(dir);
+
+            assertEquals(items, results.get());
+            assertEquals(2, Bodies.runs(dir, 3_000));
+        }
     }
 
     /** Uses several chains, whose last values are on two nodes. */

@@ -24,6 +24,7 @@ abstract class MobulaContract
                 LoadContract,
                 StreamContract,
                 ManyResultsContract,
+                MapContract,
                 HelpersContract,
                 ActorCallsContract,
                 ActorLivesContract,

@@ -11,6 +11,7 @@ import io.mobula.api.Task;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
+import java.util.List;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class StrictTest extends MobulaContract {
         var failure = assertThrows(CaptureException.class, () -> mobula().submit(() -> assigned));
         assertEquals(ErrorCode.CAPTURE_STATIC_STATE, failure.code());
         assertTrue(failure.getMessage().contains("assigned"), failure.getMessage());
+        assertThrows(CaptureException.class, () -> mobula().map(List.of(1), n -> n + assigned));
     }
 
     static final class Hoard implements Restorable<byte[]> {

@@ -24,6 +24,7 @@ class RemoteProcessIT {
             "test_remote_tasks.py",
             "test_remote_actors.py",
             "test_remote_code.py",
+            "test_remote_map.py",
             "test_remote_state.py",
             "test_remote_java.py",
             "test_remote_programs.py");

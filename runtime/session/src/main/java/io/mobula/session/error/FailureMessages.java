@@ -1,8 +1,5 @@
 package io.mobula.session.error;
 
-import org.jspecify.annotations.Nullable;
-import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.MapBatch;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
@@ -13,7 +10,9 @@ import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskLostException;
 import io.mobula.api.error.TaskTimedOutException;
+import io.mobula.api.spi.MapBatch;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.SecretMask;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
@@ -21,6 +20,7 @@ import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a failure into the exception that the user sees. Its message says what failed, why, and what to do. */
 public final class FailureMessages {
@@ -171,7 +171,9 @@ public final class FailureMessages {
     private static String shortText(@Nullable Object item) {
         if (item == null) return "null";
         try {
-            String text = item.getClass().isArray() ? item.getClass().getTypeName() : SecretMask.ofProcess().apply(item.toString());
+            String text = item.getClass().isArray()
+                    ? item.getClass().getTypeName()
+                    : SecretMask.ofProcess().apply(item.toString());
             return text.length() <= MAX_ITEM_CHARS ? text : text.substring(0, MAX_ITEM_CHARS) + "…";
         } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
             return item.getClass().getTypeName();

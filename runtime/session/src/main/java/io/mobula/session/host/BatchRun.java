@@ -1,6 +1,5 @@
 package io.mobula.session.host;
 
-import java.util.Arrays;
 import io.mobula.api.Fn;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
@@ -19,6 +18,7 @@ import io.mobula.session.map.BatchSize;
 import io.mobula.wire.value.Isolation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,7 +81,8 @@ public final class BatchRun {
             try {
                 return function.apply(isolation.copy(item));
             } catch (Exception | Error thrown) {
-                long pauseNanos = rule.pauseNanos(attempt, ThreadLocalRandom.current().nextDouble());
+                long pauseNanos =
+                        rule.pauseNanos(attempt, ThreadLocalRandom.current().nextDouble());
                 if (endsTask(thrown)
                         || !rule.appliesTo(RetryRule.typesOf(thrown))
                         || !rule.allows(attempt, System.nanoTime() - beginNanos, pauseNanos)) throw thrown;
@@ -131,7 +132,9 @@ public final class BatchRun {
                 "%s has changed the %s that it captures. Each batch of a map has its own copy, so the results would depend on the sizes of the batches. Create the object inside the function, or return the change. Keep a cache in a transient field"
                         .formatted(
                                 body.facts().title(),
-                                Objects.requireNonNull(body.held()[changed]).getClass().getTypeName()),
+                                Objects.requireNonNull(body.held()[changed])
+                                        .getClass()
+                                        .getTypeName()),
                 null);
     }
 }

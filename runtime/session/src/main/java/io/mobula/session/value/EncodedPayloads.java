@@ -1,6 +1,5 @@
 package io.mobula.session.value;
 
-import io.mobula.wire.value.Isolation;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
@@ -34,6 +33,7 @@ import io.mobula.session.stored.StoredValues;
 import io.mobula.system.LazyLogger;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.value.Encoded;
+import io.mobula.wire.value.Isolation;
 import io.mobula.wire.value.Layout;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.Unshippable;
@@ -180,13 +180,13 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public void check(Body body) {
-var _ = lay(body, new RefPorts.Encoding(runtime()));
-}
+        var _ = lay(body, new RefPorts.Encoding(runtime()));
+    }
 
     @Override
     public Isolation isolation() {
-return isolation;
-}
+        return isolation;
+    }
 
     @Override
     public Creation creation(Body factory, String name) {

@@ -115,13 +115,13 @@ public final class SharedPayloads implements Payloads {
 
     @Override
     public void check(Body body) {
-var _ = copy(body);
-}
+        var _ = copy(body);
+    }
 
     @Override
     public Isolation isolation() {
-return isolation;
-}
+        return isolation;
+    }
 
     @Override
     public Creation creation(Body factory, String name) {

@@ -1,6 +1,5 @@
 package io.mobula.session.value;
 
-import io.mobula.wire.value.Isolation;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
@@ -15,6 +14,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.Payloads;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.Thrown;
+import io.mobula.wire.value.Isolation;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -119,14 +119,14 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public void check(Body body) {
-StaticState.refuse(body);
-here().check(body);
-}
+        StaticState.refuse(body);
+        here().check(body);
+    }
 
     @Override
     public Isolation isolation() {
-return here().isolation();
-}
+        return here().isolation();
+    }
 
     @Override
     public Creation creation(Body factory, String name) {

@@ -1,19 +1,19 @@
 package io.mobula.wire.value;
 
-import java.util.function.Consumer;
-import java.nio.ByteBuffer;
 import io.mobula.code.Blob;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * A growing little-endian buffer for the bytes of one value. It only notes where large arrays belong, and copies each
@@ -180,12 +180,12 @@ final class ByteSink {
 
     /** Hashes everything that was written. */
     byte[] hash(MessageDigest digest) {
-forEachPiece(digest::update);
-return digest.digest();
-}
+        forEachPiece(digest::update);
+        return digest.digest();
+    }
 
-/** Visits everything that was written, in order. */
-void forEachPiece(Consumer<ByteBuffer> each) {
+    /** Visits everything that was written, in order. */
+    void forEachPiece(Consumer<ByteBuffer> each) {
         int from = 0;
         for (DeferredCopy large : deferred) {
             each.accept(ByteBuffer.wrap(buffer, from, large.at - from));

@@ -1,8 +1,8 @@
 package io.mobula.wire.value;
 
-import java.util.zip.CRC32C;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.Body;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ public final class Isolation {
     /** @param program the loader of the program's classes */
     public Isolation(@Nullable ClassLoader program) {
         forms = new ProgramForms(program);
-measuring = new MeasuringForms(program);
+        measuring = new MeasuringForms(program);
     }
 
     /** Returns a deep copy. Throws {@link ValueException} if the value could not be sent to another process. */
@@ -65,7 +65,10 @@ measuring = new MeasuringForms(program);
     /** Roughly the memory that a value takes. Throws {@link ValueException} if the value could not be sent. */
     public long estimateBytes(@Nullable Object value) {
         if (value == null || isCommonNumber(value)) return OBJECT_BYTES;
-        return OBJECT_BYTES + (value instanceof String text ? text.length() : measured(value).size());
+        return OBJECT_BYTES
+                + (value instanceof String text
+                        ? text.length()
+                        : measured(value).size());
     }
 
     /** Shows whether one object has changed, apart from its transient fields. Equal objects may have different checksums. */

@@ -1,0 +1,93 @@
+"""One batch of a map: the rule for its size, which follows Java's `BatchSize`, and its run in a worker."""
+
+import time
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+from mobula._errors import MobulaError
+from mobula._remote import code, failures
+from mobula._remote.items import freeze, thaw
+
+TARGET_SECONDS = 0.05
+MAX_GROWTH = 8
+_WORK_PER_CHECK = 10
+_MAX_OVERRUN = 4
+_RETRY_PAUSE_SECONDS = 0.01
+
+
+class Answer(NamedTuple):
+    """The frozen results of the first items. A task that takes too long leaves the other items to further tasks."""
+
+    results: list[Any]
+    size: int
+    item_seconds: float
+    check_seconds: float
+    failure: bytes | None = None
+    """Belongs to the first item without a result."""
+
+
+class BatchSize(NamedTuple):
+    """Any item may take hours, so each has its own task until one is measured."""
+
+    items: int = 1
+    seconds: float = TARGET_SECONDS
+
+    def after(self, answer: Answer, max_bytes: int) -> "BatchSize":
+        """Shrinks at once, and grows in steps."""
+        target, done = _target_seconds(answer.check_seconds), len(answer.results)
+        by_time = done * target / max(1e-9, answer.item_seconds)
+        by_bytes = done * max_bytes / max(1, answer.size)
+        return BatchSize(max(1, int(min(by_time, by_bytes, max(self.items, done * MAX_GROWTH)))), target)
+
+
+def _target_seconds(check_seconds: float) -> float:
+    return max(TARGET_SECONDS, _WORK_PER_CHECK * check_seconds)
+
+
+class BatchRunner:
+    """Travels with the function, so a worker has one for all batches of a map."""
+
+    def __init__(self, name: str, retried: tuple[type[Exception], ...], retries: int) -> None:
+        self._name = name
+        self._retried = retried
+        self._retries = retries
+        self._watch: code.VariableWatch | None = None
+        self._check_seconds = 0.0
+
+    def run(self, function: Callable[[Any], Any], items: list[Any], max_bytes: int) -> Answer:
+        watch = self._watch = self._watch or code.VariableWatch(function, self._name)
+        results, size, failure = [], 0, None
+        begin = time.monotonic()
+        end = begin + _MAX_OVERRUN * _target_seconds(self._check_seconds)
+        try:
+            for item in items:
+                result, its_size = freeze(self._with_retries(function, item) if self._retried else function(thaw(item)))
+                results.append(result)
+                size += its_size
+                if size >= max_bytes or time.monotonic() >= end:
+                    break
+        except Exception as error:
+            _, failure = failures.pack(error)
+        item_seconds = time.monotonic() - begin
+        if results:
+            self._check(watch)
+        return Answer(results, size, item_seconds, self._check_seconds, failure)
+
+    def _with_retries(self, function: Callable[[Any], Any], item: Any) -> Any:
+        for _ in range(self._retries):
+            try:
+                return function(thaw(item))
+            except self._retried:
+                time.sleep(_RETRY_PAUSE_SECONDS)
+        return function(thaw(item))
+
+    def _check(self, watch: code.VariableWatch) -> None:
+        begin = time.monotonic()
+        if changed := watch.changed():
+            raise MobulaError(
+                "CAPTURE_CHANGED",
+                f"{self._name} has changed its variable '{changed}'. Each worker has its own copy, so the results"
+                " would depend on the batches. Create the object inside the function, or return the change."
+                " Use functools.cache for a cache",
+            )
+        self._check_seconds = time.monotonic() - begin

@@ -1,0 +1,56 @@
+"""`map` and `map_lazily`."""
+
+import inspect
+from collections.abc import Callable, Generator, Iterable
+from typing import Any, TypeVar
+
+from mobula._remote import calls, options
+from mobula._remote.batches import BatchRunner
+from mobula._remote.code import FixedCode
+from mobula._remote.connection import current
+from mobula._remote.functions import DEFAULT_RETRIES, RemoteFunction
+from mobula._remote.items import Source, ThreadSource
+from mobula._remote.parallel_map import ParallelMap
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list[R]:
+    """Applies a function to all items in parallel, and returns the results in the order of the items.
+
+    The items run in batches, whose sizes follow their measured time. The function may be plain or remote, and must not
+    change the variables that it reads. The options are those of tasks, such as `num_cpus`.
+
+    The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
+    """
+    task = _task_for_batches(function, given)
+    return list(ParallelMap(Source(iter(items)), task).results())
+
+
+def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> Generator[R, None, None]:
+    """Like `map`, for items or results that do not fit into memory, or never end.
+
+    The work starts when the generator is read, and stays a bounded distance ahead of its reader. Closing or dropping
+    the generator cancels the rest. Another thread reads the items, so results arrive also while the input blocks.
+    """
+    task = _task_for_batches(function, given)
+    return ParallelMap(ThreadSource(iter(items)), task).results()
+
+
+def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:
+    if isinstance(function, RemoteFunction):
+        function, given = function._code.target, {**function._given, **given}
+    if not callable(function):
+        raise TypeError(f"A map takes the items first and then a function, not a {type(function).__name__}")
+    name = getattr(function, "__name__", type(function).__name__)
+    if calls.is_generator(function) or inspect.iscoroutinefunction(function):
+        raise TypeError(f"{name} has yield or async, but the function of a map must return its result")
+    given = options.checked(given, options.OF_MAP, "maps")
+    retried = options.retried(given.pop("retry_exceptions", None))
+    runner = BatchRunner(name, retried, options.retries(given.get("max_retries", DEFAULT_RETRIES)))
+
+    def run_batch(items: list[Any], max_bytes: int) -> Any:
+        return runner.run(function, items, max_bytes)
+
+    return RemoteFunction(FixedCode(run_batch, given.get("name", f"map of {name}"), current()), given)
