@@ -22,7 +22,7 @@ final class Work {
     /** Keeps one core busy for about a microsecond. It returns the item, but the compiler cannot know that. */
     static long small(int item) {
         long x = item;
-        for (int i = 0; i < 750; i++) x = x * 6364136223846793005L + (x >>> 29) + 1;
+        for (int i = 0; i < 500; i++) x = x * 6364136223846793005L + (x >>> 29) + 1;
         return x == 0 ? -1 : item;
     }
 

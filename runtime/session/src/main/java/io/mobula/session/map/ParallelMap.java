@@ -92,7 +92,8 @@ public final class ParallelMap {
     }
 
     private void checkOpen() {
-        if (closed) throw new IllegalStateException(tasks.name() + " was closed or has failed, so it has no more results");
+        if (closed)
+            throw new IllegalStateException(tasks.name() + " was closed or has failed, so it has no more results");
     }
 
     private boolean isFirstReady() {
@@ -123,7 +124,10 @@ public final class ParallelMap {
         if (done > 0) outcome.add(new Done(answer));
         if (answer.failure().isPresent()) {
             outcome.add(new Failed(FailureMessages.ofItem(
-                    tasks.name(), items.first() + done, items.values().get(done), answer.failure().get())));
+                    tasks.name(),
+                    items.first() + done,
+                    items.values().get(done),
+                    answer.failure().get())));
         } else if (done < items.count()) {
             // The rest may be slow too, whatever other batches measure.
             outcome.add(new Unsent(items, done, Math.ceilDiv(items.count() - done, maxTasks)));
@@ -181,7 +185,8 @@ public final class ParallelMap {
 
     private static long bytesOf(Part part) {
         return switch (part) {
-            case Unsent(Items items, int from, _) -> items.slice(from, items.count()).bytes();
+            case Unsent(Items items, int from, int _) ->
+                items.slice(from, items.count()).bytes();
             case Sent sent -> sent.items.bytes();
             case Done done -> done.answer.bytes();
             case Failed _ -> 0;
