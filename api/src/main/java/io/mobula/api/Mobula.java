@@ -93,7 +93,7 @@ public interface Mobula extends AutoCloseable {
      * <p>Delivery: at least once for each item. If a node dies, its batches run again.
      *
      * <p>Failure: {@code TaskFailedException} for the first item, in their order, for which the function throws. Its
-     * cause is the function's exception, and its context has the index as {@code item}. Later items are cancelled, but
+     * cause is the function's exception, and its context has the index as {@code "item"}. Later items are cancelled, but
      * some may have run.
      */
     @CanIgnoreReturnValue

@@ -55,7 +55,7 @@ class BatchRunner:
         self._check_seconds = 0.0
 
     def run(self, function: Callable[[Any], Any], items: list[Any], max_bytes: int) -> Answer:
-        watch = self._watch = self._watch or code.VariableWatch(function, self._name)
+        watch = self._watch = self._watch or code.VariableWatch(function)
         results, size, failure = [], 0, None
         begin = time.monotonic()
         end = begin + _MAX_OVERRUN * _target_seconds(self._check_seconds)

@@ -151,20 +151,22 @@ class ReceivedCode:
         return target
 
 
+def name_of(target: Any) -> str:
+    return getattr(target, "__name__", type(target).__name__)
+
+
 def sent_with(target: Any) -> list[Any]:
     """The classes and functions whose code travels with the target, because workers cannot import them."""
     by_value: list[Any] = []
-    Packed(target, target.__name__, functools.partial(_ListingPickler, by_value))
+    Packed(target, name_of(target), functools.partial(_ListingPickler, by_value))
     return by_value
 
 
 class VariableWatch:
     """Notices changes of the variables that have travelled with a function, and of a callable object itself."""
 
-    def __init__(self, function: Any, name: str) -> None:
-        by_value: list[Any] = []
-        Packed(function, name, functools.partial(_ListingPickler, by_value))
-        variables = (*_variables(by_value), _Variable("self", lambda: function, function))
+    def __init__(self, function: Any) -> None:
+        variables = (*_variables(sent_with(function)), _Variable("self", lambda: function, function))
         self._checksums = [(variable, _checksum(variable.value)) for variable in variables]
 
     def changed(self) -> str | None:

@@ -7,7 +7,7 @@ from typing import Any, NoReturn, overload
 
 from mobula._remote import calls, options
 from mobula._remote.actors import ActorClass
-from mobula._remote.code import Code, Constant
+from mobula._remote.code import Code, Constant, name_of
 from mobula._remote.connection import Connection, Held, current
 from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.options import Given
@@ -29,7 +29,7 @@ def remote(target: Any = None, /, **given: Any) -> Any:
         raise TypeError(f"{target.__name__} is remote already. Change its options with .options(…)")
     if not callable(target):
         raise TypeError(f"remote() takes a function or a class, not a {type(target).__name__}")
-    code = Code(target, getattr(target, "__name__", type(target).__name__))
+    code = Code(target, name_of(target))
     return (ActorClass(code, {}) if isinstance(target, type) else RemoteFunction(code, {})).options(**given)
 
 

@@ -6,7 +6,7 @@ from typing import Any, TypeVar
 
 from mobula._remote import calls, options
 from mobula._remote.batches import BatchRunner
-from mobula._remote.code import FixedCode
+from mobula._remote.code import FixedCode, name_of
 from mobula._remote.connection import current
 from mobula._remote.functions import DEFAULT_RETRIES, RemoteFunction
 from mobula._remote.items import Source, ThreadSource
@@ -43,7 +43,7 @@ def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:
         function, given = function._code.target, {**function._given, **given}
     if not callable(function):
         raise TypeError(f"A map takes the items first and then a function, not a {type(function).__name__}")
-    name = getattr(function, "__name__", type(function).__name__)
+    name = name_of(function)
     if calls.is_generator(function) or inspect.iscoroutinefunction(function):
         raise TypeError(f"{name} has yield or async, but the function of a map must return its result")
     given = options.checked(given, options.OF_MAP, "maps")

@@ -3,7 +3,6 @@ package io.mobula.session;
 import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
-import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.MapBatch;
 import io.mobula.api.spi.RetryRule;
@@ -134,7 +133,7 @@ final class MapTasks implements BatchTasks {
             @Override
             public MapBatch.Answer answer() {
                 if (answer.await() instanceof Outcome.Failed(var failure))
-                    throw exception(failure, name + " (" + items + ")");
+                    throw FailureMessages.ofBatch(failure, name, items.toString(), new SessionFailureContext(caller));
                 return (MapBatch.Answer) Objects.requireNonNull(
                         answer.reading(found -> payloads().open(found, caller)));
             }
@@ -153,11 +152,7 @@ final class MapTasks implements BatchTasks {
         if (session.lifecycle().endReason().isPresent()) throw session.endOf(name);
         if (Thread.currentThread().isInterrupted()) throw InterruptedWaits.exception("Waiting for " + name);
         if (session.deadlineNanos() != Long.MAX_VALUE && System.nanoTime() - session.deadlineNanos() >= 0)
-            throw exception(new Failure.DeadlinePassed(), name);
-    }
-
-    private MobulaException exception(Failure failure, String subject) {
-        return FailureMessages.exception(failure, subject, new SessionFailureContext(caller));
+            throw FailureMessages.exception(new Failure.DeadlinePassed(), name, new SessionFailureContext(caller));
     }
 
     @Override

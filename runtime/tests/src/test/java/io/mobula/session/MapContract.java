@@ -215,6 +215,7 @@ interface MapContract extends ContractBase {
         assertEquals(
                 ErrorCode.CAPTURE_CHANGED,
                 assertInstanceOf(CaptureException.class, failure.getCause()).code());
+        assertTrue(failure.getMessage().contains("(item 0) failed"), failure.getMessage());
         assertTrue(failure.getMessage().contains("java.util.Random"), failure.getMessage());
     }
 

@@ -161,6 +161,15 @@ public final class FailureMessages {
         return DeadActorMessages.exception(name, died, thrown);
     }
 
+    /** The exception for a batch of a map that has failed as a whole. A failed dependency keeps its own name. */
+    public static MobulaException ofBatch(Failure failure, String map, String items, Context session) {
+        String subject = map + " (" + items + ")";
+        if (!(failure instanceof Failure.Application application)) return exception(failure, subject, session);
+        Thrown thrown = session.thrown(application);
+        String task = thrown.task().equals(map) ? subject : thrown.task();
+        return failed(new Thrown(task, thrown.node(), thrown.attempt(), thrown.error()));
+    }
+
     /** The exception for an item of a map. */
     public static TaskFailedException ofItem(String map, long index, @Nullable Object item, MapBatch.Failure failure) {
         String subject = "Item " + index + " (" + shortText(item) + ") of " + map;

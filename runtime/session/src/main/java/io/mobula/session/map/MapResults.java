@@ -25,7 +25,7 @@ public final class MapResults<R extends @Nullable Object> implements Spliterator
     public static <R extends @Nullable Object> List<R> list(ParallelMap map) {
         var all = new ArrayList<R>();
         try {
-            for (List<?> next; !(next = map.next()).isEmpty(); ) all.addAll((List<R>) next);
+            for (List<?> next = map.next(); !next.isEmpty(); next = map.next()) all.addAll((List<R>) next);
             return all;
         } finally {
             map.close();
@@ -41,8 +41,11 @@ public final class MapResults<R extends @Nullable Object> implements Spliterator
     @Override
     public boolean tryAdvance(Consumer<? super R> action) {
         if (taken == batch.size() && !ended) {
-            batch = map.next();
-            Reference.reachabilityFence(this);
+            try {
+                batch = map.next();
+            } finally {
+                Reference.reachabilityFence(this);
+            }
             taken = 0;
             ended = batch.isEmpty();
         }

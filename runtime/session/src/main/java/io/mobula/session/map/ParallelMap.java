@@ -61,7 +61,7 @@ public final class ParallelMap {
     List<@Nullable Object> next() {
         List<@Nullable Object> results = List.of();
         try {
-            for (long waitNanos; (waitNanos = advance()) >= 0; ) tasks.await(news, waitNanos);
+            for (long waitNanos = advance(); waitNanos >= 0; waitNanos = advance()) tasks.await(news, waitNanos);
             results = takeFirst();
             return results;
         } finally {
