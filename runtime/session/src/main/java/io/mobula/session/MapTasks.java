@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.system.Threads;
 import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
@@ -78,9 +79,11 @@ final class MapTasks implements BatchTasks {
         return MapResults.<R>stream(over(source)).onClose(items::close);
     }
 
-    /** Unlike the runtime's own threads, it inherits the caller's class loader and output, because it runs the caller's code. */
+    /** The thread runs the caller's code, so it gets the caller's task and class loader. */
     private static Thread inputThread(Runnable reading) {
-        return Thread.ofPlatform().name("mobula-map-input").daemon().unstarted(RunningTask.inCurrent(reading));
+        Thread thread = Threads.daemon("mobula-map-input").unstarted(RunningTask.inCurrent(reading));
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+        return thread;
     }
 
     private ParallelMap over(ItemSource source) {
