@@ -8,7 +8,7 @@ import io.mobula.api.spi.MapBatch;
  * @param nanos the time that a batch should take, which is also the longest wait for a slow source to fill it
  */
 public record BatchSize(int items, long nanos) {
-    static final long TARGET_NANOS = 20_000_000;
+    static final long TARGET_NANOS = 50_000_000;
 
     /** A few quick items say little about the next ones. */
     static final int MAX_GROWTH = 8;
