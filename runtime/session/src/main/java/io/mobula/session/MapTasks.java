@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import io.mobula.system.Threads;
 import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
@@ -21,7 +20,7 @@ import io.mobula.session.map.IteratorSource;
 import io.mobula.session.map.MapResults;
 import io.mobula.session.map.ParallelMap;
 import io.mobula.session.map.StreamSource;
-import java.util.ArrayList;
+import io.mobula.system.Threads;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,7 +122,7 @@ final class MapTasks implements BatchTasks {
     /** The items are an object, because only the garbage collector would free large captured values. */
     @Override
     public Started start(Items items, long maxResultBytes, Runnable onEnd) {
-        ObjectRef<List<@Nullable Object>> stored = put(new ArrayList<>(items.values()), " items");
+        ObjectRef<Object> stored = put(items.values().pack(), " items");
         Body body = Body.of(new MapBatch(function, stored, retry, maxResultBytes));
         CellRef<MapBatch.Answer> answer = session.launch(body, settings, Optional.empty());
         answer.cell.onEnd(_ -> onEnd.run());

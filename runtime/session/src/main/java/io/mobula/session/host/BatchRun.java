@@ -15,9 +15,9 @@ import io.mobula.session.RunningTask;
 import io.mobula.session.error.OutOfMemory;
 import io.mobula.session.error.RemoteCauses;
 import io.mobula.session.map.BatchSize;
+import io.mobula.session.map.PackedValues;
 import io.mobula.wire.value.Isolation;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +31,7 @@ public final class BatchRun {
     private final Isolation isolation = task.runtime().payloads().isolation();
     private final MapBatch batch;
     private final Fn<@Nullable Object, ?> function;
-    private final List<@Nullable Object> results = new ArrayList<>();
+    private final PackedValues results = new PackedValues();
     private long resultBytes;
 
     private BatchRun(MapBatch batch) {
@@ -40,7 +40,7 @@ public final class BatchRun {
     }
 
     public static MapBatch.Answer run(MapBatch batch) throws Exception {
-        List<@Nullable Object> items = batch.items().get();
+        var items = new PackedValues(batch.items().get());
         long beginNanos = System.nanoTime();
         return new BatchRun(batch).answer(items, beginNanos);
     }
@@ -59,7 +59,7 @@ public final class BatchRun {
         }
         long itemNanos = System.nanoTime() - readyNanos;
         if (!results.isEmpty()) checkUnchanged(body, checksums);
-        return new MapBatch.Answer(results, resultBytes, itemNanos, setupNanos, failure);
+        return new MapBatch.Answer(results.pack(), resultBytes, itemNanos, setupNanos, failure);
     }
 
     private void applyUntil(long endNanos, List<@Nullable Object> items) throws Exception {

@@ -31,7 +31,7 @@ public record BatchSize(int items, long nanos) {
     /** Shrinks at once, and grows in steps. */
     BatchSize after(MapBatch.Answer answer, long maxBytes) {
         long target = targetNanos(answer.setupNanos());
-        double done = answer.results().size();
+        double done = answer.count();
         double byTime = done * target / Math.max(1, answer.itemNanos());
         double byBytes = done * maxBytes / Math.max(1, answer.bytes());
         double byGrowth = Math.max(items, done * MAX_GROWTH);

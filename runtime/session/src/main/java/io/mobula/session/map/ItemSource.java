@@ -2,8 +2,6 @@ package io.mobula.session.map;
 
 import io.mobula.api.error.ValueException;
 import io.mobula.wire.value.Isolation;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract sealed class ItemSource permits IteratorSource, StreamSource {
     private final Isolation isolation;
-    private List<@Nullable Object> collected = new ArrayList<>();
+    private PackedValues collected = new PackedValues();
     private long first;
     private long bytes;
     private long firstAddedNanos;
@@ -43,7 +41,7 @@ public abstract sealed class ItemSource permits IteratorSource, StreamSource {
         if (nanosUntilDue() > 0) return Optional.empty();
         var items = new Items(first, collected, bytes);
         first += items.count();
-        collected = new ArrayList<>(items.count());
+        collected = new PackedValues();
         bytes = 0;
         return Optional.of(items);
     }

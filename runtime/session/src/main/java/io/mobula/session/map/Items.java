@@ -1,7 +1,5 @@
 package io.mobula.session.map;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Consecutive items of a map; at least one.
@@ -9,13 +7,17 @@ import org.jspecify.annotations.Nullable;
  * @param first the index of the first of them in the whole input
  * @param bytes their estimated size
  */
-public record Items(long first, List<@Nullable Object> values, long bytes) {
+public record Items(long first, PackedValues values, long bytes) {
     int count() {
         return values.size();
     }
 
     Items slice(int from, int to) {
-        return new Items(first + from, values.subList(from, to), bytes * (to - from) / count());
+        return new Items(first + from, values.slice(from, to), bytesOf(to - from));
+    }
+
+    long bytesOf(int some) {
+        return bytes * some / count();
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class ParallelMap {
         if (parts.getFirst() instanceof Failed(var exception)) throw exception;
         var done = (Done) parts.getFirst();
         replace(0, List.of());
-        return done.answer.results();
+        return new PackedValues(done.answer.results());
     }
 
     private void checkOpen() {
@@ -119,7 +119,7 @@ public final class ParallelMap {
         }
         size = size.after(answer, maxBatchBytes());
         Items items = sent.items;
-        int done = answer.results().size();
+        int done = answer.count();
         var outcome = new ArrayList<Part>();
         if (done > 0) outcome.add(new Done(answer));
         if (answer.failure().isPresent()) {
@@ -185,8 +185,7 @@ public final class ParallelMap {
 
     private static long bytesOf(Part part) {
         return switch (part) {
-            case Unsent(Items items, int from, int _) ->
-                items.slice(from, items.count()).bytes();
+            case Unsent(Items items, int from, int _) -> items.bytesOf(items.count() - from);
             case Sent sent -> sent.items.bytes();
             case Done done -> done.answer.bytes();
             case Failed _ -> 0;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.MapBatch;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -14,8 +13,7 @@ class BatchSizeTest {
     private static final long SECOND = 1_000_000_000;
 
     private static MapBatch.Answer answer(int items, long bytesEach, long nanosEach, long setupNanos) {
-        return new MapBatch.Answer(
-                Collections.nCopies(items, 0), items * bytesEach, items * nanosEach, setupNanos, Optional.empty());
+        return new MapBatch.Answer(new byte[items], items * bytesEach, items * nanosEach, setupNanos, Optional.empty());
     }
 
     @Test

@@ -70,7 +70,7 @@ final class SimulatedTasks implements BatchTasks {
             bytes += item.resultBytes;
             results.add(item);
         }
-        var batch = new Batch(new MapBatch.Answer(results, bytes, nanos, 0, failure));
+        var batch = new Batch(new MapBatch.Answer(results.toArray(), bytes, nanos, 0, failure));
         waiting.add(batch);
         started++;
         unclosed++;
