@@ -1,6 +1,5 @@
 package io.mobula.session.map;
 
-
 /**
  * Consecutive items of a map; at least one.
  *
