@@ -1,0 +1,115 @@
+package io.mobula.reuse;
+
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of this JVM before it runs programs. It tells whether a program has left anything behind; if so, the JVM
+ * must end (ADR 136).
+ *
+ * <p>Call {@link #record} once. Give each program a new class loader, pass that to {@link #expectCollected}, and pass
+ * its class files to {@link #inspect}. After the program, close and drop the loader, and call {@link #leftBehind}.
+ *
+ * <p>The strongest check is that the loader was collected. Any object or running method of the program prevents that,
+ * as in a virtual thread, a timer, a shutdown hook, an MBean, a JDBC driver or a thread-local value.
+ *
+ * <p>The checks find accidents. They do not stop a program that hides its traces, so only programs that trust each
+ * other may share a JVM.
+ */
+public final class JvmState {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+
+    private static volatile @Nullable JvmState recorded;
+
+    private record Garbage(String name, WeakReference<Object> reference) {}
+
+    private final JdkDefaults defaults = JdkDefaults.now();
+    private final PlatformThreads threads = PlatformThreads.now();
+    private final ProcessResources resources;
+    private final UsedMemory memory;
+    private final Queue<Garbage> garbage = new ConcurrentLinkedQueue<>();
+    private volatile Optional<String> lastingChange = Optional.empty();
+
+    private JvmState() throws IOException {
+        resources = ProcessResources.now();
+        System.gc();
+        memory = UsedMemory.now();
+    }
+
+    /**
+     * Records the state to which each program must return, in place of an earlier record. Collects the garbage.
+     *
+     * @throws IOException if the system does not describe this process in {@code /proc}, as on macOS
+     */
+    public static JvmState record() throws IOException {
+        var state = new JvmState();
+        recorded = state;
+        return state;
+    }
+
+    /**
+     * Notes an object that must be unreachable after the running program. Does nothing before {@link #record}.
+     *
+     * @param name such as "the class loader of job 7"
+     */
+    public static void expectCollected(Object object, String name) {
+        JvmState state = recorded;
+        if (state != null) state.garbage.add(new Garbage(name, new WeakReference<>(object)));
+    }
+
+    /** Searches a class of the running program for {@link LastingCalls}. Does nothing before {@link #record}. */
+    public static void inspect(String className, byte[] classFile) {
+        JvmState state = recorded;
+        if (state == null || state.lastingChange.isPresent()) return;
+        LastingCalls.firstIn(classFile).ifPresent(call -> changedForGood(className + " uses " + call));
+    }
+
+    /** Notes a change that no check would find. Does nothing before {@link #record}. */
+    public static void changedForGood(String change) {
+        JvmState state = recorded;
+        if (state != null) state.lastingChange = Optional.of(change);
+    }
+
+    /**
+     * Names the first thing that a program has left, such as "the thread Timer-0 still runs". Empty if the JVM may run
+     * another program.
+     *
+     * <p>Cost: at least one full garbage collection.
+     *
+     * @param patience the time in which threads may still end, and files close
+     */
+    public Optional<String> leftBehind(Duration patience) {
+        long endNanos = System.nanoTime() + patience.toNanos();
+        for (long pauseNanos = FIRST_PAUSE.toNanos(); ; pauseNanos *= 4) {
+            Optional<String> inUse =
+                    changed().or(() -> threads.awaitOthers(endNanos)).or(this::stillInUse);
+            Optional<String> changed = changed(); // again, because a thread may have run until now
+            if (changed.isPresent()) return changed;
+            if (inUse.isEmpty() || endNanos - System.nanoTime() < pauseNanos) return inUse;
+            LockSupport.parkNanos(pauseNanos);
+        }
+    }
+
+    private Optional<String> changed() {
+        return lastingChange.or(() -> JdkDefaults.now().changeSince(defaults));
+    }
+
+    private Optional<String> stillInUse() {
+        System.gc();
+        garbage.removeIf(object -> object.reference().refersTo(null));
+        Garbage reachable = garbage.peek();
+        if (reachable != null) return Optional.of(reachable.name() + " is still in use");
+        try {
+            Optional<String> growth = UsedMemory.now().growthSince(memory);
+            return ProcessResources.now().addedSince(resources).or(() -> growth);
+        } catch (IOException unreadable) {
+            return Optional.of("the process cannot be checked: " + unreadable);
+        }
+    }
+}
