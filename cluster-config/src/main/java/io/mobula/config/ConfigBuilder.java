@@ -226,6 +226,7 @@ final class ConfigBuilder {
                 values.texts("executor.flags"),
                 values.integer("executor.niceness", Range.of(0, 19)),
                 values.integer("executor.spares", Range.of(0, 16)),
+                values.duration("executor.keep", Range.time(Duration.ZERO, Duration.ofDays(1))),
                 values.duration("executor.interrupt-grace", Range.time(Duration.ofMillis(100), Duration.ofHours(1))),
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)),
                 containerEngine(),

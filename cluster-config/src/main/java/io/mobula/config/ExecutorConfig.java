@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param flags extra flags for the JVMs of jobs, in addition to those of the node's JVM
  * @param niceness nice value of the JVMs of jobs, 0 to 19
  * @param spares number of JVMs started in advance for new jobs
+ * @param keep time that a clean JVM waits for the next job of its owner; zero if each JVM ends with its job
  * @param interruptGrace time that a task or actor has to end after it was interrupted
  * @param memoryFloor part of the machine's memory that must stay free; if less is free, the node kills the process of the largest job
  * @param containerEngine name or path of the program that runs containers; empty for the first that is installed
@@ -25,6 +26,7 @@ public record ExecutorConfig(
         List<String> flags,
         int niceness,
         int spares,
+        Duration keep,
         Duration interruptGrace,
         double memoryFloor,
         Optional<String> containerEngine,

@@ -62,9 +62,14 @@ public final class SecretMask {
         return ofProcess;
     }
 
-    /** Adds a value to the mask of this process, for as long as the process lives. */
+    /** Adds a value to the mask of this process, until {@link #restoreProcess}. */
     public static synchronized void addToProcess(String value) {
         ofProcess = ofProcess.and(value);
+    }
+
+    /** Forgets the secrets of an ended program. Only for a process in which nothing of that program is left. */
+    public static synchronized void restoreProcess(SecretMask earlier) {
+        ofProcess = earlier;
     }
 
     /** The lines of a value that are replaced, without the white space around them. */

@@ -6,6 +6,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.code.CodeStore;
 import io.mobula.config.ClusterConfig;
 import io.mobula.config.CodeConfig;
+import io.mobula.config.MobulaConfig;
 import io.mobula.launch.LaunchPath;
 import io.mobula.launch.Overlap;
 import java.io.IOException;
@@ -37,6 +38,16 @@ final class ClusterAccess {
         return new StartException(
                 ErrorCode.CONFIG_INVALID,
                 "The node does not know its cluster: " + what + ". `mobula cluster init` makes both",
+                cause);
+    }
+
+    static StartException unusableFolders(MobulaConfig config, IOException cause) {
+        return new StartException(
+                ErrorCode.CONFIG_INVALID,
+                "The folders of shipped code (" + config.code().cacheDir() + "), durable values ("
+                        + config.durable().folder() + ") and submitted jobs cannot be used: " + cause.getMessage()
+                        + ". Choose others with mobula.code.cache-dir, mobula.durable.folder and"
+                        + " mobula.node.data-dir",
                 cause);
     }
 

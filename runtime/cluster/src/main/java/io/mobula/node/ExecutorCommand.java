@@ -49,6 +49,9 @@ record ExecutorCommand(
     /** Keeps the heap from shrinking: the first write to new memory takes ten times as long as later writes. */
     private static final String KEPT_HEAP = "-XX:MaxHeapFreeRatio=100";
 
+    /** Lets one collection free the heap of a kept executor. */
+    private static final String SHRINKS_AT_ONCE = "-XX:-ShrinkHeapInSteps";
+
     /** Otherwise each HTTP listener starts the flight recorder's metadata, which takes 80 ms. */
     private static final String NO_NETTY_EVENTS = "-Dio.netty.jfr.enabled=false";
 
@@ -85,6 +88,7 @@ record ExecutorCommand(
     ExecutorCommand forSpares() {
         var early = new ArrayList<>(flags);
         early.replaceAll(flag -> flag.equals(CompilerFlags.OPTIMISED_LATE) ? CompilerFlags.FOR_SPARES : flag);
+        early.addAll(List.of("-D" + ExecutorMain.SPARE + "=true", SHRINKS_AT_ONCE));
         return new ExecutorCommand(java, classPath, early, config);
     }
 

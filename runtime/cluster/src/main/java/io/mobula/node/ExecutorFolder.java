@@ -2,9 +2,13 @@ package io.mobula.node;
 
 import io.mobula.output.JobProcesses;
 import io.mobula.system.FileTrees;
+import io.mobula.watch.SpanRing;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The data folder of one executor. It is deleted when the executor exits; the output of tasks stays in the node's folder. */
 record ExecutorFolder(Path path) {
@@ -27,6 +31,15 @@ record ExecutorFolder(Path path) {
             Thread.currentThread().interrupt();
         }
         new ExecutorFolder(nodesFolder.resolve(JobProcesses.FOLDER)).delete();
+    }
+
+    /** Leaves only the files that the node reads: those about the process, and the job's spans. */
+    void deleteFilesOfJob() throws IOException {
+        Set<String> needed = Set.of(JobProcesses.RECORD, HeartbeatFile.FILE, SpanRing.FILE);
+        try (Stream<Path> files = Files.list(path)) {
+            for (Path file : files.toList())
+                if (!needed.contains(file.getFileName().toString())) FileTrees.delete(file);
+        }
     }
 
     void delete() throws IOException {

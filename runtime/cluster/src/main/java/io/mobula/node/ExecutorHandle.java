@@ -8,12 +8,13 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.share.UsageReport;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node's handle to an assigned executor. The executor counts as alive until its process exits, even if its connection breaks. */
+/** A node's handle to an assigned executor. The executor counts as alive until its process exits or is ready for another job, even if its connection breaks. */
 final class ExecutorHandle implements Attached {
     final ProcessId job;
     final Assignment assignment;
@@ -25,6 +26,8 @@ final class ExecutorHandle implements Attached {
     private final ControlClient control;
     private final CompletableFuture<ProcessId> identity = new CompletableFuture<>();
     private final Replacer replacer;
+    private final CompletableFuture<Void> finished = new CompletableFuture<>();
+    private volatile Optional<JobOwner> keptFor = Optional.empty();
     private volatile boolean dismissed;
     private volatile boolean replaced;
 
@@ -72,13 +75,40 @@ final class ExecutorHandle implements Attached {
         return identity.isDone();
     }
 
-    /** Records the exit. Calls {@code report} as soon as the control log has given the executor an id. */
-    void exited(Consumer<ProcessId> report) {
-        process.afterChildren(() -> {
-            if (bundle != null) loans.processEnded(bundle);
-            var _ = identity.thenAccept(loans::ended);
-        });
+    /** Records the end of this executor. Calls {@code report} as soon as the control log has given it an id. */
+    void finish(Consumer<ProcessId> report) {
         var _ = identity.thenAccept(report);
+        finished.complete(null);
+    }
+
+    /** Completes with {@link #finish}. */
+    CompletableFuture<Void> finished() {
+        return finished.copy();
+    }
+
+    /** Frees the resources that the executor has borrowed. */
+    void endLoans() {
+        if (bundle != null) loans.processEnded(bundle);
+        var _ = identity.thenAccept(loans::ended);
+    }
+
+    /** Lets the process run another job of this owner afterwards. */
+    void keepFor(JobOwner owner) {
+        keptFor = Optional.of(owner);
+    }
+
+    /** The owner whose next job the process may run; empty if it ends with this job. */
+    Optional<JobOwner> keptFor() {
+        return replaced ? Optional.empty() : keptFor;
+    }
+
+    /** Ends the executor of an ended job. Calls {@code onReady} if its process can run another job of that owner. */
+    void release(Duration grace, Consumer<JobOwner> onReady) {
+        if (dismissed) return;
+        dismissed = true;
+        keptFor()
+                .ifPresentOrElse(
+                        owner -> process.release(grace, () -> onReady.accept(owner)), () -> process.end(grace));
     }
 
     /** Stops an executor that is no longer needed. */

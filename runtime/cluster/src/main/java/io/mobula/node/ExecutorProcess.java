@@ -23,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -44,6 +45,9 @@ final class ExecutorProcess {
 
     private final ArrayDeque<String> lastLines = new ArrayDeque<>();
     private volatile Optional<Killed> killed = Optional.empty();
+
+    /** Open while the node waits for the answer to {@link #release}. */
+    private volatile CompletableFuture<Void> ready = CompletableFuture.completedFuture(null);
 
     private ExecutorProcess(Process process, ExecutorFolder folder, long heapBytes, Optional<LeftProcesses> left) {
         this.process = process;
@@ -148,14 +152,26 @@ final class ExecutorProcess {
     private void copyOutput() {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line; (line = lines.readLine()) != null; ) {
-                // Native code and the JVM itself may print a secret that this node has passed to the process.
-                String masked = SecretMask.ofProcess().apply(line);
-                LOG.info("pid {}: {}", pid(), masked);
-                keep(masked);
+                // Native code may have left its last line open.
+                if (line.endsWith(ExecutorMain.READY) && ready.complete(null)) {
+                    line = line.substring(0, line.length() - ExecutorMain.READY.length());
+                    if (!line.isEmpty()) log(line);
+                } else keep(log(line));
             }
         } catch (IOException ended) {
             // The process is gone, and its pipe with it.
         }
+    }
+
+    /** Returns the masked line. Native code and the JVM itself may print a secret that this node has passed to the process. */
+    private String log(String line) {
+        String masked = SecretMask.ofProcess().apply(line);
+        LOG.info("pid {}: {}", pid(), masked);
+        return masked;
+    }
+
+    private synchronized void forgetLines() {
+        lastLines.clear();
     }
 
     private synchronized void keep(String line) {
@@ -186,7 +202,7 @@ final class ExecutorProcess {
         }
     }
 
-    /** Copies the spans of the ended process to its node. */
+    /** Moves the spans of the ended job to its node. */
     void leaveSpans(SpanRing nodes) {
         try {
             nodes.addLeft(folder.path());
@@ -202,6 +218,27 @@ final class ExecutorProcess {
     /** Lets the process finish its running work, and then exit. */
     void retire() {
         send(ExecutorMain.RETIRE);
+    }
+
+    /**
+     * Ends the job of this process, which then exits or reports that it can run another. It is killed if it does
+     * neither within the grace period.
+     *
+     * @param onReady called after that report
+     */
+    void release(Duration grace, Runnable onReady) {
+        ready = new CompletableFuture<>();
+        var _ = ready.orTimeout(grace.plus(ExecutorReset.PATIENCE).toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((_, late) -> {
+                    if (late != null) {
+                        if (process.isAlive()) kill();
+                    } else if (left.isPresent() && left.get().existBeside(pid())) end(grace);
+                    else {
+                        forgetLines();
+                        onReady.run();
+                    }
+                });
+        send(ExecutorMain.RELEASE);
     }
 
     private void send(String line) {

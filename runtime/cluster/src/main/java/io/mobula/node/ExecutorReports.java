@@ -1,5 +1,7 @@
 package io.mobula.node;
 
+import io.mobula.core.control.ControlEntry.ExecutorDown;
+import io.mobula.core.id.ProcessId;
 import io.mobula.output.TaskOutputs;
 import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
@@ -17,7 +19,11 @@ record ExecutorReports(String node, EventLog events, TaskOutputs outputs) {
     private static final Logger LOG = LazyLogger.of(JobExecutors.class);
 
     /** The end of an executor, as the control log records it. */
-    record End(ExitBlame blame, String why) {}
+    record End(ExitBlame blame, String why) {
+        ExecutorDown of(ProcessId executor) {
+            return new ExecutorDown(executor, blame.cause(), why, blame.ran(), blame.blamed());
+        }
+    }
 
     void cannotStart(String what, IOException why) {
         LOG.error("Could not start {}", what, why);

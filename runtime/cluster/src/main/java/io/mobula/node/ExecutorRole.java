@@ -14,6 +14,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
+import io.mobula.reuse.JvmState;
 import io.mobula.session.host.OverdueBody;
 import io.mobula.system.LazyLogger;
 import io.mobula.watch.EventLog;
@@ -46,6 +47,7 @@ final class ExecutorRole implements ProcessRole {
     private @Nullable Assignment assignment;
     private @Nullable ExecutorControl control;
     private @Nullable RunningBodies running;
+    private @Nullable HeapMonitor heap;
     /** The placement group of this executor's bundle, once known. Only the thread of control events uses it. */
     private @Nullable GroupId own;
 
@@ -93,7 +95,7 @@ final class ExecutorRole implements ProcessRole {
     public BodyInvoker wrapInvoker(BodyInvoker bodies) throws IOException {
         RunningBodies noted = RunningBodies.in(folder, bodies);
         running = noted;
-        HeapMonitor.start(noted);
+        heap = HeapMonitor.start(noted);
         return noted;
     }
 
@@ -121,6 +123,7 @@ final class ExecutorRole implements ProcessRole {
     /** Replaces the executor of a job: the error may have hit other threads too, or left a class half initialised. */
     @Override
     public void ranOutOfMemory(String body) {
+        JvmState.changedForGood("it ran out of memory");
         if (handsOver) handover.run();
         else if (!isForOneBundle()) replace(body);
     }
@@ -172,6 +175,11 @@ final class ExecutorRole implements ProcessRole {
     @Override
     public ProcessId job(ProcessId self) {
         return assigned().job();
+    }
+
+    @Override
+    public void close() {
+        if (heap != null) heap.close();
     }
 
     private Assignment assigned() {

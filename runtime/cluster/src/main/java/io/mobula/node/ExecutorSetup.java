@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Gives executors their commands, folders and assignments; the lock of {@link JobExecutors} guards its state. */
+/** Gives executors their commands, folders and assignments. Any thread may call it. */
 final class ExecutorSetup {
     private static final Logger LOG = LazyLogger.of(JobExecutors.class);
 
@@ -36,7 +36,7 @@ final class ExecutorSetup {
         }
     }
 
-    ExecutorCommand command() {
+    synchronized ExecutorCommand command() {
         ExecutorCommand known = command;
         if (known == null) command = known = ExecutorCommand.here(node.config());
         return known;
@@ -46,7 +46,7 @@ final class ExecutorSetup {
         return command().as(rights.account());
     }
 
-    ExecutorFolder nextFolder() {
+    synchronized ExecutorFolder nextFolder() {
         return ExecutorFolder.of(node.config().node().dataDir(), ++started);
     }
 

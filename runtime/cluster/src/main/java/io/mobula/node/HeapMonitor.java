@@ -17,7 +17,7 @@ import java.util.Optional;
  * Measures the allocations of each body in an executor, and halts the process when its heap is exhausted.
  * An OutOfMemoryError in a body fails only that body, but in any other thread it leaves the process in an unknown state.
  */
-final class HeapMonitor {
+final class HeapMonitor implements Thread.UncaughtExceptionHandler {
     /** The exit code that HotSpot uses with ExitOnOutOfMemoryError. */
     static final int EXIT_CODE = 3;
 
@@ -28,6 +28,8 @@ final class HeapMonitor {
             .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isCollectionUsageThresholdSupported())
             .max(Comparator.comparingLong(pool -> pool.getUsage().getMax()));
 
+    private final Thread watch = Threads.daemon("mobula-memory-watch").unstarted(this::run);
+
     private HeapPressure pressure = HeapPressure.NONE;
     private long collectedMillis;
 
@@ -35,19 +37,28 @@ final class HeapMonitor {
         this.bodies = bodies;
     }
 
-    static void start(RunningBodies bodies) {
-        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
-            if (error instanceof OutOfMemoryError) {
-                bodies.ranOutOfMemory();
-                end();
-            }
-            var stack = new StringWriter();
-            error.printStackTrace(new PrintWriter(stack, true));
-            // the text that Java prints for a thread without a handler
-            ProcessStreams.print(Std.ERR, "Exception in thread \"" + thread.getName() + "\" " + stack);
-        });
-        var watch = new HeapMonitor(bodies);
-        Threads.daemon("mobula-memory-watch").start(watch::run);
+    static HeapMonitor start(RunningBodies bodies) {
+        var monitor = new HeapMonitor(bodies);
+        Thread.setDefaultUncaughtExceptionHandler(monitor);
+        monitor.watch.start();
+        return monitor;
+    }
+
+    @Override
+    public void uncaughtException(Thread thread, Throwable error) {
+        if (error instanceof OutOfMemoryError) {
+            bodies.ranOutOfMemory();
+            end();
+        }
+        var stack = new StringWriter();
+        error.printStackTrace(new PrintWriter(stack, true));
+        // the text that Java prints for a thread without a handler
+        ProcessStreams.print(Std.ERR, "Exception in thread \"" + thread.getName() + "\" " + stack);
+    }
+
+    void close() {
+        watch.interrupt();
+        if (equals(Thread.getDefaultUncaughtExceptionHandler())) Thread.setDefaultUncaughtExceptionHandler(null);
     }
 
     private void run() {
@@ -59,7 +70,7 @@ final class HeapMonitor {
                 if (pressure.isHopeless()) end();
             }
         } catch (InterruptedException ended) {
-            // The process is exiting.
+            // The job has ended.
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A counter in a file that an executor increments and its node reads. It needs no connection, and has its own thread, which user code cannot occupy. */
 final class HeartbeatFile {
-    private static final String FILE = "pulse";
+    static final String FILE = "pulse";
     private static final long BEAT_NANOS = 500_000_000;
 
     private HeartbeatFile() {}

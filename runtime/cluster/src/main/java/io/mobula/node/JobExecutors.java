@@ -32,7 +32,6 @@ import io.mobula.watch.EventLog;
 import io.mobula.watch.SpanRing;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,6 +45,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -60,17 +60,8 @@ final class JobExecutors implements AutoCloseable {
     private static final Duration REPORT_AGAIN_AFTER = Duration.ofSeconds(1);
     private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(1);
 
-    /**
-     * The delay before the first spare executor starts, which leaves the CPUs to other nodes that start on this
-     * machine.
-     */
-    private static final Duration FIRST_SPARE_AFTER = Duration.ofSeconds(2);
-
-    /**
-     * The delay before the next spare executor starts, which leaves the CPUs to the job that has just started. If the
-     * job ends sooner, the spare starts then.
-     */
-    private static final Duration NEXT_SPARE_AFTER = Duration.ofSeconds(10);
+    /** The longest wait for the executor of an ended job. A new JVM would not be ready sooner. */
+    private static final Duration RETURN_WAIT = Duration.ofMillis(500);
 
     private static final Logger LOG = LazyLogger.of(JobExecutors.class);
 
@@ -103,11 +94,11 @@ final class JobExecutors implements AutoCloseable {
     private final ExecutorReports reports;
     private final ExecutorSetup setup;
     private final RightsLookup lookup;
+    private final SpareExecutors spares;
 
     /** The executors of jobs and bundles. This field and those below are guarded by {@code this}. */
     private final Set<ExecutorHandle> handles = new HashSet<>();
 
-    private final ArrayDeque<ExecutorProcess> spares = new ArrayDeque<>();
     /** Has an entry for each job that should have an executor here. */
     private final Map<ProcessId, RestartBackoff> restarts = new HashMap<>();
     /** Ended jobs get no executor, even if a driver that was declared dead connects again. */
@@ -134,7 +125,7 @@ final class JobExecutors implements AutoCloseable {
 
         this.stallGuard = new StallGuard(node.config().executor(), this::processes);
         this.detached = new DetachedStarts(node.secrets(), new BundleProcesses());
-        later(FIRST_SPARE_AFTER, this::startSpares);
+        this.spares = new SpareExecutors(node.config().executor(), setup, this::exited);
     }
 
     synchronized List<ExecutorProcess> processes() {
@@ -157,7 +148,12 @@ final class JobExecutors implements AutoCloseable {
     }
 
     private synchronized boolean hasSpare() {
-        return !spares.isEmpty();
+        return !spares.isEmpty() || returning().findAny().isPresent();
+    }
+
+    /** The executors of ended jobs that may soon be spares. */
+    private Stream<ExecutorHandle> returning() {
+        return handles.stream().filter(one -> one.keptFor().isPresent() && ended.contains(one.job));
     }
 
     /** Starts an executor for the job, if it needs one and has none. */
@@ -165,21 +161,36 @@ final class JobExecutors implements AutoCloseable {
         if (!perJob || closed || ended.contains(job)) return;
         restarts.putIfAbsent(job, RestartBackoff.OF_PROCESS); // remembers the job in case it has to wait
         if (drained || handleOf(job) != null || !lookingUp.add(job)) return;
-        lookup.withRights(job, rights -> start(job, rights));
+        lookup.withOwner(job, owner -> {
+            owner.flatMap(this::returnTo).ifPresent(CompletableFuture::join);
+            start(job, owner);
+        });
     }
 
-    private synchronized void start(ProcessId job, Optional<Rights> rights) {
+    /** Completes when the owner's last executor is back or gone; empty if a new job should not wait for that. */
+    private synchronized Optional<CompletableFuture<Void>> returnTo(JobOwner owner) {
+        return returning()
+                .filter(one -> !spares.hasOneFor(owner) && one.keptFor().equals(Optional.of(owner)))
+                .findAny()
+                .map(one -> one.finished().completeOnTimeout(null, RETURN_WAIT.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    private synchronized void start(ProcessId job, Optional<JobOwner> owner) {
         lookingUp.remove(job);
         if (closed || drained || !restarts.containsKey(job)) return;
-        if (rights.isEmpty()) {
+        if (owner.isEmpty()) {
             scheduleRestart(job);
             return;
         }
         try {
-            ExecutorProcess process = spares.isEmpty()
-                    ? ExecutorProcess.start(setup.command(rights.get()), setup.nextFolder(), this::exited)
-                    : spares.remove();
-            assign(new ExecutorHandle(setup.assignment(job, rights.get()), process, loans, control, this::replace));
+            Rights rights = owner.get().rights();
+            Optional<ExecutorProcess> spare = spares.take(owner.get());
+            ExecutorProcess process = spare.isPresent()
+                    ? spare.get()
+                    : ExecutorProcess.start(setup.command(rights), setup.nextFolder(), this::exited);
+            var handle = new ExecutorHandle(setup.assignment(job, rights), process, loans, control, this::replace);
+            if (spare.isPresent() && spares.keepsFor(owner.get())) handle.keepFor(owner.get());
+            assign(handle);
         } catch (IOException impossible) {
             reports.cannotStart("the process of " + job, impossible);
             scheduleRestart(job);
@@ -210,13 +221,15 @@ final class JobExecutors implements AutoCloseable {
     void startFor(GroupSpec group, BundleReserved bundle) {
         if (group.detached()) detached.start(group, bundle);
         else
-            lookup.withRights(
+            lookup.withOwner(
                     group.job(),
-                    found -> found.ifPresentOrElse(
-                            rights -> launch(group, rights, group.process().orElseThrow(), bundle),
-                            () -> later(ASK_AGAIN_AFTER, () -> {
-                                if (!isOver(group.job())) startFor(group, bundle);
-                            })));
+                    found -> found.map(JobOwner::rights)
+                            .ifPresentOrElse(
+                                    rights -> launch(
+                                            group, rights, group.process().orElseThrow(), bundle),
+                                    () -> later(ASK_AGAIN_AFTER, () -> {
+                                        if (!isOver(group.job())) startFor(group, bundle);
+                                    })));
     }
 
     private synchronized boolean isOver(ProcessId job) {
@@ -250,24 +263,6 @@ final class JobExecutors implements AutoCloseable {
         node.directory().accept(new DirectoryRequest.RemoveGroup(bundle.bundle().group(), why));
     }
 
-    private synchronized void startSpares() {
-        if (!node.confinement().accounts().isEmpty()) return; // a process cannot change its account later
-        try {
-            while (perJob
-                    && !closed
-                    && !drained
-                    && spares.size() < node.config().executor().spares())
-                spares.add(ExecutorProcess.start(setup.command().forSpares(), setup.nextFolder(), this::exited));
-        } catch (IOException impossible) {
-            LOG.warn("Could not start a spare executor: {}", impossible.toString());
-        }
-    }
-
-    /** An executor's exit has already started a spare; starting another later would slow the next job. */
-    private synchronized void startSparesIfRunning(ExecutorHandle running) {
-        if (handles.contains(running)) startSpares();
-    }
-
     /** Registers a started executor in the control log, which gives it an id. */
     CompletionStage<Attached> enlist(ExecutorRegistration who, LoanNotifier notifier) {
         ExecutorHandle handle = byTicket(who.ticket());
@@ -279,7 +274,7 @@ final class JobExecutors implements AutoCloseable {
             LOG.info("{} runs the tasks and actors of {}, as pid {}", identity, handle.job, who.pid());
             handle.enlisted(identity, notifier);
             if (handle.bundle == null) {
-                later(NEXT_SPARE_AFTER, () -> startSparesIfRunning(handle));
+                spares.replaceIfLong(handle);
             } else {
                 node.directory()
                         .accept(new DirectoryRequest.BundleMoved(
@@ -320,26 +315,28 @@ final class JobExecutors implements AutoCloseable {
     }
 
     private synchronized void dismiss(ProcessId job) {
+        Duration grace = node.config().executor().interruptGrace();
         for (ExecutorHandle handle : handles)
-            if (handle.job.equals(job)) handle.dismiss(node.config().executor().interruptGrace());
+            if (handle.job.equals(job)) handle.release(grace, owner -> keep(handle, owner));
+    }
+
+    /** For the cluster, the executor has ended. Its process is a spare again. */
+    private void keep(ExecutorHandle handle, JobOwner owner) {
+        handle.process.leaveSpans(node.spans()); // before the next job writes its own
+        synchronized (this) {
+            if (!handles.remove(handle)) return; // it has exited meanwhile
+            spares.keep(handle.process, owner);
+        }
+        handle.endLoans();
+        finish(handle, ExecutorReports.normalEnd(handle.process));
     }
 
     /** A draining node stops its spares and starts no executors for jobs. Running executors drain themselves. */
-    void draining(boolean wanted) {
-        List<ProcessId> missing;
-        synchronized (this) {
-            drained = wanted;
-            if (wanted) {
-                spares.forEach(spare -> spare.end(END_GRACE));
-                spares.clear(); // no job gets one that is about to end
-            }
-            missing = restarts.keySet().stream()
-                    .filter(job -> handleOf(job) == null)
-                    .toList();
-        }
-        if (wanted) return;
-        missing.forEach(this::ensureStarted);
-        startSpares();
+    synchronized void draining(boolean wanted) {
+        drained = wanted;
+        if (wanted) spares.stop();
+        else if (!closed) spares.resume();
+        List.copyOf(restarts.keySet()).forEach(this::ensureStarted);
     }
 
     /** The number of executors, with those that are about to start and without spares. */
@@ -351,28 +348,31 @@ final class JobExecutors implements AutoCloseable {
         ExecutorHandle handle;
         boolean expected;
         synchronized (this) {
-            spares.remove(process);
+            spares.exited(process);
             handle = handles.stream()
                     .filter(one -> one.process.equals(process))
                     .findFirst()
                     .orElse(null);
-            if (handle == null) return; // a spare, which ran nothing
+            if (handle == null) return; // a spare
             handles.remove(handle);
             expected = handle.isDismissed() || code == 0;
         }
         var exit = new ExecutorExit(code, process.lastLines());
         ExecutorReports.End end = expected ? ExecutorReports.normalEnd(process) : reports.unexpectedEnd(handle, exit);
-        ExitBlame cause = end.blame();
-        setup.takeOutput(handle);
         process.leaveSpans(node.spans());
-        handle.exited(identity ->
-                report(new ControlEntry.ExecutorDown(identity, cause.cause(), end.why(), cause.ran(), cause.blamed())));
-        startSpares();
-        if (handle.bundle == null) scheduleRestart(handle.job);
-        else if (!expected && !handle.hasEnlisted() && !isClosed()) {
+        process.afterChildren(handle::endLoans);
+        spares.adjust();
+        finish(handle, end);
+        if (handle.bundle != null && !expected && !handle.hasEnlisted() && !isClosed()) {
             boolean again = exit.wasSignalled() && detached.startAgain(handle.bundle);
             if (!again) giveUp(handle.bundle, "its process did not start: " + end.why());
         }
+    }
+
+    private void finish(ExecutorHandle handle, ExecutorReports.End end) {
+        setup.takeOutput(handle);
+        handle.finish(identity -> report(end.of(identity)));
+        if (handle.bundle == null) scheduleRestart(handle.job);
     }
 
     /** Retries until the control log has the death, because owners recover their tasks only then. */
@@ -411,7 +411,7 @@ final class JobExecutors implements AutoCloseable {
         var all = new ArrayList<ExecutorProcess>();
         synchronized (this) {
             closed = true;
-            all.addAll(spares);
+            all.addAll(spares.stop());
             handles.forEach(handle -> all.add(handle.process));
         }
         detached.close();
@@ -426,7 +426,7 @@ final class JobExecutors implements AutoCloseable {
     private final class BundleProcesses implements DetachedStarts.Processes {
         @Override
         public Rights rightsOf(ProcessId job) {
-            return lookup.rightsOf(job);
+            return lookup.ownerOf(job).rights();
         }
 
         @Override

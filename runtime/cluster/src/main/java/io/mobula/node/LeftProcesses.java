@@ -42,6 +42,10 @@ record LeftProcesses(String variable) {
         }
     }
 
+    boolean existBeside(long executorPid) {
+        return find().stream().anyMatch(process -> process.pid() != executorPid);
+    }
+
     private List<ProcessHandle> find() {
         return ProcessHandle.allProcesses()
                 .filter(process -> read(process, "environ").contains(variable + "="))

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The TCP address and Unix socket of a node or an executor. They are chosen before it joins, because the join request includes them.
@@ -19,6 +20,8 @@ import java.util.Optional;
  * @param bound the sockets, if they were bound when the addresses were chosen
  */
 record ListenAddresses(String name, String host, int port, Optional<Path> unix, Optional<BoundSockets> bound) {
+    private static final AtomicInteger EXECUTORS = new AtomicInteger();
+
     /** Picks a free port if none is configured. Fails early if the configured port is in use. */
     static ListenAddresses find(NodeConfig config) {
         try (var probe = new ServerSocket()) {
@@ -43,10 +46,16 @@ record ListenAddresses(String name, String host, int port, Optional<Path> unix, 
     static ListenAddresses bind(NodeConfig config) {
         var range = new ConfiguredSockets(
                 config.portRange().first(), config.portRange().last(), Optional.empty());
-        BoundSockets sockets =
-                BoundSockets.bind(range, config.host(), config.unixSocket().map(Path::toAbsolutePath));
+        Optional<Path> unix = config.unixSocket().map(ListenAddresses::unused);
+        BoundSockets sockets = BoundSockets.bind(range, config.host(), unix.map(Path::toAbsolutePath));
         return new ListenAddresses(
-                config.name(), config.host(), sockets.address().port(), config.unixSocket(), Optional.of(sockets));
+                config.name(), config.host(), sockets.address().port(), unix, Optional.of(sockets));
+    }
+
+    /** Peers may still dial the last executor of this JVM. The new name is no longer than the usual one. */
+    private static Path unused(Path usual) {
+        int earlier = EXECUTORS.getAndIncrement();
+        return earlier == 0 ? usual : usual.resolveSibling(earlier % 10_000 + ".sock");
     }
 
     private static BoundSockets bind(String host, int port, Optional<Path> unix) {

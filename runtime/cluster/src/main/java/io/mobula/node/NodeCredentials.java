@@ -39,6 +39,10 @@ final class NodeCredentials {
         }
     }
 
+    static void withdrawFromSteps() {
+        System.clearProperty(ProcessVariables.JOB_TOKEN_PROPERTY);
+    }
+
     /** A mask for the credentials alone. */
     static SecretMask mask(String token, TlsConfig tls) {
         SecretMask mask = token.length() < TokenFilter.MIN_TOKEN_CHARS ? SecretMask.NONE : SecretMask.NONE.and(token);

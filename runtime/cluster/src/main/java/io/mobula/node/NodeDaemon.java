@@ -1,12 +1,11 @@
 package io.mobula.node;
 
 import io.mobula.access.Confinement;
-import io.mobula.api.error.ErrorCode;
-import io.mobula.api.error.StartException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Account;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.attach.client.PrintedSenders;
+import io.mobula.call.BoundSockets;
 import io.mobula.code.CodeStore;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlClient;
@@ -101,6 +100,7 @@ public final class NodeDaemon implements AutoCloseable {
     private static NodeDaemon start(MobulaConfig config, Optional<OutputLog> output) {
         var gpus = MachineGpus.find(
                 System.getenv(), Optional.ofNullable(config.node().resources().get(Resources.GPU)));
+        NodeSetup.setLibraryProperties(config);
         gpus.problem().ifPresent(LOG::warn);
         NodeSetup setup = NodeSetup.ofNode(Capacity.withGpus(config, gpus));
         return new NodeDaemon(setup, new NodeRole(setup), output, Optional.of(new GpuWatch(gpus)));
@@ -125,14 +125,9 @@ public final class NodeDaemon implements AutoCloseable {
         this.role = role;
         this.gpus = gpus;
         MobulaConfig config = setup.config();
-        // Commands belong to a library, which cannot read the configuration.
-        config.executor()
-                .containerEngine()
-                .ifPresent(engine -> System.setProperty("mobula.executor.container-engine", engine));
-        if (!config.executor().containerLimits()) System.setProperty("mobula.executor.container-limits", "off");
         Map<ProjectName, Account> accounts = role.isNode() ? AccountFolders.prepare(config) : Map.of();
         store = NodeStore.open(config, spill);
-        control = role.join(setup.description(), this::declaredDead);
+        control = join();
         try {
             records = NodeRecords.open(config, role);
             CodeStore code = ClusterAccess.openCode(config.code());
@@ -180,7 +175,7 @@ public final class NodeDaemon implements AutoCloseable {
         } catch (IOException e) {
             store.close();
             control.close();
-            throw unusableFolders(config, e);
+            throw ClusterAccess.unusableFolders(config, e);
         } catch (RuntimeException e) {
             store.close();
             control.close();
@@ -196,6 +191,16 @@ public final class NodeDaemon implements AutoCloseable {
         });
         reportStarted();
         begun.complete(null);
+    }
+
+    private ControlClient join() {
+        try {
+            return role.join(setup.description(), this::declaredDead);
+        } catch (RuntimeException refused) {
+            store.close();
+            setup.place().bound().ifPresent(BoundSockets::close);
+            throw refused;
+        }
     }
 
     private BooleanSupplier confinesDefault() {
@@ -240,16 +245,6 @@ public final class NodeDaemon implements AutoCloseable {
             // On the feed's thread, the first listener has heard the whole batch by then.
             if (!(event instanceof ControlEvent.EarlierDeaths)) records.batchEnded();
         });
-    }
-
-    private static StartException unusableFolders(MobulaConfig config, IOException cause) {
-        return new StartException(
-                ErrorCode.CONFIG_INVALID,
-                "The folders of shipped code (" + config.code().cacheDir() + "), durable values ("
-                        + config.durable().folder() + ") and submitted jobs cannot be used: " + cause.getMessage()
-                        + ". Choose others with mobula.code.cache-dir, mobula.durable.folder and"
-                        + " mobula.node.data-dir",
-                cause);
     }
 
     private void reportStarted() {
@@ -370,6 +365,7 @@ public final class NodeDaemon implements AutoCloseable {
         store.close();
         records.close();
         control.close();
+        role.close();
         stopped.countDown();
     }
 

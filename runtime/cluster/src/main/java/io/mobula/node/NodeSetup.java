@@ -62,6 +62,14 @@ record NodeSetup(
         return new NodeSetup(config, cluster, new CompletableFuture<>(), tls, place, capacity, HostIdentity.here());
     }
 
+    /** Commands belong to a library, which cannot read the configuration. */
+    static void setLibraryProperties(MobulaConfig config) {
+        config.executor()
+                .containerEngine()
+                .ifPresent(engine -> System.setProperty("mobula.executor.container-engine", engine));
+        if (!config.executor().containerLimits()) System.setProperty("mobula.executor.container-limits", "off");
+    }
+
     String name() {
         return config.node().name();
     }

@@ -60,4 +60,7 @@ interface ProcessRole {
 
     /** The job whose executors receive the tasks submitted here. A node returns its own id. */
     ProcessId job(ProcessId self);
+
+    /** Called after all other parts of the process have stopped. */
+    default void close() {}
 }

@@ -13,28 +13,29 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Finds the rights of a job's next executor, from the job's record in the control log. */
+/** Finds the owner of a job and the rights of its next executor, from the job's record in the control log. */
 record RightsLookup(ControlClient control, Confinement confinement) {
     /** Calls the action on a new thread. Empty: the control log has not described the job. */
-    void withRights(ProcessId job, Consumer<Optional<Rights>> action) {
+    void withOwner(ProcessId job, Consumer<Optional<JobOwner>> action) {
         Threads.virtual("executor-start").start(() -> action.accept(find(job)));
     }
 
-    private Optional<Rights> find(ProcessId job) {
+    private Optional<JobOwner> find(ProcessId job) {
         try {
-            return Optional.of(rightsOf(job));
+            return Optional.of(ownerOf(job));
         } catch (ConnectionException unanswered) {
             return Optional.empty();
         }
     }
 
-    Rights rightsOf(ProcessId job) {
+    JobOwner ownerOf(ProcessId job) {
         try {
             JobSpec spec = control.job(job).toCompletableFuture().join();
             ProjectName project = spec.jobShare().project();
             boolean hasEarlierDriver =
                     !spec.knowsProjects() && !control.published().deaths().contains(job);
-            return hasEarlierDriver ? confinement.ofEarlierRelease(project) : confinement.of(project);
+            Rights rights = hasEarlierDriver ? confinement.ofEarlierRelease(project) : confinement.of(project);
+            return new JobOwner(rights, spec.tokenName());
         } catch (CompletionException e) {
             throw new ConnectionException(
                     ErrorCode.CONTROL_UNAVAILABLE, "The control log did not describe " + job, e.getCause());

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Runs tasks and actors in this process: decides about them, loads the code of their jobs, and fetches their stored arguments. */
@@ -86,6 +87,7 @@ final class TaskHosting implements AutoCloseable {
     private final JobLoaders loaders;
     private final NodeSessions sessions;
     private final Optional<SpanExporter> spans;
+    private volatile @Nullable Thread preparation;
 
     /** @param durable the durable values on this node's disk; none in an executor, which uses those of its node */
     TaskHosting(NodeParts node, Optional<NodeValues> durable) {
@@ -123,7 +125,7 @@ final class TaskHosting implements AutoCloseable {
     }
 
     private void loadCode(ProcessId job, Runnable done) {
-        Threads.daemon("mobula-prepare").start(() -> {
+        preparation = Threads.daemon("mobula-prepare").start(() -> {
             try {
                 while (!tryToLoad(job)) LOG.warn("Still waiting for the control log to describe {}", job);
             } catch (RuntimeException | LinkageError e) {
@@ -177,6 +179,7 @@ final class TaskHosting implements AutoCloseable {
 
     @Override
     public void close() {
+        if (preparation instanceof Thread loading) loading.interrupt();
         sessions.beforeClose();
         process().close();
         if (spans.isPresent()) spans.get().close();

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
@@ -45,14 +46,21 @@ public final class WarmUp implements AutoCloseable {
 
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final BooleanSupplier machineIsBusy;
+    private final AtomicInteger rounds;
 
-    WarmUp(BooleanSupplier machineIsBusy) {
+    WarmUp(BooleanSupplier machineIsBusy, AtomicInteger rounds) {
+        this.rounds = rounds;
         this.machineIsBusy = machineIsBusy;
     }
 
-    /** Starts the warm-up on a thread of its own, which opens and closes the parts. A failure ends only that thread. */
-    public static WarmUp start(Callable<ExecutorParts> open) {
-        var warmUp = new WarmUp(WarmUp::othersUseTheCpus);
+    /**
+     * Starts the warm-up on a thread of its own, which opens and closes the parts. A failure ends only that thread.
+     *
+     * @param rounds counts the rounds of this JVM, so that a warm-up goes on where a job has stopped the last one
+     */
+    public static WarmUp start(Callable<ExecutorParts> open, AtomicInteger rounds) {
+        var warmUp = new WarmUp(WarmUp::othersUseTheCpus, rounds);
+        if (rounds.get() >= ROUNDS) return warmUp;
         Threads.daemon("mobula-warm-up").start(() -> {
             try {
                 var _ = warmUp.run(open);
@@ -63,11 +71,11 @@ public final class WarmUp implements AutoCloseable {
         return warmUp;
     }
 
-    /** Returns the number of rounds that it has run. */
+    /** Returns the number of rounds that this JVM has run. */
     int run(Callable<ExecutorParts> open) throws Exception {
         // The first judgement of the load only starts its measurement.
         var _ = machineIsBusy.getAsBoolean();
-        if (!pause() || !awaitIdleMachine()) return 0;
+        if (!pause() || !awaitIdleMachine()) return rounds.get();
         try (ExecutorParts parts = open.call()) {
             return practise(parts);
         }
@@ -75,16 +83,15 @@ public final class WarmUp implements AutoCloseable {
 
     private int practise(ExecutorParts parts) throws IOException, URISyntaxException, InterruptedException {
         Manifest libraries = ShippedCode.of(parts.jars()).manifest();
-        int rounds = 0;
         try (JobLoader tasks = JobLoader.ofPaths("warm-up", List.of(ownCode()));
                 var cluster = new PracticeCluster(tasks, parts)) {
             var work = new PracticeWork(cluster.mobula());
             do {
-                if (rounds < LOADERS) openLoader(parts.code(), libraries);
+                if (rounds.get() < LOADERS) openLoader(parts.code(), libraries);
                 work.runRound();
-            } while (++rounds < ROUNDS && awaitIdleMachine());
+            } while (rounds.incrementAndGet() < ROUNDS && awaitIdleMachine());
         }
-        return rounds;
+        return rounds.get();
     }
 
     /** Returns false if the warm-up was stopped. */

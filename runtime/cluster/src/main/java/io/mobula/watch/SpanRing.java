@@ -46,7 +46,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Cost: adding a span needs no lock and no system call, only two atomic operations and the writes of its fields.
  */
 public final class SpanRing implements BodyWatch {
-    private static final String FILE = "spans";
+    public static final String FILE = "spans";
 
     private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
     private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
@@ -132,7 +132,7 @@ public final class SpanRing implements BodyWatch {
             // A write reserves the space. Without it, a full disk would fail the tasks that write to the mapped pages.
             var zeros = ByteBuffer.allocate(Math.toIntExact(bytes(size)));
             while (zeros.hasRemaining()) file.write(zeros);
-            return new SpanRing(file.map(FileChannel.MapMode.READ_WRITE, 0, bytes(size), Arena.global()));
+            return new SpanRing(file.map(FileChannel.MapMode.READ_WRITE, 0, bytes(size), Arena.ofAuto()));
         }
     }
 
@@ -260,7 +260,7 @@ public final class SpanRing implements BodyWatch {
         return at;
     }
 
-    /** Adds the spans that an ended process has left in its folder, if there are any. */
+    /** Adds the spans that an ended executor has left in its folder, if there are any, and deletes their file. */
     public void addLeft(Path folder) throws IOException {
         Path path = folder.resolve(FILE);
         if (!Files.exists(path)) return;
@@ -268,6 +268,7 @@ public final class SpanRing implements BodyWatch {
                 FileChannel file = FileChannel.open(path)) {
             addAll(new SpanRing(file.map(FileChannel.MapMode.READ_ONLY, 0, file.size(), arena)));
         }
+        Files.delete(path);
     }
 
     private void addAll(SpanRing ended) {

@@ -58,7 +58,7 @@ class WarmUpTest {
 
     /** @param isBusy gets the number of the look at the machine's load, from 1 */
     private int rounds(Predicate<Integer> isBusy) throws Exception {
-        warmUp = new WarmUp(() -> isBusy.test(looks.incrementAndGet()));
+        warmUp = new WarmUp(() -> isBusy.test(looks.incrementAndGet()), new AtomicInteger());
         return warmUp.run(this::parts);
     }
 

@@ -4,6 +4,7 @@ import io.mobula.code.Manifest;
 import io.mobula.core.control.Job;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
+import java.util.Optional;
 
 /**
  * A job, as recorded in the control log.
@@ -12,17 +13,26 @@ import io.mobula.core.message.JobShare;
  * @param home the node that the driver is connected to; it reports the driver's death
  * @param code hashes of the files in the job's class path
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
+ * @param tokenName the token with which the driver has connected; empty if the cluster spoke an earlier protocol then
  */
-public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare, boolean knowsProjects) {
+public record JobSpec(
+        String name,
+        ProcessId home,
+        Manifest code,
+        JobShare jobShare,
+        boolean knowsProjects,
+        Optional<String> tokenName) {
+    public static final int TOKEN_NAME_SINCE_PROTOCOL = 6;
+
     public JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
-        this(name, home, code, jobShare, false);
+        this(name, home, code, jobShare, false, Optional.empty());
     }
 
     public static JobSpec of(Job job) {
         var code = new Manifest(job.code().stream()
                 .map(part -> new Manifest.Entry(part.name(), part.sha256(), part.sizeBytes()))
                 .toList());
-        return new JobSpec(job.name(), job.home(), code, job.jobShare(), job.knowsProjects());
+        return new JobSpec(job.name(), job.home(), code, job.jobShare(), job.knowsProjects(), job.tokenName());
     }
 
     public Job toLog() {
@@ -33,6 +43,7 @@ public record JobSpec(String name, ProcessId home, Manifest code, JobShare jobSh
                         .map(entry -> new Job.CodePart(entry.name(), entry.sha256(), entry.sizeBytes()))
                         .toList(),
                 jobShare,
-                knowsProjects);
+                knowsProjects,
+                tokenName);
     }
 }

@@ -6,10 +6,10 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.owner.TaskEvent;
-import io.mobula.core.process.Port;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.core.process.ProcessEffects.Sealing;
 import java.lang.ref.Cleaner;
+import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,9 +45,14 @@ public final class RefRegistry {
 
     private final AtomicLong tokens = new AtomicLong();
     private final ProcessCore core;
+
+    /** Weak, because the core can reach handles, as in an actor's fields. The cleaner would then keep a closed process for ever. */
+    private final WeakReference<ProcessCore> coreOfHolds;
+
     private volatile boolean closed;
 
     RefRegistry(ProcessCore core) {
+        this.coreOfHolds = new WeakReference<>(core);
         this.core = core;
     }
 
@@ -62,18 +67,19 @@ public final class RefRegistry {
 
     /** A local hold on a ref. Running it ends the hold; further runs have no effect. */
     public static final class Hold implements Runnable {
-        private final Port<RefEvent> refs;
+        private final WeakReference<ProcessCore> core;
         private final RefKey ref;
         private final AtomicBoolean ended = new AtomicBoolean();
 
-        private Hold(Port<RefEvent> refs, RefKey ref) {
-            this.refs = refs;
+        private Hold(WeakReference<ProcessCore> core, RefKey ref) {
+            this.core = core;
             this.ref = ref;
         }
 
         @Override
         public void run() {
-            if (ended.compareAndSet(false, true)) refs.accept(new RefEvent.LocalHoldDropped(ref));
+            if (ended.compareAndSet(false, true) && core.get() instanceof ProcessCore living)
+                living.refs().accept(new RefEvent.LocalHoldDropped(ref));
         }
     }
 
@@ -89,7 +95,7 @@ public final class RefRegistry {
         int before = cell.addFlags(ESCAPED);
         if ((before & ESCAPED) != 0) return;
         if ((before & DONE) != 0) seal(cell);
-        var hold = new Hold(core.refs(), key);
+        var hold = new Hold(coreOfHolds, key);
         if (cell.takeHandle() instanceof Handle handle && handle.holdUntilReleased(hold))
             CLEANER.register(handle, hold);
         else hold.run();
@@ -112,7 +118,7 @@ public final class RefRegistry {
     /** Adds a handle to a ref that is already in the table or belongs to another process. */
     public void hold(RefKey ref, Handle handle) {
         core.refs().accept(new RefEvent.LocalHoldAdded(ref));
-        var hold = new Hold(core.refs(), ref);
+        var hold = new Hold(coreOfHolds, ref);
         if (handle.holdUntilReleased(hold)) CLEANER.register(handle, hold);
         else hold.run();
     }

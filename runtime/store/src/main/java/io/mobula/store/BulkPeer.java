@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -72,6 +74,8 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     private long epoch;
 
     private boolean graceRuns;
+    /** Cancelled at the end, so that it keeps no closed process in memory. */
+    private Future<?> graceTimer = CompletableFuture.completedFuture(null);
 
     private Optional<String> closed = Optional.empty();
 
@@ -197,6 +201,7 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         Optional<BulkConnection> last;
         synchronized (this) {
             if (closed.isPresent()) return;
+            graceTimer.cancel(false);
             closed = Optional.of(reason);
             last = connection;
         }
@@ -274,14 +279,14 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
 
     /** Asks the {@link Link} for a connection, and fails all waiting transfers if there is none within the grace period. */
     private void awaitNext(String reason) {
-        long waitedIn;
         synchronized (this) {
             if (graceRuns || connection.isPresent()) return;
             graceRuns = true;
-            waitedIn = epoch;
+            long waitedIn = epoch;
+            graceTimer.cancel(false);
+            graceTimer = ForkJoinPool.commonPool()
+                    .schedule(() -> graceOver(waitedIn, reason), grace.toNanos(), TimeUnit.NANOSECONDS);
         }
-        CompletableFuture.delayedExecutor(grace.toNanos(), TimeUnit.NANOSECONDS)
-                .execute(() -> graceOver(waitedIn, reason));
         link.down(this, reason);
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.reuse.JvmState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -28,6 +29,7 @@ public final class CallerLoader extends ClassLoader {
     public CallerLoader(ClassLoader actor, ClassLoader caller) {
         super("calls on " + actor.getName() + " by " + caller.getName(), actor);
         this.caller = caller;
+        JvmState.changedForGood("it ran calls of another job, which may have another owner");
         this.code = new CallerCode(this, actor, caller);
         Snippets callers = JShellCode.snippets(caller);
         Snippets actors = JShellCode.snippets(actor);

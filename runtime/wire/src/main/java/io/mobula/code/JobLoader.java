@@ -2,6 +2,7 @@ package io.mobula.code;
 
 import io.mobula.code.SuppliedLibraries.Driver;
 import io.mobula.code.SuppliedLibraries.Shipped;
+import io.mobula.reuse.JvmState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URL;
@@ -50,6 +51,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
     private JobLoader(String job, List<CodeEntry> entries, List<Shipped> code) throws IOException {
         super("job " + job, JobParent.INSTANCE);
         this.job = job;
+        JvmState.expectCollected(this, "the class loader of job " + job);
         for (CodeEntry entry : entries) {
             var source = new CodeSource(entry.location(), (Certificate[]) null);
             parts.add(new Part(entry, new ProtectionDomain(source, null, this, null)));
@@ -110,6 +112,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
         if (snippets != null && name.equals(SnippetLinks.class.getName())) return SnippetLinks.class;
         if (snippets != null && JShellCode.is(name)) {
             byte[] bytes = snippets.toDefine(name);
+            JvmState.inspect(name, bytes);
             return defineClass(name, bytes, 0, bytes.length);
         }
         String path = name.replace('.', '/') + ".class";
@@ -126,6 +129,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
 
     private Class<?> define(String name, byte[] bytes, Part part) throws IOException {
         definePackageOf(name, part);
+        JvmState.inspect(name, bytes);
         byte[] checked = ExitCalls.refused(bytes);
         try {
             return defineClass(name, checked, 0, checked.length, part.domain);

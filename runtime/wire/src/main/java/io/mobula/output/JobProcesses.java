@@ -21,7 +21,7 @@ public final class JobProcesses {
     public static final String FOLDER = "executors";
 
     /** File with the id and the start time of the process. */
-    private static final String RECORD = "process";
+    public static final String RECORD = "process";
 
     private JobProcesses() {}
 

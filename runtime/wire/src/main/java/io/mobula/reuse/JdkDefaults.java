@@ -32,7 +32,8 @@ record JdkDefaults(Map<String, @Nullable Object> values) {
         values.put("the default ProxySelector", ProxySelector.getDefault());
         values.put("the default ResponseCache", ResponseCache.getDefault());
         values.put("the serialization filter", ObjectInputFilter.Config.getSerialFilter());
-        values.put("the parallelism of the common pool", ForkJoinPool.commonPool().getParallelism());
+        values.put(
+                "the parallelism of the common pool", ForkJoinPool.commonPool().getParallelism());
         System.getProperties().forEach((name, value) -> values.put("the system property " + name, value));
         return new JdkDefaults(values);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * other may share a JVM.
  */
 public final class JvmState {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
     private static volatile @Nullable JvmState recorded;
 
@@ -82,18 +82,21 @@ public final class JvmState {
      *
      * <p>Cost: at least one full garbage collection.
      *
-     * @param patience the time in which threads may still end, and files close
+     * @param patience the time in which platform threads may still end. Objects and files get about as long again
      */
     public Optional<String> leftBehind(Duration patience) {
-        long endNanos = System.nanoTime() + patience.toNanos();
-        for (long pauseNanos = FIRST_PAUSE.toNanos(); ; pauseNanos *= 4) {
-            Optional<String> inUse =
-                    changed().or(() -> threads.awaitOthers(endNanos)).or(this::stillInUse);
-            Optional<String> changed = changed(); // again, because a thread may have run until now
-            if (changed.isPresent()) return changed;
-            if (inUse.isEmpty() || endNanos - System.nanoTime() < pauseNanos) return inUse;
-            LockSupport.parkNanos(pauseNanos);
+        Optional<String> certain = changed().or(() -> threads.awaitOthers(patience));
+        if (certain.isPresent()) return certain;
+        // Virtual threads may still be ending, and cleaners run only after a collection.
+        Optional<String> inUse = stillInUse();
+        for (Duration pause = FIRST_PAUSE;
+                inUse.isPresent() && pause.compareTo(patience) < 0;
+                pause = pause.multipliedBy(5)) {
+            LockSupport.parkNanos(pause.toNanos());
+            inUse = stillInUse();
         }
+        // Code of the program may have run until now.
+        return inUse.or(this::changed).or(() -> threads.awaitOthers(Duration.ZERO));
     }
 
     private Optional<String> changed() {

@@ -24,8 +24,9 @@ record PlatformThreads(Set<Long> ids) {
         return new PlatformThreads(running().stream().map(Thread::threadId).collect(Collectors.toSet()));
     }
 
-    /** Waits for the end of all newer threads but the caller's. Names one that still runs at the given time. */
-    Optional<String> awaitOthers(long endNanos) {
+    /** Waits for the end of all newer threads but the caller's. Names one that still runs after this time. */
+    Optional<String> awaitOthers(Duration patience) {
+        long endNanos = System.nanoTime() + patience.toNanos();
         for (Thread thread : running()) {
             if (ids.contains(thread.threadId()) || thread.equals(Thread.currentThread()) || isShared(thread)) continue;
             try {

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
@@ -43,6 +45,7 @@ final class PeerRequests implements AutoCloseable {
         final CompletableFuture<Link> link = new CompletableFuture<>();
         int open;
         boolean usedLately;
+        Future<?> idleCheck = CompletableFuture.completedFuture(null);
 
         /** The time of the first dial in a row of failed ones. */
         final long triedSinceNanos;
@@ -149,12 +152,13 @@ final class PeerRequests implements AutoCloseable {
         return Optional.empty();
     }
 
-    private void closeWhenIdle(ProcessId peer, Shared shared) {
-        CompletableFuture.delayedExecutor(IDLE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> {
-                    if (removeIfIdle(peer, shared)) shared.close();
-                    else closeWhenIdle(peer, shared);
-                });
+    private synchronized void closeWhenIdle(ProcessId peer, Shared shared) {
+        if (closed) return;
+        Runnable check = () -> {
+            if (removeIfIdle(peer, shared)) shared.close();
+            else closeWhenIdle(peer, shared);
+        };
+        shared.idleCheck = ForkJoinPool.commonPool().schedule(check, IDLE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized boolean removeIfIdle(ProcessId peer, Shared shared) {
@@ -170,6 +174,7 @@ final class PeerRequests implements AutoCloseable {
         synchronized (this) {
             closed = true;
             all = List.copyOf(links.values());
+            all.forEach(shared -> shared.idleCheck.cancel(false));
         }
         all.forEach(Shared::close);
     }

@@ -126,6 +126,7 @@ public final class RecordCodec {
             proto.setWeight(job.jobShare().weight());
         if (job.jobShare().isCapped()) proto.setQuota(job.jobShare().quota());
         proto.setProject(job.jobShare().project().toField()).setKnowsProjects(job.knowsProjects());
+        job.tokenName().ifPresent(proto::setTokenName);
         for (Job.CodePart part : job.code()) {
             proto.addCode(CodePartProto.newBuilder()
                     .setName(part.name())
@@ -143,7 +144,8 @@ public final class RecordCodec {
                         .map(part -> new Job.CodePart(part.getName(), part.getSha256(), part.getSizeBytes()))
                         .toList(),
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota(), proto.getProject()),
-                proto.getKnowsProjects());
+                proto.getKnowsProjects(),
+                Optional.of(proto.getTokenName()).filter(name -> !name.isEmpty()));
     }
 
     public static DeathProto death(Died died) {

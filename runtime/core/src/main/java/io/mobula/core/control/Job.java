@@ -3,16 +3,24 @@ package io.mobula.core.control;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A job in the control log: a driver and the code that its tasks need.
  *
  * @param home the node that checks whether the driver is alive
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
+ * @param tokenName the token with which the driver has connected; empty if the cluster spoke an earlier protocol then
  */
-public record Job(String name, ProcessId home, List<CodePart> code, JobShare jobShare, boolean knowsProjects) {
+public record Job(
+        String name,
+        ProcessId home,
+        List<CodePart> code,
+        JobShare jobShare,
+        boolean knowsProjects,
+        Optional<String> tokenName) {
     public Job(String name, ProcessId home, List<CodePart> code, JobShare jobShare) {
-        this(name, home, code, jobShare, false);
+        this(name, home, code, jobShare, false, Optional.empty());
     }
 
     public Job(String name, ProcessId home, List<CodePart> code) {
