@@ -179,7 +179,8 @@ final class TaskHosting implements AutoCloseable {
 
     @Override
     public void close() {
-        if (preparation instanceof Thread loading) loading.interrupt();
+        Thread loading = preparation;
+        if (loading != null) loading.interrupt();
         sessions.beforeClose();
         process().close();
         if (spans.isPresent()) spans.get().close();

@@ -78,7 +78,8 @@ public final class RefRegistry {
 
         @Override
         public void run() {
-            if (ended.compareAndSet(false, true) && core.get() instanceof ProcessCore living)
+            ProcessCore living = core.get();
+            if (ended.compareAndSet(false, true) && living != null)
                 living.refs().accept(new RefEvent.LocalHoldDropped(ref));
         }
     }
