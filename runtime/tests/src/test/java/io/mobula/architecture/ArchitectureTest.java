@@ -276,6 +276,8 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.mobula..")
                 .and(not(resideInAnyPackage("io.mobula.cli..", "io.mobula.examples..", "io.mobula.bench..")))
+                .and(not(simpleName("ExecutorReset"))) // answers its node
+                .and(not(simpleName("JdkDefaults"))) // only compares the streams
                 .and(not(simpleName("Launcher"))) // is the command `mobula run`
                 .and(not(simpleName("ProcessStreams"))) // prints the output of tasks in their driver
                 .and(not(simpleName("OutputTap"))) // wraps the streams and prints nothing itself

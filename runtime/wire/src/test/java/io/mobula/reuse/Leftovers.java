@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import javax.management.ObjectName;
 
 /** Programs that each leave one kind of state. Each is a class of its own, so that only its own calls are inspected. */
+@SuppressWarnings("MustBeClosedChecker") // they leave things open on purpose
 public final class Leftovers {
     private Leftovers() {}
 
