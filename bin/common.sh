@@ -126,6 +126,39 @@ exec_node() {
   exec "${command[@]}"
 }
 
+# try_warm_jvm NAME WORD...: exits if a warm JVM with the command `warm_jvm` has run the words. See bin/warm.sh.
+try_warm_jvm() {
+  case ${MOBULA_WARM:-on} in
+    on) ;;
+    off) return 0 ;;
+    *) say "mobula: MOBULA_WARM must be on or off, not '$MOBULA_WARM'." && exit 2 ;;
+  esac
+  [[ $OSTYPE == linux* && -z ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}${MOBULA_DASHBOARD_PORT:-} ]] || return 0
+  ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 501 && ${#module_jars[@]} == 0)) || return 0
+  warm_jvm+=(io.mobula.warmjvm.WarmJvm)
+  # shellcheck source=bin/warm.sh
+  source "$root/bin/warm.sh"
+  call_warm_jvm "$@" || true
+}
+
+# is_short_command ARGUMENT...: whether the command ends soon, reads no input, and starts no process. Help needs the terminal for its width.
+is_short_command() {
+  local word
+  for word; do
+    case $word in
+      - | *=- | -[fh]* | --follow* | --help | --wait* | --jar* | debug | retry | replay | upgrade | refresh | publish | test) return 1 ;;
+    esac
+  done
+  case "${1:-} ${2:-}" in
+    "serve status" | "workflow versions" | "workflow show" | "workflow diff") return 0 ;;
+  esac
+  case ${1:-} in
+    status | jobs | stop | logs | list | actors | memory | explain | events | project | version) ;;
+    runs | triggers | assets | pools | models | notifications) ;;
+    *) return 1 ;;
+  esac
+}
+
 # Replaces this process by the command line tool. Most commands are short, so they run without the optimising compiler and with a single collector thread. The simulator runs for long and gets both.
 exec_cli() {
   local flags=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx128m)
@@ -146,9 +179,15 @@ exec_cli() {
     if [[ $1 == submit ]]; then set -- submit --class-path "${module_jars[*]}" "${@:2}"; else jars+=("${module_jars[@]}"); fi
     flags=(-XX:+UseSerialGC) # Without a cluster, the command runs the steps of a workflow itself.
   fi
-  [[ -z ${MOBULA_OUTCOME:-} ]] || flags+=("-Dmobula.outcome=$MOBULA_OUTCOME")
+  local cli=("$java" "${jvm_flags[@]}" "${short_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "${jars[*]}")
+  if [[ -n ${MOBULA_OUTCOME:-} ]]; then
+    cli+=("-Dmobula.outcome=$MOBULA_OUTCOME")
+  elif is_short_command "$@"; then
+    warm_jvm=("${cli[@]}")
+    try_warm_jvm "$1 ${2:-}" "$@"
+  fi
   unset MOBULA_OUTCOME # Commands that this one starts must not write the file.
-  local cli=("$java" "${jvm_flags[@]}" "${short_flags[@]}" ${aot[@]+"${aot[@]}"} "${flags[@]}" -cp "${jars[*]}" io.mobula.cli.Main "$@")
+  cli+=(io.mobula.cli.Main "$@")
   [[ ${1:-} != node ]] || exec_node "${cli[@]}"
   exec "${cli[@]}"
 }
@@ -220,6 +259,11 @@ exec_program() {
   options=("${own[@]}" ${options[@]+"${options[@]}"})
   list_client_jars "${options[@]}"
   local IFS=:
+  # A warm JVM takes no options, and checks only the program's own classes. Only `java` expands a * or an empty entry in a class path.
+  if ((${#options[@]} == ${#own[@]})) && [[ $1 != io.mobula.* && $path != *'*'* && ${path:+:$path:} != *::* ]]; then
+    warm_jvm=("$java" "${own[@]}" ${aot[@]+"${aot[@]}"} "-Dio.mobula.libraries.count=${#jars[@]}" -cp "${jars[*]}")
+    try_warm_jvm "$1" "$path" "$@"
+  fi
   exec "$java" "${own[@]}" ${aot[@]+"${aot[@]}"} ${early[@]+"${early[@]}"} -Dio.mobula.libraries.count=${#jars[@]} -cp "${jars[*]}${path:+:$path}" \
     io.mobula.launch.Launcher "$in_place" ${#options[@]} "${options[@]}" "$@"
 }

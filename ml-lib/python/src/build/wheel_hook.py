@@ -52,7 +52,7 @@ class DistHook(BuildHookInterface):
 def add_jars(root: Path) -> None:
     shutil.copytree(CLONE / "dist/lib", root / "dist/lib")
     (root / "bin").mkdir()
-    for script in ("mobula", "bin/common.sh", "bin/find-jdk", "bin/make-aot"):
+    for script in ("mobula", "bin/common.sh", "bin/find-jdk", "bin/make-aot", "bin/warm.sh"):
         shutil.copy(CLONE / script, root / script)
     run("list the licences", CLONE / "bin/tool", "licences", root / "LICENCES.txt")
 

@@ -35,6 +35,7 @@ final class Archive {
             "bin/demo",
             "bin/find-jdk",
             "bin/make-aot",
+            "bin/warm.sh",
             "dist/lib",
             "dist/originals",
             "docs",

@@ -1,5 +1,6 @@
 package io.mobula.json;
 
+import io.mobula.api.spi.ThisProgram;
 import java.lang.annotation.Annotation;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,13 +15,15 @@ final class Jackson2Annotations extends NopAnnotationIntrospector {
     @Override
     public boolean isAnnotationBundle(Annotation annotation) {
         Class<?> type = annotation.annotationType();
-        if (type.getPackageName().equals("com.fasterxml.jackson.databind.annotation") && WARNED.add(type.getName()))
+        if (type.getPackageName().equals("com.fasterxml.jackson.databind.annotation") && WARNED.add(type.getName())) {
+ThisProgram.resetAtEnd(WARNED::clear);
             System.getLogger(JsonRules.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
                             "@{0} has no effect, because Mobula uses Jackson 3. Use tools.jackson.databind.annotation.{1}",
                             type.getName(),
                             type.getSimpleName());
+}
         return false;
     }
 }

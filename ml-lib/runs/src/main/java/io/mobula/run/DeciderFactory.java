@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.ActorHandle;
@@ -19,7 +20,7 @@ record DeciderFactory(String program, RunProgram.Loader programs) implements Act
     public Decider create() {
         Mobula mobula = Mobula.current();
         ActorHandle<Decider> self = ActorContext.current().self(Decider.class);
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        ClassLoader loader = ThisProgram.loader(DeciderFactory.class);
         var setup = new Decider.Setup(
                 mobula,
                 RunStorage.of(mobula),

@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.error.CodeException;
@@ -145,7 +146,6 @@ record RunPreview(
     }
 
     private static ClassLoader contextClasses() {
-        return Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), RunPreview.class.getClassLoader());
+        return ThisProgram.loader(RunPreview.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -124,8 +125,7 @@ final class Replica implements AutoCloseable {
 
     /** The class loader of the user's program. For a program that runs from its source file, it is not the loader of the libraries. */
     private static ClassLoader programsClasses() {
-        ClassLoader context = Thread.currentThread().getContextClassLoader();
-        return context == null ? Replica.class.getClassLoader() : context;
+        return ThisProgram.loader(Replica.class);
     }
 
     // ---- requests

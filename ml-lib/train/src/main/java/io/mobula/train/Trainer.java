@@ -1,5 +1,6 @@
 package io.mobula.train;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
@@ -308,8 +309,7 @@ public final class Trainer {
     }
 
     private <R extends @Nullable Object> Optional<Result<R>> watch(String name, Optional<FoundRun> found) {
-        ClassLoader classes = Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), Trainer.class.getClassLoader());
+        ClassLoader classes = ThisProgram.loader(Trainer.class);
         return found.map(run -> SavedTraining.<R>watch(name, settings, run, new TrainLog(run.data(), classes)));
     }
 

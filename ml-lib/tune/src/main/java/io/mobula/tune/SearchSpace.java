@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.run.progress.RecordFields;
@@ -272,7 +273,7 @@ public final class SearchSpace<C> {
 
     /** A map does not tell the class loader of its program, so a named space gives that of this thread. */
     ClassLoader classes() {
-        return type == Map.class ? Thread.currentThread().getContextClassLoader() : type.getClassLoader();
+        return type == Map.class ? ThisProgram.loader(SearchSpace.class) : type.getClassLoader();
     }
 
     SpaceNode root() {

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.error.CodeException;
@@ -39,8 +40,7 @@ record RunUpgrade(
         }
 
         Comparison with(RunClient client) {
-            ClassLoader classes = Objects.requireNonNullElse(
-                    Thread.currentThread().getContextClassLoader(), Run.class.getClassLoader());
+            ClassLoader classes = ThisProgram.loader(Run.class);
             var workflow = (Workflow<?, ?>)
                     Objects.requireNonNull(new Values(client.storage(), classes).load(code.definition()));
             return new Workflows(client, Optional.empty()).compare(workflow, id);

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Mobula;
@@ -274,7 +275,7 @@ public final class Workflows {
     public Optional<Run<?>> find(String id) {
         var values = new Values(
                 client.storage(),
-                Objects.requireNonNullElse(Thread.currentThread().getContextClassLoader(), Run.class.getClassLoader()));
+                ThisProgram.loader(Run.class));
         return client.store().find(id).map(_ -> new Run<>(client, id, values, Optional.empty()));
     }
 

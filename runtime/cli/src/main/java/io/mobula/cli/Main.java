@@ -1,5 +1,6 @@
 package io.mobula.cli;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.cli.cluster.CommandFailed;
@@ -30,13 +31,18 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        System.exit(runInThisJvm(List.of(arguments)));
+    }
+
+    /** Runs one command line with the streams and variables of this process; returns its exit code. */
+    public static int runInThisJvm(List<String> arguments) {
         logAsDaemon();
         Console console = Console.system(System.getenv());
         var outcome = new CommandOutcome();
         int code;
         try {
             MisspeltVariables.refuseIn(System.getenv());
-            code = run(Services.installed(), console, outcome, List.of(arguments));
+            code = run(Services.installed(), console, outcome, arguments);
         } catch (ConfigInvalidException misspelt) {
             report(misspelt, outcome);
             code = failed(misspelt, Detail.MESSAGE, console);
@@ -47,12 +53,12 @@ public final class Main {
         } catch (IOException unwritable) {
             code = failed(CommandFailed.of("Cannot write the outcome to " + file, unwritable), Detail.MESSAGE, console);
         }
-        System.exit(code);
+        return code;
     }
 
     /** Makes the runtime log its actions with date and time to standard error. Without this, it logs warnings only, as programs that connect to a cluster need. */
     static void logAsDaemon() {
-        System.setProperty(LOG_SETTING, "daemon");
+        ThisProgram.setProperty(LOG_SETTING, "daemon");
     }
 
     /** Runs one command line; returns its exit code. */
@@ -61,7 +67,7 @@ public final class Main {
     }
 
     static int run(Services services, Console console, CommandOutcome outcome, List<String> arguments) {
-        System.setProperty("picocli.disable.closures", "true"); // saves a search for Groovy in all jars
+        ThisProgram.setProperty("picocli.disable.closures", "true"); // saves a search for Groovy in all jars
         RootCommand root = new RootCommand();
         CommandLine line = new CommandLine(root, new CommandFactory(services, console));
         addCommands(line, arguments.isEmpty() ? "" : arguments.getFirst(), services, console, outcome);

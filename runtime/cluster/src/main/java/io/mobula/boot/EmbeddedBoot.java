@@ -1,5 +1,6 @@
 package io.mobula.boot;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
@@ -50,7 +51,7 @@ final class EmbeddedBoot {
         return withServices(
                 EmbeddedNode.openWithStore(
                         settings(jobShare, capacity, storeSize),
-                        Thread.currentThread().getContextClassLoader()),
+                        ThisProgram.loader(EmbeddedBoot.class)),
                 folder);
     }
 
@@ -110,8 +111,7 @@ final class EmbeddedBoot {
     }
 
     private static Mobula strict(JobShare jobShare) {
-        ClassLoader context = Thread.currentThread().getContextClassLoader();
-        ClassLoader program = context == null ? EmbeddedBoot.class.getClassLoader() : context;
+        ClassLoader program = ThisProgram.loader(EmbeddedBoot.class);
         try {
             JobLoader tasks = JobLoader.ofThisJvm("strict", program);
             return EmbeddedNode.openStrict(settings(jobShare), program, tasks, () -> close(tasks));

@@ -1,5 +1,6 @@
 package io.mobula.driver;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CodeException;
@@ -198,8 +199,7 @@ public final class ClusterDriver implements AutoCloseable {
 
     /** Connects to a cluster, uploads the program's code and returns the session. */
     public static Mobula connect(ConnectTarget target, Settings settings) {
-        ClassLoader context = Thread.currentThread().getContextClassLoader();
-        ClassLoader loader = context == null ? ClusterDriver.class.getClassLoader() : context;
+        ClassLoader loader = ThisProgram.loader(ClusterDriver.class);
         ShippedCode code;
         try {
             code = ShippedCode.ofThisJvm(loader);

@@ -1,5 +1,6 @@
 package io.mobula.driver;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.output.Printed;
 import io.mobula.output.ProcessStreams;
 import io.mobula.output.RepeatedLineFilter;
@@ -41,8 +42,7 @@ final class TaskLines implements AutoCloseable {
         static Styling of(Map<String, String> environment) {
             boolean wanted = environment.getOrDefault("NO_COLOR", "").isEmpty()
                     && !environment.getOrDefault("TERM", "dumb").equals("dumb");
-            java.io.Console console = wanted ? System.console() : null;
-            return console != null && console.isTerminal() ? COLOUR : PLAIN;
+            return wanted && ThisProgram.terminal().isPresent() ? COLOUR : PLAIN;
         }
 
         String prefix(String text) {

@@ -1,5 +1,6 @@
 package io.mobula.launch;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ClassFiles;
 import java.io.File;
 import java.nio.file.Path;
@@ -50,12 +51,12 @@ public record LaunchPath(List<Path> libraries, List<Path> program) {
 
     /** Makes this JVM report, ship and hash its code as if it had been started with {@link #programFirst}. */
     public void publish() {
-        System.setProperty("java.class.path", programFirst());
+        ThisProgram.setProperty("java.class.path", programFirst());
         String own = Objects.requireNonNull(LaunchPath.class.getResource("LaunchPath.class"))
                 .toString();
         int endOfJar = own.lastIndexOf("!/");
         if (endOfJar >= 0)
-            System.setProperty(ClassFiles.LIBRARIES_FIRST, own.substring(0, own.lastIndexOf('/', endOfJar) + 1));
+            ThisProgram.setProperty(ClassFiles.LIBRARIES_FIRST, own.substring(0, own.lastIndexOf('/', endOfJar) + 1));
     }
 
     private static String join(List<Path> first, List<Path> second) {

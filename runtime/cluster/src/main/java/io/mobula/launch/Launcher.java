@@ -1,5 +1,6 @@
 package io.mobula.launch;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.UserCache;
 import io.mobula.code.SourceLoader;
 import java.io.IOException;
@@ -16,20 +17,30 @@ import java.util.Optional;
 public final class Launcher {
     private static final String SOURCE_ENDING = ".java";
 
+    private final TargetJvm jvm;
     private final LaunchPath path;
+    private final Optional<String> stamp;
     private final LaunchCache cache = new LaunchCache(UserCache.folder().map(folder -> folder.resolve("programs")));
     private final boolean hasAllOptions;
     private final List<String> options;
     private final String app;
     private final List<String> arguments;
 
-    private Launcher(LaunchPath path, List<String> words) {
+    /** A program that is ready. None of its code has run yet. */
+    @FunctionalInterface
+    public interface Start {
+        /** Runs the main method or reports why it cannot run, and returns the exit code. */
+        int run() throws Throwable;
+    }
+
+    private Launcher(TargetJvm jvm, LaunchPath path, boolean hasAllOptions, List<String> options, List<String> program) {
+        this.jvm = jvm;
         this.path = path;
-        int appIndex = 2 + Integer.parseInt(words.get(1));
-        hasAllOptions = Boolean.parseBoolean(words.getFirst());
-        options = words.subList(2, appIndex);
-        app = words.get(appIndex);
-        arguments = words.subList(appIndex + 1, words.size());
+        this.hasAllOptions = hasAllOptions;
+        this.options = options;
+        app = program.getFirst();
+        arguments = program.subList(1, program.size());
+        stamp = stamp();
     }
 
     /**
@@ -37,21 +48,47 @@ public final class Launcher {
      *     the user; the options are those for a plain {@code java}
      */
     public static void main(String[] words) throws Throwable {
-        var launcher = new Launcher(LaunchPath.ofThisJvm().orElseThrow(), List.of(words));
-        MainMethod main;
+        int appIndex = 2 + Integer.parseInt(words[1]);
+        var launcher = new Launcher(new TargetJvm.New(), LaunchPath.ofThisJvm().orElseThrow(), Boolean.parseBoolean(words[0]),
+                List.of(words).subList(2, appIndex), List.of(words).subList(appIndex, words.length));
+        int code = launcher.start().run();
+        if (code != 0) System.exit(code);
+    }
+
+    /**
+     * Prepares a program on the thread that will run it.
+     *
+     * @param loader has the program's part of the path
+     * @param program {@code APP ARGUMENT…}
+     * @throws NeedsNewJvm if the program could notice that it shares its JVM
+     */
+    public static Start inWarmJvm(LaunchPath path, ClassLoader loader, ProcessUse.Input input, List<String> program)
+            throws Throwable {
+        return new Launcher(new TargetJvm.Warm(loader, input), path, true, List.of(), program).start();
+    }
+
+    private Start start() throws Throwable {
+        jvm.admit(path.program(), stamp, cache);
         try {
-            main = launcher.prepare();
-        } catch (LaunchFailure | IOException failure) {
-            System.err.println("mobula: "
-                    + (failure instanceof LaunchFailure
-                            ? failure.getMessage() + "."
-                            : launcher.app + " cannot be read: " + failure));
-            System.exit(1);
-            return;
+            MainMethod main = prepare();
+            path.publish();
+            ThisProgram.setProperty("sun.java.command", (app + " " + String.join(" ", arguments)).strip());
+            return () -> {
+                main.run(arguments.toArray(String[]::new));
+                return 0;
+            };
+        } catch (LaunchFailure failure) {
+            return failing(failure.getMessage() + ".");
+        } catch (IOException unreadable) {
+            return failing(app + " cannot be read: " + unreadable);
         }
-        launcher.path.publish();
-        System.setProperty("sun.java.command", (launcher.app + " " + String.join(" ", launcher.arguments)).strip());
-        main.run(launcher.arguments.toArray(String[]::new));
+    }
+
+    private static Start failing(String message) {
+        return () -> {
+            System.err.println("mobula: " + message);
+            return 1;
+        };
     }
 
     private MainMethod prepare() throws Throwable {
@@ -70,19 +107,19 @@ public final class Launcher {
     }
 
     private MainMethod ofClass(String name, List<String> moreOptions) throws Throwable {
-        if (!hasAllOptions || !moreOptions.isEmpty() || (!path.program().isEmpty() && overlaps(stamp())))
+        if (!hasAllOptions || !moreOptions.isEmpty() || overlaps())
             throw plainJava(withClassPath(moreOptions), name);
-        return mainOf(name, ClassLoader.getSystemClassLoader());
+        return mainOf(name, jvm.loader());
     }
 
     private MainMethod ofSource(Path file) throws Throwable {
-        Optional<String> stamp = stamp();
-        Optional<CompiledSource> compiled = !hasAllOptions || (!path.program().isEmpty() && overlaps(stamp))
+        Optional<CompiledSource> compiled = !hasAllOptions || overlaps()
                 ? Optional.empty()
                 : CompiledSource.of(file, path.programFirst(), stamp, cache);
         if (compiled.isEmpty()) throw plainJava(withClassPath(List.of()), app);
         CompiledSource source = compiled.get();
-        ClassLoader loader = SourceLoader.install(file, source.root(), source.classes());
+        jvm.admit(source);
+        ClassLoader loader = SourceLoader.install(jvm.loader(), file, source.root(), source.classes());
         String first = source.firstClass();
         String name = file.getFileName().toString();
         String likeFile = first.substring(0, first.lastIndexOf('.') + 1)
@@ -104,7 +141,8 @@ public final class Launcher {
     }
 
     /** Remembers the answer, because a fat jar has tens of thousands of files. */
-    private boolean overlaps(Optional<String> stamp) {
+    private boolean overlaps() {
+        if (path.program().isEmpty()) return false;
         String subject = "overlap of "
                 + path.program().stream().map(Path::toAbsolutePath).toList();
         Optional<byte[]> known = stamp.flatMap(inputs -> cache.read(subject, inputs));
@@ -132,11 +170,11 @@ public final class Launcher {
         return all;
     }
 
-    private LaunchFailure plainJava(List<String> moreOptions, String target) throws Throwable {
+    private Exception plainJava(List<String> moreOptions, String target) throws Throwable {
         var command = new ArrayList<>(options);
         command.addAll(moreOptions);
         command.add(target);
         command.addAll(arguments);
-        return PlainJava.exec(command);
+        return jvm.plainJava(command);
     }
 }

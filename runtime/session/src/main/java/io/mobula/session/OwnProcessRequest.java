@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Isolation;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.PlacementException;
@@ -123,8 +124,10 @@ final class OwnProcessRequest {
                     what
                             + " asks for an environment or a folder of its own, but an embedded node has only this program's process. Connect to a cluster (`mobula cluster up`)",
                     null);
-        if (!TOLD.getAndSet(true))
+        if (!TOLD.getAndSet(true)) {
             LOG.warn("{} runs within this program, not in a process of its own: an embedded node has no other", what);
+ThisProgram.resetAtEnd(() -> TOLD.set(false));
+}
         return settings.isolated(Optional.empty());
     }
 

@@ -205,6 +205,7 @@ class ArchitectureTest {
                 new Wall("cli", List.of("core", "call", "wire", "code")),
                 new Wall("apirelay", List.of("core", "control", "attach", "node", "boot")),
                 new Wall("launch", List.of("core", "session", "cli", "submit", "attach", "node", "boot")),
+                new Wall("warmjvm", List.of("core", "session", "submit", "attach", "node", "boot")),
                 new Wall("submit", List.of("attach", "control")),
                 new Wall("attach", List.of("driver", "node", "boot")),
                 new Wall("attach.message", List.of("attach.client", "attach.server")),
@@ -280,6 +281,7 @@ class ArchitectureTest {
                 .and(not(simpleName("JdkDefaults"))) // only compares the streams
                 .and(not(simpleName("Launcher"))) // is the command `mobula run`
                 .and(not(simpleName("ProcessStreams"))) // prints the output of tasks in their driver
+                .and(not(simpleName("StandardStreams"))) // lends the streams to the callers of a warm JVM
                 .and(not(simpleName("OutputTap"))) // wraps the streams and prints nothing itself
                 .should()
                 .accessField(System.class, "out")

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.ErrorCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +39,7 @@ record FolderJar(Blob.InMemory blob, String sha256, ClassVersion newest) {
         if (known != null && known.files.equals(files)) return known.jar;
         FolderJar jar = pack(folder, files);
         PACKED.put(folder, new Packed(files, jar));
+        ThisProgram.resetAtEnd(PACKED::clear); // a build may give changed files their old times
         return jar;
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.reuse.JvmState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ public final class Scratch {
     }
 
     public static Scratch folder() throws IOException {
+        JvmState.changedForGood("temporary files wait for the end of the JVM");
         return new Scratch(deletedAtExit(Files.createTempDirectory("mobula-code-")));
     }
 

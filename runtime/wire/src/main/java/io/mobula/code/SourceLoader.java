@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.api.spi.ThisProgram;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -31,8 +32,8 @@ public final class SourceLoader extends ClassLoader {
     private final SortedMap<String, byte[]> classes;
     private final ProtectionDomain domain;
 
-    private SourceLoader(Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
-        super(getSystemClassLoader());
+    private SourceLoader(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
+        super(parent);
         this.root = root;
         this.classes = classes;
         domain = new ProtectionDomain(new CodeSource(source.toUri().toURL(), (CodeSigner[]) null), null, this, null);
@@ -44,11 +45,12 @@ public final class SourceLoader extends ClassLoader {
      * @param root the folder of the unnamed package
      * @param classes the class files by their paths, such as {@code shop/Main.class}
      */
-    public static ClassLoader install(Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
-        var loader = new SourceLoader(source, root, classes);
-        System.setProperty(SourceLaunch.SOURCE_FILE, source.toAbsolutePath().toString());
+    public static ClassLoader install(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
+        var loader = new SourceLoader(parent, source, root, classes);
+        ThisProgram.setProperty(SourceLaunch.SOURCE_FILE, source.toAbsolutePath().toString());
         Thread.currentThread().setContextClassLoader(loader);
         installed = Optional.of(loader);
+        ThisProgram.resetAtEnd(() -> installed = Optional.empty());
         return loader;
     }
 

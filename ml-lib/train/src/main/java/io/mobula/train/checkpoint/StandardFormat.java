@@ -1,5 +1,6 @@
 package io.mobula.train.checkpoint;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
 import io.mobula.train.checkpoint.CheckpointException.Reason;
@@ -46,11 +47,11 @@ enum StandardFormat implements CheckpointFormat {
 
     /**
      * Chooses the class loader for a value. A type of the JDK, such as {@code List}, may contain the program's records;
-     * then this library's loader is used, which also loads the program.
+     * then the program's loader is used.
      */
     private static ClassLoader loader(Class<?> root) {
         ClassLoader own = root.getClassLoader();
-        return own == null ? StandardFormat.class.getClassLoader() : own;
+        return own == null ? ThisProgram.loader(StandardFormat.class) : own;
     }
 
     @Override

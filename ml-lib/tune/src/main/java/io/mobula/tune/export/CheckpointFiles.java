@@ -1,5 +1,6 @@
 package io.mobula.tune.export;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
 import io.mobula.tune.SavedFolder;
@@ -46,6 +47,6 @@ public final class CheckpointFiles {
     /** A type of the JDK, such as {@code List}, may contain the program's records. */
     private static ClassLoader loader(Class<?> type) {
         return Objects.requireNonNullElse(
-                type.getClassLoader(), Thread.currentThread().getContextClassLoader());
+                type.getClassLoader(), ThisProgram.loader(CheckpointFiles.class));
     }
 }

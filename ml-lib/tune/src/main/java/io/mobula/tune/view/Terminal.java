@@ -1,5 +1,7 @@
 package io.mobula.tune.view;
 
+import io.mobula.api.spi.ThisProgram;
+import java.nio.file.Path;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
@@ -31,7 +33,7 @@ public record Terminal(Supplier<Size> window, Colors use) {
     }
 
     static boolean canRedraw() {
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
+        return ThisProgram.terminal().isPresent()
                 && !"dumb".equals(System.getenv("TERM"));
     }
 
@@ -60,7 +62,7 @@ public record Terminal(Supplier<Size> window, Colors use) {
         private static Size ask() {
             try {
                 Process stty = new ProcessBuilder("stty", "size")
-                        .redirectInput(new File("/dev/tty"))
+                        .redirectInput(ThisProgram.terminal().orElse(Path.of("/dev/tty")).toFile())
                         .start();
                 String answer = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
                 String[] parts = answer.strip().split(" ", -1);

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.workflow.file.spi.FileExtension;
@@ -40,8 +41,7 @@ public final class WorkflowFile {
 
     @SuppressWarnings("unchecked") // the workflow checks its input itself
     private static Workflow<Map<String, Object>, @Nullable Object> load(Path file, Optional<String> environment) {
-        ClassLoader loader = Objects.requireNonNullElse(
-                Thread.currentThread().getContextClassLoader(), WorkflowFile.class.getClassLoader());
+        ClassLoader loader = ThisProgram.loader(WorkflowFile.class);
         LoadedFile loaded = read(file, new ProgramLoader(loader), environment);
         loaded.warnings().forEach(LoggerFactory.getLogger(WorkflowFile.class)::warn);
         Workflow<?, ?> workflow = loaded.workflow();

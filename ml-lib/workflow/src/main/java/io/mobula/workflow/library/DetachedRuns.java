@@ -1,5 +1,6 @@
 package io.mobula.workflow.library;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.error.MobulaException;
@@ -71,7 +72,7 @@ public final class DetachedRuns {
 
     /** Loads the plan with the classes of this thread. Refs within it then belong to this process. */
     public static Object plan(RunData run) {
-        var values = new Values(run.storage(), Thread.currentThread().getContextClassLoader());
+        var values = new Values(run.storage(), ThisProgram.loader(DetachedRuns.class));
         return Objects.requireNonNull(values.load(
                 run.get(PLAN_SLOT, RunData.OneValue.class).orElseThrow().value()));
     }

@@ -1,5 +1,6 @@
 package io.mobula.cli.text;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.PrintableText;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -48,9 +49,7 @@ public record Console(PrintWriter out, PrintWriter err, Styling styling, Optiona
 
     /** Whether the standard input and output of this process are a terminal. */
     public static boolean isTerminal() {
-        return Optional.ofNullable(System.console())
-                .map(java.io.Console::isTerminal)
-                .orElse(false);
+        return ThisProgram.terminal().isPresent();
     }
 
     public static Console plain(Writer out, Writer err) {

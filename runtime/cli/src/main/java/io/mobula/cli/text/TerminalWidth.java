@@ -1,5 +1,7 @@
 package io.mobula.cli.text;
 
+import io.mobula.api.spi.ThisProgram;
+import java.nio.file.Path;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +20,13 @@ final class TerminalWidth {
     /** The value of the variable {@code COLUMNS}, else the answer of {@code stty size}. */
     static OptionalInt of(Map<String, String> environment) {
         OptionalInt told = columns(environment.getOrDefault("COLUMNS", ""));
-        return told.isPresent() ? told : asked();
+        return told.isPresent() ? told : ThisProgram.terminal().map(TerminalWidth::asked).orElse(told);
     }
 
-    private static OptionalInt asked() {
+    private static OptionalInt asked(Path terminal) {
         try {
             Process stty = new ProcessBuilder("stty", "size")
-                    .redirectInput(new File("/dev/tty"))
+                    .redirectInput(terminal.toFile())
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (!stty.waitFor(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {

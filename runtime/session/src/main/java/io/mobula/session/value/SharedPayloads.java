@@ -1,5 +1,6 @@
 package io.mobula.session.value;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.RetryRule;
@@ -65,7 +66,7 @@ public final class SharedPayloads implements Payloads {
     private final AtomicLong numbers = new AtomicLong();
 
     /** The class loader of the thread that opens the session. Threads that run tasks do not inherit it. */
-    private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    private final @Nullable ClassLoader loader = ThisProgram.loader(SharedPayloads.class);
 
     private final Isolation isolation = new Isolation(loader);
 

@@ -1,0 +1,66 @@
+package io.mobula.api.spi;
+
+import java.io.Console;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The class loader and the terminal of the running program. A warm JVM runs one program after another, so its system
+ * class loader and {@link System#console} are not the program's (ADR 137).
+ *
+ * <p>Thread safety: any thread.
+ */
+public final class ThisProgram {
+    private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
+
+    private static volatile @Nullable WarmRun current;
+
+    private ThisProgram() {}
+
+    /**
+     * The loader that finds the classes of the program or job for which this thread works.
+     *
+     * @param library its loader is used if the thread has no context class loader
+     */
+    public static ClassLoader loader(Class<?> library) {
+        ClassLoader loader =
+                Objects.requireNonNullElse(Thread.currentThread().getContextClassLoader(), library.getClassLoader());
+        WarmRun run = current;
+        return run != null && loader.equals(ClassLoader.getSystemClassLoader()) ? run.loader : loader;
+    }
+
+    /** The terminal's device. Empty unless both standard input and standard output are a terminal. */
+    public static Optional<Path> terminal() {
+        WarmRun run = current;
+        if (run != null) return run.terminal;
+        Console console = System.console();
+        return console != null && console.isTerminal() ? Optional.of(Path.of("/dev/tty")) : Optional.empty();
+    }
+
+    /** Resets a static before the next program of a warm JVM. Does nothing in other JVMs. */
+    public static void resetAtEnd(Runnable reset) {
+        WarmRun run = current;
+        if (run != null) run.resets.push(reset);
+    }
+
+    /** Sets a system property until the end of the program. */
+    public static void setProperty(String name, String value) {
+        String before = System.setProperty(name, value);
+        if (current == null) return;
+        resetAtEnd(before == null ? () -> System.clearProperty(name) : () -> System.setProperty(name, before));
+    }
+
+    /** Begins a program in a warm JVM, and returns the action that ends it. */
+    public static Runnable begin(ClassLoader loader, Optional<Path> terminal) {
+        var resets = new ConcurrentLinkedDeque<Runnable>();
+        current = new WarmRun(loader, terminal, resets);
+        return () -> {
+            current = null;
+            resets.forEach(Runnable::run);
+        };
+    }
+}

@@ -1,0 +1,123 @@
+package io.mobula.launch;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * Finds signs that a program needs a process and a system class loader of its own. It reads constant pools, so it also
+ * finds a call that never runs, and misses a call by reflection.
+ */
+public final class ProcessUse {
+    /** The beginnings of the names of classes and members. */
+    private static final List<String> NAMES = """
+            # The process, its terminal, its children and native code
+            java/lang/Process java/lang/Runtime.exec java/lang/System.console java/lang/System.inheritedChannel
+            java/io/FileDescriptor.in java/io/FileDescriptor.out java/io/FileDescriptor.err sun/misc/Signal
+            java/lang/System.load java/lang/Runtime.load java/lang/foreign/Linker java/awt/ javax/swing/ picocli/
+            # The JVM's history and its end
+            java/lang/management/ jdk/jfr/ java/lang/Runtime.addShutdownHook
+            java/lang/Thread.activeCount java/lang/Thread.enumerate java/lang/Thread.getAllStackTraces java/lang/ThreadGroup
+            # Settings that the JDK or a library may have read already, or would keep
+            java/lang/System.setPropert java/lang/System.clearProperty java/lang/System.getProperties
+            java/security/Security.setProperty java/util/logging/LogManager ch/qos/logback/ com/typesafe/config/ io/netty/
+            # The system class loader, which is also the default parent and the context class loader of shared threads
+            java/lang/ClassLoader.getSystem java/lang/ClassLoader.<init> java/net/URLClassLoader
+            java/security/SecureClassLoader java/lang/Thread.getContextClassLoader javax/tools/
+            # Parts of Mobula that start processes, or load the classes that a file names
+            io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/
+            io/mobula/serve/DeploymentFile io/mobula/serve/Server
+            """.lines()
+            .filter(line -> !line.startsWith("#"))
+            .flatMap(Pattern.compile(" ")::splitAsStream)
+            .toList();
+
+    private static final Set<String> INPUT = Set.of("java/lang/System.in", "java/lang/IO.readln");
+    private static final Pattern PATHS = Pattern.compile("/dev/(fd|std|tty)|/proc/(thread-)?self");
+
+    /** Files that the JDK or a library searches with a class loader that cannot see the program's. */
+    private static final Pattern SEARCHED_FILES = Pattern.compile(
+            "META-INF/(services/|javamail|mailcap).*|logback[^/]*|(application|reference)\\.conf|io/mobula/.*");
+
+    /** Whether the warm JVM can read the caller's standard input. */
+    public enum Input {
+        SHARED,
+        NOT_SHARED
+    }
+
+    private final Input input;
+    private final Set<String> packages = new HashSet<>();
+
+    ProcessUse(Input input) {
+        this.input = input;
+    }
+
+    /** Refuses a path that means another file in another process, such as {@code /dev/fd/63}. */
+    public static void checkText(String where, String text) throws NeedsNewJvm {
+        if (PATHS.matcher(text).find()) throw new NeedsNewJvm(where + " names a file of the caller's process");
+    }
+
+    void checkFiles(PathFiles program) throws IOException, NeedsNewJvm {
+        for (Map.Entry<Path, String> file : program.loose().entrySet()) {
+            checkName(file.getValue());
+            if (isClass(file.getValue())) checkClass(file.getValue(), Files.readAllBytes(file.getKey()));
+        }
+        for (Path file : program.jars()) {
+            try (var jar = new ZipFile(file.toFile())) {
+                for (ZipEntry entry : Collections.list(jar.entries())) {
+                    if (!entry.isDirectory()) checkName(entry.getName());
+                    if (!isClass(entry.getName())) continue;
+                    try (InputStream in = jar.getInputStream(entry)) {
+                        checkClass(entry.getName(), in.readAllBytes());
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean isClass(String name) {
+        return name.endsWith(".class");
+    }
+
+    private void checkName(String name) throws NeedsNewJvm {
+        if (SEARCHED_FILES.matcher(name).matches()) throw new NeedsNewJvm("the libraries must see " + name);
+        String folder = name.substring(0, name.lastIndexOf('/') + 1);
+        if (!isClass(name) || folder.isEmpty() || folder.startsWith("META-INF/") || !packages.add(folder)) return;
+        if (ClassLoader.getSystemResource(folder) != null)
+            throw new NeedsNewJvm(name + " is in a package of a library");
+    }
+
+    void checkClass(String name, byte[] classFile) throws NeedsNewJvm {
+        try {
+            for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
+                if (entry instanceof StringEntry text) checkText(name, text.stringValue());
+                else if (entry instanceof ClassEntry type) checkUse(name, type.asInternalName());
+                else if (entry instanceof MemberRefEntry member)
+                    checkUse(name, member.owner().asInternalName() + "." + member.name().stringValue());
+            }
+        } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
+            throw new NeedsNewJvm(name + " cannot be read");
+        }
+    }
+
+    private void checkUse(String user, String used) throws NeedsNewJvm {
+        if (input == Input.NOT_SHARED && INPUT.contains(used))
+            throw new NeedsNewJvm(user + " reads the standard input, which is not a pipe");
+        for (String name : NAMES)
+            if (used.startsWith(name)) throw new NeedsNewJvm(user + " uses " + used.replace('/', '.'));
+    }
+}
