@@ -19,6 +19,8 @@ joined_by() { local IFS=$1 && shift && echo "$*"; }
 
 # If no installed locale is set, Java reads arguments as ASCII and loses other letters. Then this selects UTF-8.
 use_utf8() {
+  local two_bytes=$'\303\251'
+  ((${#two_bytes} == 2)) || return 0 # Bash reads them as one letter, which saves asking `locale`.
   [[ $(locale charmap 2>/dev/null || true) == ANSI_X3.4-1968 ]] || return 0
   export LC_CTYPE=C.UTF-8
   [[ -z ${LC_ALL:-} ]] || export LC_ALL=C.UTF-8
@@ -30,18 +32,34 @@ use_jdk() {
   if [[ -d $dist/java && -z ${MOBULA_JDK:-} ]]; then
     JAVA_HOME=$dist/java
   else
-    JAVA_HOME=$("$root/bin/find-jdk") || exit 1
+    # shellcheck source=/dev/null
+    JAVA_HOME=$(source "$root/bin/find-jdk") || exit 1
   fi
   export JAVA_HOME
   java=$JAVA_HOME/bin/java
 }
 
 # Builds Mobula in a clone. An archive made by `mobula package` has all jars and no build script.
-build_if_checkout() { [[ ! -x $root/bin/build-dist ]] || "$root/bin/build-dist" "$@"; }
+build_if_checkout() {
+  [[ -x $root/bin/build-dist ]] || return 0
+  if [[ ! -f $dist/.uncached || ${1:-} == --caches-later ]] && has_current_jars; then return 0; fi
+  "$root/bin/build-dist" "$@"
+}
+
+has_current_jars() {
+  local sources=("$root/pom.xml" "$root/.mvn" "$root"/console/dashboard/{src,public,scripts,package-lock.json}) pom module LC_ALL=C
+  # Jars without the dashboard are built again once its packages are installed.
+  [[ ! -f $dist/.no-dashboard ]] || sources+=("$root/console/dashboard/node_modules/.package-lock.json")
+  for pom in "$root"/{*,*/*}/pom.xml; do
+    module=${pom%/*}
+    [[ " ${optional_modules[*]} testkit spring benchmarks coverage " == *" ${module##*/} "* ]] || sources+=("$pom" "$module/src/main")
+  done
+  is_built_after "$dist/.built" "${sources[@]}"
+}
 
 # is_built_after STAMP PATH...: whether the stamp exists, and no file in the paths is newer. Maven takes seconds to find
 # that nothing has changed, which is too long before each command.
-is_built_after() { [[ -f $1 && -z $(find "${@:2}" -newer "$1" -print -quit 2>/dev/null) ]]; }
+is_built_after() { [[ -f $1 && -z $(exec find "${@:2}" -newer "$1" -print -quit 2>/dev/null) ]]; }
 
 # Waits until no other build runs. The lock ends with this process and its children. Fails where flock is missing.
 lock_dist() {
@@ -76,10 +94,10 @@ use_modules() {
 # Sets `jars` to all jars, and `client_jars` to the first of them: those that programs and most commands need. A JVM opens each of its jars at the start.
 # An AOT cache fits every class path that begins with its own, so the order is fixed. The jars of the control API come last, because DriverCommand leaves them out.
 list_jars() {
-  local LC_ALL=C jar others=() of_nodes=() of_control_api=()
+  local LC_ALL=C lib=$dist/lib/ jar others=() of_nodes=() of_control_api=()
   client_jars=()
-  for jar in "$dist"/lib/*.jar; do
-    case ${jar##*/} in
+  for jar in "$lib"*.jar; do
+    case ${jar:${#lib}} in
       mobula-control-api-* | jetty-* | micrometer-* | prometheus-* | opentelemetry-* | HdrHistogram-* | json-schema-validator-* | itu-* | jackson-dataformat-yaml-*) of_control_api+=("$jar") ;;
       oauth2-oidc-sdk-* | nimbus-jose-jwt-* | content-type-* | lang-tag-* | json-smart-* | accessors-smart-* | asm-* | jcip-annotations-*) of_control_api+=("$jar") ;;
       pekko-* | scala-library-* | ssl-config-* | asn-one-* | ratis-* | bcprov-* | bcpkix-* | bcutil-*) of_nodes+=("$jar") ;;
@@ -105,11 +123,11 @@ model_examples() { sed -n 's|.*<module>\(examples/models/.*\)</module>.*|\1|p' "
 # aot_flags KIND: sets `aot` to the flags for the AOT cache of a `command`, a `program` or `python`. JvmCommand selects the cache of nodes by the same rule.
 # Java 25 can run the old classes of a cache after a jar was replaced. So each jar must have the time that bin/make-aot has noted.
 aot_flags() {
-  local jar noted
+  local LC_ALL=C lib=$dist/lib/ jar noted
   aot=()
   [[ -f $dist/mobula-$1.aot ]] || return 0
-  for jar in "$dist"/lib/*.jar; do
-    noted=$dist/cached-jars/${jar##*/}
+  for jar in "$lib"*.jar; do
+    noted=$dist/cached-jars/${jar:${#lib}}
     [[ ! $jar -nt $noted && ! $jar -ot $noted ]] || return 0 # A missing file counts as older.
   done
   aot=(-XX:AOTCache="$dist/mobula-$1.aot" -Xlog:aot=off)

@@ -5,23 +5,25 @@
 warm_home=${XDG_RUNTIME_DIR:-/tmp}/mobula-warm-$EUID
 warm_slots=("$warm_home"/{1,2,3}) # Each has at most one JVM.
 warm_idle_s=300
-warm_max_notes=40
+warm_max_notes=30
 
 # Sets `warm_key` to a hash of all that a new JVM would inherit or read at its start. Fails unless `warm_home` is private.
 find_key() {
   [[ -d $warm_home ]] || mkdir -m 700 "$warm_home" || return
   [[ -O $warm_home && ! -L $warm_home ]] || return
-  local warm_places warm_stat
-  warm_places=$(exec stat -L -c '%a %d %i %W' "$warm_home" . / /proc/self/ns/*) && [[ $warm_places == '700 '* ]] || return
-  read -r warm_stat </proc/$$/stat && read -ra warm_stat <<<"${warm_stat##*) }" || return
-  warm_key=$({
-    printf '%s\n' "${warm_jvm[*]}" "$warm_places" "$HOSTNAME" "nice ${warm_stat[16]} policy ${warm_stat[38]}"
-    cat /proc/self/{environ,limits,cgroup,oom_score_adj,attr/current}
-    grep -E '^(Umask|[UG]id|Groups|Sig(Ign|Blk)|Cap|NoNewPrivs|Seccomp|Cpus|Mems)' /proc/self/status
-    stat -L -c '%i %s %.9Z' "${jars[@]}" "$JAVA_HOME"/{lib/modules,lib/security/cacerts,conf/*,conf/security/*} /etc/{localtime,hosts}
-    true # Some systems lack some of these files.
-  } | sha256sum) || return
-  warm_key=${warm_key%% *}
+  local warm_facts warm_line warm_lines
+  # Each process costs milliseconds, so there are only two. Both go on if this system lacks a file.
+  warm_facts=$(exec find -H "$warm_home" . / /proc/self/ns/* "${jars[@]}" /etc/{localtime,hosts} \
+    "$JAVA_HOME"/{lib/modules,lib/security/cacerts,conf/*,conf/security/*} -maxdepth 0 \
+    \( -type d -o -path '/proc/*' \) -printf '%m %D %i\n' -o -printf '%i %s %C@\n')
+  [[ ${warm_facts:0:4} == '700 ' ]] && mapfile warm_lines </proc/$$/status || return
+  for warm_line in "${warm_lines[@]}"; do
+    case $warm_line in Umask* | [UG]id* | Groups* | SigIgn* | Cap* | NoNewPrivs* | Seccomp* | Cpus* | Mems*) warm_facts+=$warm_line ;; esac
+  done
+  read -r warm_line </proc/$$/stat && read -ra warm_lines <<<"${warm_line##*) }" || return
+  warm_facts+="nice ${warm_lines[16]} policy ${warm_lines[38]} $HOSTNAME ${warm_jvm[*]}"
+  mapfile warm_lines < <(exec sha256sum - /proc/self/{environ,limits,cgroup,oom_score_adj,attr/current} <<<"$warm_facts")
+  [[ ${warm_lines[1]:-} == */environ* ]] && printf -v warm_key %.16s "${warm_lines[@]}"
 } 2>/dev/null
 
 # Sets `warm_notes` to the recent notes, each a time and a text. Calls at the same moment may lose a note, which only costs time.
@@ -30,7 +32,7 @@ read_notes() {
   warm_notes=()
   [[ ! -f $warm_home/notes ]] || mapfile -t -n $warm_max_notes lines <"$warm_home/notes"
   for line in "${lines[@]}"; do
-    [[ ${line%% *} != [1-9]*([0-9]) ]] || ((EPOCHSECONDS - ${line%% *} > warm_idle_s)) || warm_notes+=("$line")
+    [[ ${line:0:11} != [1-9]*([0-9])' ' ]] || ((EPOCHSECONDS - ${line:0:10} > warm_idle_s)) || warm_notes+=("$line")
   done
 }
 
@@ -97,22 +99,24 @@ start_jvm() {
 }
 
 # The JVM opens this process's pipes and terminals through /proc. That would not share the position in a file, and fails for a socket.
-# relay FD NAME: in those cases, sets the variable to a pipe that `cat` copies to the descriptor.
-relay() {
-  [[ ! -p /proc/$$/fd/$1 && ! -c /proc/$$/fd/$1 ]] || return 0
+# share FD NAME: sets the variable to a copy of the descriptor, or in those cases to a pipe that `cat` copies to it.
+share() {
   local fd
-  exec {fd}> >(trap '' INT TERM HUP QUIT && close_fds warm_lock warm_calls warm_out && exec cat >&"$1") || return
-  warm_relays+=($!)
+  if [[ -p /proc/$$/fd/$1 || -c /proc/$$/fd/$1 ]]; then
+    exec {fd}>&"$1" || return # The original changes during each redirection of this script.
+  else
+    exec {fd}> >(trap '' INT TERM HUP QUIT && close_fds warm_lock warm_calls warm_out && exec cat >&"$1") || return
+    warm_relays+=($!)
+  fi
   printf -v "$2" %s "$fd"
 }
 
 send_call() {
-  relay 1 warm_out || return
-  local err=${warm_out:-2} # Two relays to one file would change the order of the lines.
-  [[ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]] || { relay 2 warm_err && err=${warm_err:-2}; } || return
+  exec {warm_in}<&0 && share 1 warm_out || return
+  [[ /proc/$$/fd/1 -ef /proc/$$/fd/2 ]] || share 2 warm_err || return # Two relays to one file would change the order of the lines.
   local terminal=false
   [[ ! -t 0 || ! -t 1 ]] || terminal=true
-  printf '%s\0' "${warm_out:-1}" "$err" $terminal "$@" 2>/dev/null >"$warm_slot/call-$$" && echo $$ >&"$warm_calls"
+  printf '%s\0' "$warm_in" "$warm_out" "${warm_err:-$warm_out}" $terminal "$@" 2>/dev/null >"$warm_slot/call-$$" && echo $$ >&"$warm_calls"
 }
 
 find_pid() { [[ -n $warm_pid ]] || read -r warm_pid <"$warm_slot/pid"; } 2>/dev/null
@@ -170,7 +174,7 @@ call_warm_jvm() {
   elif [[ $warm_answer == refused || ($warm_answer == exited && -n $warm_code) ]]; then
     read_notes && note "$warm_key unfit ${1@Q}"
   fi
-  close_fds warm_out warm_err warm_calls warm_answers warm_lock
+  close_fds warm_in warm_out warm_err warm_calls warm_answers warm_lock
   ((${#warm_relays[@]} == 0)) || wait "${warm_relays[@]}"
   [[ -z $warm_code$warm_signal_code ]] || exit "${warm_code:-$warm_signal_code}"
 }

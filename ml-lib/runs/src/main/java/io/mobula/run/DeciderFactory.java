@@ -1,6 +1,5 @@
 package io.mobula.run;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.ActorHandle;
@@ -20,7 +19,7 @@ record DeciderFactory(String program, RunProgram.Loader programs) implements Act
     public Decider create() {
         Mobula mobula = Mobula.current();
         ActorHandle<Decider> self = ActorContext.current().self(Decider.class);
-        ClassLoader loader = ThisProgram.loader(DeciderFactory.class);
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
         var setup = new Decider.Setup(
                 mobula,
                 RunStorage.of(mobula),

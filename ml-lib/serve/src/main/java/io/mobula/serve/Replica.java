@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
@@ -125,7 +124,8 @@ final class Replica implements AutoCloseable {
 
     /** The class loader of the user's program. For a program that runs from its source file, it is not the loader of the libraries. */
     private static ClassLoader programsClasses() {
-        return ThisProgram.loader(Replica.class);
+        ClassLoader context = Thread.currentThread().getContextClassLoader();
+        return context == null ? Replica.class.getClassLoader() : context;
     }
 
     // ---- requests

@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ActorCall;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
@@ -49,6 +48,6 @@ record CallWithResults(BodyCode code, Class<?> functionType, List<@Nullable Obje
                 .map(held ->
                         held instanceof CallWithResults inner ? inner.body().as(inner.functionType) : held)
                 .toArray();
-        return Body.of(code, values, ThisProgram.loader(CallWithResults.class));
+        return Body.of(code, values, Thread.currentThread().getContextClassLoader());
     }
 }

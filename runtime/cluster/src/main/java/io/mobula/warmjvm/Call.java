@@ -21,13 +21,13 @@ record Call(long pid, Path in, Path out, Path err, Optional<Path> terminal, List
         Files.delete(file);
         List<String> fields = List.of(text.split("\0", -1));
         Path descriptors = Path.of("/proc/" + pid + "/fd");
-        Path out = descriptors.resolve(fields.get(0));
+        Path out = descriptors.resolve(fields.get(1));
         return new Call(
                 pid,
-                descriptors.resolve("0"),
+                descriptors.resolve(fields.get(0)),
                 out,
-                descriptors.resolve(fields.get(1)),
-                Boolean.parseBoolean(fields.get(2)) ? Optional.of(out) : Optional.empty(),
-                fields.subList(3, fields.size() - 1));
+                descriptors.resolve(fields.get(2)),
+                Boolean.parseBoolean(fields.get(3)) ? Optional.of(out) : Optional.empty(),
+                fields.subList(4, fields.size() - 1));
     }
 }

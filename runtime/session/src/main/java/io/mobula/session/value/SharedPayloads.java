@@ -66,7 +66,7 @@ public final class SharedPayloads implements Payloads {
     private final AtomicLong numbers = new AtomicLong();
 
     /** The class loader of the thread that opens the session. Threads that run tasks do not inherit it. */
-    private final @Nullable ClassLoader loader = ThisProgram.loader(SharedPayloads.class);
+    private final ClassLoader loader = ThisProgram.loader(SharedPayloads.class);
 
     private final Isolation isolation = new Isolation(loader);
 
