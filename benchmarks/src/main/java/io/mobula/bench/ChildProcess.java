@@ -53,6 +53,7 @@ final class ChildProcess implements AutoCloseable {
             throws IOException {
         var command = new ArrayList<>(List.of(root.resolve("mobula").toString(), "run", "-cp", classPath, main));
         command.addAll(List.of(arguments));
+        command.addAll(0, List.of("env", "MOBULA_WARM=off")); // each measured run gets a new JVM
         return start(command, environment);
     }
 

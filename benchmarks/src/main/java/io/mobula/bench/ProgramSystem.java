@@ -88,9 +88,11 @@ record ProgramSystem(
             command.addAll(mobulaArguments(program, size, folders));
             return command;
         };
+        Server.Starter warm = folder -> WarmJvms.beside(
+                node(folder), folder, List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
         return List.of(
                 new ProgramSystem("Mobula by java", Role.MOBULA, inJava, ONE_TASK, ProgramSystem::node, byJava),
-                new ProgramSystem("Mobula by mobula run", Role.MOBULA, all, ONE_TASK, ProgramSystem::node, byCommand));
+                new ProgramSystem("Mobula by mobula run", Role.MOBULA, all, ONE_TASK, warm, byCommand));
     }
 
     /** The main class or the subcommand, with its arguments. */

@@ -62,7 +62,7 @@ public final class Launcher {
      * @param program {@code APP ARGUMENT…}
      * @throws NeedsNewJvm if the program could notice that it shares its JVM
      */
-    public static Start inWarmJvm(LaunchPath path, ClassLoader loader, ProcessUse.Input input, List<String> program)
+    public static Start inWarmJvm(LaunchPath path, ClassLoader loader, ProgramCheck.Input input, List<String> program)
             throws Throwable {
         return new Launcher(new TargetJvm.Warm(loader, input), path, true, List.of(), program).start();
     }

@@ -35,7 +35,7 @@ sealed interface TargetJvm {
     }
 
     /** A JVM that runs one program after another. */
-    record Warm(ClassLoader loader, ProcessUse.Input input) implements TargetJvm {
+    record Warm(ClassLoader loader, ProgramCheck.Input input) implements TargetJvm {
         @Override
         public Exception plainJava(List<String> arguments) {
             return new NeedsNewJvm("the program needs JVM options or another order of the class path");
@@ -49,7 +49,7 @@ sealed interface TargetJvm {
                     + classPath.stream().map(Path::toAbsolutePath).toList();
             if (stamp.flatMap(inputs -> cache.read(subject, inputs)).isPresent()) return;
             try {
-                new ProcessUse(input).checkFiles(new PathFiles(classPath));
+                new ProgramCheck(input).checkFiles(new PathFiles(classPath));
             } catch (IOException unreadable) {
                 throw new NeedsNewJvm("the class path cannot be checked: " + unreadable);
             }
@@ -58,9 +58,9 @@ sealed interface TargetJvm {
 
         @Override
         public void admit(CompiledSource source) throws NeedsNewJvm {
-            var use = new ProcessUse(input);
+            var check = new ProgramCheck(input);
             for (Map.Entry<String, byte[]> file : source.classes().entrySet())
-                use.checkClass(file.getKey(), file.getValue());
+                check.checkClass(file.getKey(), file.getValue());
             source.classes().forEach(JvmState::inspect);
         }
     }

@@ -4,7 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.launch.ProcessUse;
+import io.mobula.launch.ProgramCheck;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,8 +42,8 @@ final class StandardStreams {
     private final PrintStream err = System.err;
 
     /** A file would not share its position, and a terminal would let a job in the background take the user's typing. */
-    static ProcessUse.Input inputOf(Call call) throws IOException {
-        return isPipeOrNull(call.in()) ? ProcessUse.Input.SHARED : ProcessUse.Input.NOT_SHARED;
+    static ProgramCheck.Input inputOf(Call call) throws IOException {
+        return isPipeOrNull(call.in()) ? ProgramCheck.Input.SHARED : ProgramCheck.Input.NOT_SHARED;
     }
 
     void attach(Call call) throws IOException {

@@ -3,7 +3,7 @@ package io.mobula.warmjvm;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.launch.LaunchPath;
 import io.mobula.launch.NeedsNewJvm;
-import io.mobula.launch.ProcessUse;
+import io.mobula.launch.ProgramCheck;
 import io.mobula.reuse.JvmState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,9 +66,9 @@ public final class WarmJvm {
     }
 
     private void accept(Call call) throws NeedsNewJvm {
-        for (String word : call.words()) ProcessUse.checkText("an argument", word);
+        for (String word : call.words()) ProgramCheck.checkText("an argument", word);
         for (Map.Entry<String, String> variable : System.getenv().entrySet())
-            ProcessUse.checkText(variable.getKey(), variable.getValue());
+            ProgramCheck.checkText(variable.getKey(), variable.getValue());
         try {
             streams.attach(call);
         } catch (IOException notShared) {

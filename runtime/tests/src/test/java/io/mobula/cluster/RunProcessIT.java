@@ -52,15 +52,7 @@ class RunProcessIT {
     @BeforeAll
     static void install() throws IOException {
         Path home = folder.resolve("the installation");
-        Files.createDirectories(home.resolve("bin"));
-        for (String script : List.of("mobula", "bin/common.sh", "bin/find-jdk"))
-            Files.copy(Path.of("../..").resolve(script), home.resolve(script));
-        Path lib = Files.createDirectories(home.resolve("dist/lib"));
-        List<Path> entries = LaunchPath.split(Product.command().classPath());
-        for (Path entry : entries) {
-            if (Files.isRegularFile(entry)) Files.copy(entry, lib.resolve(entry.getFileName()));
-            else if (Files.isDirectory(entry)) pack(entry, lib.resolve("mobula-" + entries.indexOf(entry) + ".jar"));
-        }
+        Path lib = ScriptInstallation.make(home);
         Files.writeString(home.resolve("dist/mobula-program.aot"), "a damaged cache");
         Path noted = Files.createDirectory(home.resolve("dist/cached-jars"));
         try (var jars = Files.newDirectoryStream(lib)) {
@@ -73,11 +65,6 @@ class RunProcessIT {
         Files.writeString(folder.resolve("Broken.java"), "class Broken { int a = \"\"; }");
         Files.writeString(folder.resolve("options"), "-Xss1m\n-cp thin.jar\n");
         Files.writeString(folder.resolve("text.jar"), "not a jar");
-    }
-
-    private static void pack(Path classes, Path jar) {
-        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
-        assertEquals(0, tool.run(System.out, System.err, "-c0Mf", jar.toString(), "-C", classes.toString(), "."));
     }
 
     @Test

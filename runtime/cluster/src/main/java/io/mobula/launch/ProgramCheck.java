@@ -22,7 +22,7 @@ import java.util.zip.ZipFile;
  * Finds signs that a program needs a process and a system class loader of its own. It reads constant pools, so it also
  * finds a call that never runs, and misses a call by reflection.
  */
-public final class ProcessUse {
+public final class ProgramCheck {
     /** The beginnings of the names of classes and members. */
     private static final List<String> NAMES = """
             # The process, its terminal, its children and native code
@@ -32,21 +32,21 @@ public final class ProcessUse {
             # The JVM's history and its end
             java/lang/management/ jdk/jfr/ java/lang/Runtime.addShutdownHook
             java/lang/Thread.activeCount java/lang/Thread.enumerate java/lang/Thread.getAllStackTraces java/lang/ThreadGroup
+            # Keeps input in a static buffer
+            java/lang/IO.readln
             # Settings that the JDK or a library may have read already, or would keep
             java/lang/System.setPropert java/lang/System.clearProperty java/lang/System.getProperties
             java/security/Security.setProperty java/util/logging/LogManager ch/qos/logback/ com/typesafe/config/ io/netty/
             # The system class loader, which is also the default parent and the context class loader of shared threads
             java/lang/ClassLoader.getSystem java/lang/ClassLoader.<init> java/net/URLClassLoader
             java/security/SecureClassLoader java/lang/Thread.getContextClassLoader javax/tools/
-            # Parts of Mobula that start processes, or load the classes that a file names
-            io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/
-            io/mobula/serve/DeploymentFile io/mobula/serve/Server
+            # Parts of Mobula that start processes or lasting threads, or load the classes that a file names
+            io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/ io/mobula/serve/
             """.lines()
             .filter(line -> !line.startsWith("#"))
             .flatMap(Pattern.compile(" ")::splitAsStream)
             .toList();
 
-    private static final Set<String> INPUT = Set.of("java/lang/System.in", "java/lang/IO.readln");
     private static final Pattern PATHS = Pattern.compile("/dev/(fd|std|tty)|/proc/(thread-)?self");
 
     /** Files that the JDK or a library searches with a class loader that cannot see the program's. */
@@ -62,7 +62,7 @@ public final class ProcessUse {
     private final Input input;
     private final Set<String> packages = new HashSet<>();
 
-    ProcessUse(Input input) {
+    ProgramCheck(Input input) {
         this.input = input;
     }
 
@@ -115,7 +115,7 @@ public final class ProcessUse {
     }
 
     private void checkUse(String user, String used) throws NeedsNewJvm {
-        if (input == Input.NOT_SHARED && INPUT.contains(used))
+        if (input == Input.NOT_SHARED && used.equals("java/lang/System.in"))
             throw new NeedsNewJvm(user + " reads the standard input, which is not a pipe");
         for (String name : NAMES)
             if (used.startsWith(name)) throw new NeedsNewJvm(user + " uses " + used.replace('/', '.'));
