@@ -48,7 +48,7 @@ public record RetryRule(
         if (!(thrown instanceof RemoteCause remote)) return typesOf(thrown.getClass());
         try {
             return typesOf(Class.forName(
-                    remote.className(), false, Thread.currentThread().getContextClassLoader()));
+                    remote.className(), false, ThisProgram.loader(RetryRule.class)));
         } catch (ClassNotFoundException | LinkageError unknownHere) {
             return List.of(remote.className(), Exception.class.getName(), Throwable.class.getName());
         }

@@ -79,14 +79,8 @@ final class CallRun {
 
     /** A thread that would keep a JVM alive. */
     private static Optional<Thread> otherThread() {
-        ThreadGroup group = Thread.currentThread().getThreadGroup();
-        for (int room = 64; ; room *= 4) {
-            var threads = new Thread[room];
-            int count = group.getParent().enumerate(threads);
-            for (int i = 0; i < count; i++)
-                if (!threads[i].isDaemon() && !threads[i].equals(Thread.currentThread()))
-                    return Optional.of(threads[i]);
-            if (count < room) return Optional.empty();
-        }
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !thread.isDaemon() && !thread.equals(Thread.currentThread()))
+                .findAny();
     }
 }

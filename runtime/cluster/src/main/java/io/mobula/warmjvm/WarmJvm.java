@@ -90,8 +90,9 @@ public final class WarmJvm {
     }
 
     private Optional<String> leftBehind() {
+        Optional<String> left = state.leftBehind(PATIENCE);
+        if (left.isPresent()) return left;
         if (!SecretMask.ofProcess().isEmpty()) return Optional.of("it has read a secret");
-        return state.leftBehind(PATIENCE)
-                .or(() -> streams.reset() ? Optional.empty() : Optional.of("a standard stream is closed"));
+        return streams.reset() ? Optional.empty() : Optional.of("a standard stream is closed");
     }
 }
