@@ -55,7 +55,9 @@ final class WarmJvms {
                 Files.delete(pipe);
                 for (String pid : Files.readAllLines(pipe.resolveSibling("pid")))
                     ProcessHandle.of(Long.parseLong(pid))
-                            .ifPresent(jvm -> jvm.onExit().completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS).join());
+                            .ifPresent(jvm -> jvm.onExit()
+                                    .completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS)
+                                    .join());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

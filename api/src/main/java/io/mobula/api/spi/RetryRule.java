@@ -47,8 +47,7 @@ public record RetryRule(
     public static List<String> typesOf(Throwable thrown) {
         if (!(thrown instanceof RemoteCause remote)) return typesOf(thrown.getClass());
         try {
-            return typesOf(Class.forName(
-                    remote.className(), false, ThisProgram.loader(RetryRule.class)));
+            return typesOf(Class.forName(remote.className(), false, ThisProgram.loader(RetryRule.class)));
         } catch (ClassNotFoundException | LinkageError unknownHere) {
             return List.of(remote.className(), Exception.class.getName(), Throwable.class.getName());
         }

@@ -2,9 +2,9 @@ package io.mobula.api.spi;
 
 import java.io.Console;
 import java.nio.file.Path;
+import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 

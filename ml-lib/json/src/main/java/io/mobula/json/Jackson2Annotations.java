@@ -16,14 +16,14 @@ final class Jackson2Annotations extends NopAnnotationIntrospector {
     public boolean isAnnotationBundle(Annotation annotation) {
         Class<?> type = annotation.annotationType();
         if (type.getPackageName().equals("com.fasterxml.jackson.databind.annotation") && WARNED.add(type.getName())) {
-ThisProgram.resetAtEnd(WARNED::clear);
+            ThisProgram.resetAtEnd(WARNED::clear);
             System.getLogger(JsonRules.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
                             "@{0} has no effect, because Mobula uses Jackson 3. Use tools.jackson.databind.annotation.{1}",
                             type.getName(),
                             type.getSimpleName());
-}
+        }
         return false;
     }
 }

@@ -1,11 +1,11 @@
 package io.mobula.run;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.RunHooks;

@@ -1,10 +1,10 @@
 package io.mobula.train;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.record.DryStart;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.group.GroupSize;
@@ -22,7 +22,6 @@ import io.mobula.workflow.library.NamedRun;
 import io.mobula.workflow.library.WorkFacts;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

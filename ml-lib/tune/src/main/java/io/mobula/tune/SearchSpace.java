@@ -1,8 +1,8 @@
 package io.mobula.tune;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.progress.RecordFields;
 import io.mobula.tune.point.StableRandom;
 import io.mobula.tune.setup.Parameter;

@@ -1,10 +1,10 @@
 package io.mobula.workflow;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;

@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.CheckReturnValue;
 import io.mobula.api.Mobula;
@@ -8,6 +7,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.StaticState;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.StoredWorkflow;
@@ -273,9 +273,7 @@ public final class Workflows {
 
     /** Finds a run without its workflow. A {@linkplain Run#retry retry} through the result uses the run's own code. */
     public Optional<Run<?>> find(String id) {
-        var values = new Values(
-                client.storage(),
-                ThisProgram.loader(Run.class));
+        var values = new Values(client.storage(), ThisProgram.loader(Run.class));
         return client.store().find(id).map(_ -> new Run<>(client, id, values, Optional.empty()));
     }
 

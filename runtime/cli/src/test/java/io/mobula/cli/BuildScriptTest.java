@@ -34,7 +34,14 @@ class BuildScriptTest {
     @BeforeEach
     void copyScripts() throws IOException {
         Files.createDirectories(project.resolve("dist/lib"));
-        copy("mobula", "bin/common.sh", "bin/build-dist", "bin/find-jdk", "bin/tool", "bin/warm.sh", "build/tools/src/main");
+        copy(
+                "mobula",
+                "bin/common.sh",
+                "bin/build-dist",
+                "bin/find-jdk",
+                "bin/tool",
+                "bin/warm.sh",
+                "build/tools/src/main");
     }
 
     private void copy(String... paths) throws IOException {

@@ -1,12 +1,12 @@
 package io.mobula.boot;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.code.JobLoader;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
@@ -50,8 +50,7 @@ final class EmbeddedBoot {
         }
         return withServices(
                 EmbeddedNode.openWithStore(
-                        settings(jobShare, capacity, storeSize),
-                        ThisProgram.loader(EmbeddedBoot.class)),
+                        settings(jobShare, capacity, storeSize), ThisProgram.loader(EmbeddedBoot.class)),
                 folder);
     }
 

@@ -1,6 +1,5 @@
 package io.mobula.driver;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CodeException;
@@ -9,6 +8,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.attach.client.Attachment;
 import io.mobula.attach.client.CapacityQuestions;
 import io.mobula.attach.client.ClusterSecrets;

@@ -1,7 +1,7 @@
 package io.mobula.launch;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ClassFiles;
+import io.mobula.api.spi.ThisProgram;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

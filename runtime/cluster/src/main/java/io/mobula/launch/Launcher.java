@@ -33,7 +33,8 @@ public final class Launcher {
         int run() throws Throwable;
     }
 
-    private Launcher(TargetJvm jvm, LaunchPath path, boolean hasAllOptions, List<String> options, List<String> program) {
+    private Launcher(
+            TargetJvm jvm, LaunchPath path, boolean hasAllOptions, List<String> options, List<String> program) {
         this.jvm = jvm;
         this.path = path;
         this.hasAllOptions = hasAllOptions;
@@ -49,8 +50,12 @@ public final class Launcher {
      */
     public static void main(String[] words) throws Throwable {
         int appIndex = 2 + Integer.parseInt(words[1]);
-        var launcher = new Launcher(new TargetJvm.New(), LaunchPath.ofThisJvm().orElseThrow(), Boolean.parseBoolean(words[0]),
-                List.of(words).subList(2, appIndex), List.of(words).subList(appIndex, words.length));
+        var launcher = new Launcher(
+                new TargetJvm.New(),
+                LaunchPath.ofThisJvm().orElseThrow(),
+                Boolean.parseBoolean(words[0]),
+                List.of(words).subList(2, appIndex),
+                List.of(words).subList(appIndex, words.length));
         int code = launcher.start().run();
         if (code != 0) System.exit(code);
     }
@@ -107,8 +112,7 @@ public final class Launcher {
     }
 
     private MainMethod ofClass(String name, List<String> moreOptions) throws Throwable {
-        if (!hasAllOptions || !moreOptions.isEmpty() || overlaps())
-            throw plainJava(withClassPath(moreOptions), name);
+        if (!hasAllOptions || !moreOptions.isEmpty() || overlaps()) throw plainJava(withClassPath(moreOptions), name);
         return mainOf(name, jvm.loader());
     }
 

@@ -107,7 +107,10 @@ public final class ProgramCheck {
                 if (entry instanceof StringEntry text) checkText(name, text.stringValue());
                 else if (entry instanceof ClassEntry type) checkUse(name, type.asInternalName());
                 else if (entry instanceof MemberRefEntry member)
-                    checkUse(name, member.owner().asInternalName() + "." + member.name().stringValue());
+                    checkUse(
+                            name,
+                            member.owner().asInternalName() + "."
+                                    + member.name().stringValue());
             }
         } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             throw new NeedsNewJvm(name + " cannot be read");

@@ -17,8 +17,8 @@ public final class WarmLoader extends URLClassLoader {
     public WarmLoader(List<Path> entries) throws IOException {
         super(new URL[0]);
         // The system class loader names its entries by their canonical paths too.
-for (Path entry : entries)
-        addURL(entry.toFile().getCanonicalFile().toPath().toUri().toURL());
+        for (Path entry : entries)
+            addURL(entry.toFile().getCanonicalFile().toPath().toUri().toURL());
         JvmState.expectCollected(this, "the program's class loader");
     }
 

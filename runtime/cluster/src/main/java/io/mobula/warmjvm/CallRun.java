@@ -55,7 +55,8 @@ final class CallRun {
         } catch (NeedsNewJvm refused) {
             refusal = refused;
         } catch (Throwable uncaught) {
-            if (uncaught instanceof Error) JvmState.changedForGood(uncaught.getClass().getName() + " was thrown");
+            if (uncaught instanceof Error)
+                JvmState.changedForGood(uncaught.getClass().getName() + " was thrown");
             Thread main = Thread.currentThread();
             main.getUncaughtExceptionHandler().uncaughtException(main, uncaught);
         }

@@ -18,7 +18,8 @@ final class IdleLimits {
     private static final long MAX_MEMORY_MIB = 512;
 
     /** A build or an installation replaces all jars, so one stands for all. */
-    private static final File JAR = LaunchPath.split(System.getProperty("java.class.path")).getFirst().toFile();
+    private static final File JAR =
+            LaunchPath.split(System.getProperty("java.class.path")).getFirst().toFile();
 
     private static final long JAR_TIME = JAR.lastModified();
 

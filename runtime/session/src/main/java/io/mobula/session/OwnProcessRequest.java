@@ -1,10 +1,10 @@
 package io.mobula.session;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Isolation;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.GroupSpec;
@@ -126,8 +126,8 @@ final class OwnProcessRequest {
                     null);
         if (!TOLD.getAndSet(true)) {
             LOG.warn("{} runs within this program, not in a process of its own: an embedded node has no other", what);
-ThisProgram.resetAtEnd(() -> TOLD.set(false));
-}
+            ThisProgram.resetAtEnd(() -> TOLD.set(false));
+        }
         return settings.isolated(Optional.empty());
     }
 

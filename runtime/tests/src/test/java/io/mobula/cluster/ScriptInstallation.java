@@ -1,27 +1,13 @@
 package io.mobula.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.launch.LaunchPath;
-import io.mobula.submit.Jars;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.spi.ToolProvider;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.Marker;
 
 /** The real scripts with the classes of this build, laid out like an archive. */
 final class ScriptInstallation {
@@ -38,12 +24,11 @@ final class ScriptInstallation {
             if (Files.isRegularFile(entry)) Files.copy(entry, lib.resolve(entry.getFileName()));
             else if (Files.isDirectory(entry)) pack(entry, lib.resolve("mobula-" + entries.indexOf(entry) + ".jar"));
         }
-return lib;
-}
+        return lib;
+    }
 
     private static void pack(Path classes, Path jar) {
         ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
         assertEquals(0, tool.run(System.out, System.err, "-c0Mf", jar.toString(), "-C", classes.toString(), "."));
     }
-
 }

@@ -1,33 +1,26 @@
 package io.mobula.cluster;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.mobula.api.spi.ThisProgram;
-import io.mobula.launch.LaunchPath;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.mobula.submit.Jars;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.Marker;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.nio.file.attribute.FileTime;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls the real scripts from a shell, and checks that a warm JVM behaves like a new one. */
@@ -94,8 +87,9 @@ class WarmJvmProcessIT {
 
     @AfterAll
     static void theJvmsEndWhenTheirSlotsAreDeleted() throws Exception {
-        for (String pid : shell("cat mobula-warm-*/*/pid 2>/dev/null; rm -rf mobula-warm-*").lines().toList())
-            awaitEnd(Long.parseLong(pid));
+        for (String pid : shell("cat mobula-warm-*/*/pid 2>/dev/null; rm -rf mobula-warm-*")
+                .lines()
+                .toList()) awaitEnd(Long.parseLong(pid));
     }
 
     @Test
@@ -170,15 +164,16 @@ class WarmJvmProcessIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "COLOUR=red probe nothing",
-        "umask 037; probe nothing",
-        "ulimit -n 500; probe nothing",
-        "export MOBULA_WARM=off; probe nothing; probe nothing",
-        "probe nothing <(echo)",
-        "probe nothing <probe.jar",
-        "chmod 755 mobula-warm-*; probe nothing; probe nothing; chmod 700 mobula-warm-*"
-    })
+    @ValueSource(
+            strings = {
+                "COLOUR=red probe nothing",
+                "umask 037; probe nothing",
+                "ulimit -n 500; probe nothing",
+                "export MOBULA_WARM=off; probe nothing; probe nothing",
+                "probe nothing <(echo)",
+                "probe nothing <probe.jar",
+                "chmod 755 mobula-warm-*; probe nothing; probe nothing; chmod 700 mobula-warm-*"
+            })
     void aCallThatCouldNoticeTheDifferenceGetsANewJvm(String line) throws Exception {
         warmJvm();
         assertNewJvm(line);
@@ -188,8 +183,10 @@ class WarmJvmProcessIT {
     void aChangedSourceFileRunsItsNewCode() throws Exception {
         long jvm = warmJvm();
         for (String word : List.of("one", "two")) {
-            Files.writeString(folder.resolve("Say.java"),
-                    "void main() throws Exception { IO.println(\"%s \" + Files.readSymbolicLink(Path.of(\"/proc\", \"self\"))); }".formatted(word));
+            Files.writeString(
+                    folder.resolve("Say.java"),
+                    "void main() throws Exception { IO.println(\"%s \" + Files.readSymbolicLink(Path.of(\"/proc\", \"self\"))); }"
+                            .formatted(word));
             assertEquals(word + " " + jvm, shell("\"${run[@]}\" Say.java"));
         }
     }
@@ -201,7 +198,9 @@ class WarmJvmProcessIT {
         assertTrue(first.endsWith("--help\n2"), first);
         assertEquals(first, shell(line));
         assertEquals(first, shell(line));
-        assertEquals("1", shell("for pid in $(cat mobula-warm-*/*/pid); do grep -ls Xmx128m /proc/$pid/cmdline; done | wc -l"));
+        assertEquals(
+                "1",
+                shell("for pid in $(cat mobula-warm-*/*/pid); do grep -ls Xmx128m /proc/$pid/cmdline; done | wc -l"));
     }
 
     private static Process waitingIn(long jvm) throws Exception {

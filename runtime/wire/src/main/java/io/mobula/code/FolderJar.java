@@ -1,7 +1,7 @@
 package io.mobula.code;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.ThisProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;

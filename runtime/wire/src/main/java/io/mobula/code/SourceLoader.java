@@ -32,7 +32,8 @@ public final class SourceLoader extends ClassLoader {
     private final SortedMap<String, byte[]> classes;
     private final ProtectionDomain domain;
 
-    private SourceLoader(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
+    private SourceLoader(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes)
+            throws IOException {
         super(parent);
         this.root = root;
         this.classes = classes;
@@ -45,9 +46,11 @@ public final class SourceLoader extends ClassLoader {
      * @param root the folder of the unnamed package
      * @param classes the class files by their paths, such as {@code shop/Main.class}
      */
-    public static ClassLoader install(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes) throws IOException {
+    public static ClassLoader install(ClassLoader parent, Path source, Path root, SortedMap<String, byte[]> classes)
+            throws IOException {
         var loader = new SourceLoader(parent, source, root, classes);
-        ThisProgram.setProperty(SourceLaunch.SOURCE_FILE, source.toAbsolutePath().toString());
+        ThisProgram.setProperty(
+                SourceLaunch.SOURCE_FILE, source.toAbsolutePath().toString());
         Thread.currentThread().setContextClassLoader(loader);
         installed = Optional.of(loader);
         ThisProgram.resetAtEnd(() -> installed = Optional.empty());

@@ -1,8 +1,8 @@
 package io.mobula.train.checkpoint;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.train.checkpoint.CheckpointException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;

@@ -1,8 +1,8 @@
 package io.mobula.tune.export;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.tune.SavedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,6 @@ public final class CheckpointFiles {
 
     /** A type of the JDK, such as {@code List}, may contain the program's records. */
     private static ClassLoader loader(Class<?> type) {
-        return Objects.requireNonNullElse(
-                type.getClassLoader(), ThisProgram.loader(CheckpointFiles.class));
+        return Objects.requireNonNullElse(type.getClassLoader(), ThisProgram.loader(CheckpointFiles.class));
     }
 }

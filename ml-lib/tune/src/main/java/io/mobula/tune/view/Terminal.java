@@ -1,12 +1,9 @@
 package io.mobula.tune.view;
 
 import io.mobula.api.spi.ThisProgram;
-import java.nio.file.Path;
-import java.io.Console;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
@@ -33,8 +30,7 @@ public record Terminal(Supplier<Size> window, Colors use) {
     }
 
     static boolean canRedraw() {
-        return ThisProgram.terminal().isPresent()
-                && !"dumb".equals(System.getenv("TERM"));
+        return ThisProgram.terminal().isPresent() && !"dumb".equals(System.getenv("TERM"));
     }
 
     Size size() {
@@ -62,7 +58,9 @@ public record Terminal(Supplier<Size> window, Colors use) {
         private static Size ask() {
             try {
                 Process stty = new ProcessBuilder("stty", "size")
-                        .redirectInput(ThisProgram.terminal().orElse(Path.of("/dev/tty")).toFile())
+                        .redirectInput(ThisProgram.terminal()
+                                .orElse(Path.of("/dev/tty"))
+                                .toFile())
                         .start();
                 String answer = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
                 String[] parts = answer.strip().split(" ", -1);

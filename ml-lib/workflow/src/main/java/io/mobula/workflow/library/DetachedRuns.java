@@ -1,10 +1,10 @@
 package io.mobula.workflow.library;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunLease;

@@ -1,12 +1,11 @@
 package io.mobula.cli.text;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ThisProgram;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 

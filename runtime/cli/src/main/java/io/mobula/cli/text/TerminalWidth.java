@@ -1,10 +1,9 @@
 package io.mobula.cli.text;
 
 import io.mobula.api.spi.ThisProgram;
-import java.nio.file.Path;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,9 @@ final class TerminalWidth {
     /** The value of the variable {@code COLUMNS}, else the answer of {@code stty size}. */
     static OptionalInt of(Map<String, String> environment) {
         OptionalInt told = columns(environment.getOrDefault("COLUMNS", ""));
-        return told.isPresent() ? told : ThisProgram.terminal().map(TerminalWidth::asked).orElse(told);
+        return told.isPresent()
+                ? told
+                : ThisProgram.terminal().map(TerminalWidth::asked).orElse(told);
     }
 
     private static OptionalInt asked(Path terminal) {

@@ -130,7 +130,8 @@ class HostsProcessIT {
     @Test
     @Order(6)
     void anUpgradeTakesNoNodeWhileAControlNodeIsDown() throws IOException {
-        lab.succeeds("mkdir next; cd $PRODUCT; cp -r --parents mobula bin/common.sh bin/find-jdk bin/warm.sh dist/lib ~/next");
+        lab.succeeds(
+                "mkdir next; cd $PRODUCT; cp -r --parents mobula bin/common.sh bin/find-jdk bin/warm.sh dist/lib ~/next");
         lab.succeeds("ssh b 'kill $(cut -d \" \" -f 1 .mobula-hosts/*/b/process)'");
         lab.await("mobula status | grep 'host b is not in the cluster'");
 
