@@ -83,10 +83,11 @@ open_pipes() {
 has_idle_jvm() { has_key && open_pipes && ! read -rt 0 -u "$warm_answers"; }
 
 # A JVM ends when it finds its pipes deleted.
-empty_slot() { rm -f "$warm_slot"/{key,calls,answers,pid,log,call-*}; }
+empty_slot() { rm -f "$warm_slot"/{key,calls,answers,pid,call-*}; }
 
 # Starts the JVM in a session of its own, with none of the caller's descriptors. Its parent stays, to report its exit code.
 start_jvm() {
+  has_key || rm -f "$warm_slot/log"
   empty_slot && mkfifo "$warm_slot"/{calls,answers} && open_pipes && echo "$warm_key" >"$warm_slot/key" || return
   (
     exec </dev/null &>>"$warm_slot/log" 3<"$warm_slot/calls" 4<>"$warm_slot/answers" 5>"$warm_slot/pid"

@@ -86,6 +86,8 @@ record ProgramSystem(
             if (inJava.contains(program))
                 command.addAll(List.of("run", "-cp", jar.file().toString()));
             command.addAll(mobulaArguments(program, size, folders));
+            // It would end the warm JVM of the other programs, and get new JVMs from then on.
+            if (program == WholeProgram.DEPLOYMENT) command.addAll(0, List.of("env", "MOBULA_WARM=off"));
             return command;
         };
         Server.Starter warm = folder -> WarmJvms.beside(

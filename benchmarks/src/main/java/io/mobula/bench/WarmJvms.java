@@ -49,18 +49,15 @@ final class WarmJvms {
     }
 
     /** A warm JVM ends when its pipe is deleted. */
-    private static void end(Path home) {
+    private static void end(Path home) throws IOException {
         try (Stream<Path> files = Files.walk(home)) {
             for (Path pipe : files.filter(file -> file.endsWith("calls")).toList()) {
+                System.err.print(Files.readString(pipe.resolveSibling("log"))); // names the calls that were not warm
                 Files.delete(pipe);
                 for (String pid : Files.readAllLines(pipe.resolveSibling("pid")))
                     ProcessHandle.of(Long.parseLong(pid))
-                            .ifPresent(jvm -> jvm.onExit()
-                                    .completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS)
-                                    .join());
+                            .ifPresent(jvm -> jvm.onExit().completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS).join());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

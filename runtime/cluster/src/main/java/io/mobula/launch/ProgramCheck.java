@@ -40,8 +40,9 @@ public final class ProgramCheck {
             # The system class loader, which is also the default parent and the context class loader of shared threads
             java/lang/ClassLoader.getSystem java/lang/ClassLoader.<init> java/net/URLClassLoader
             java/security/SecureClassLoader java/lang/Thread.getContextClassLoader javax/tools/
-            # Parts of Mobula that start processes or lasting threads, or load the classes that a file names
-            io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/ io/mobula/serve/
+            # Parts of Mobula that start processes, or load the classes that a file names
+            io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/
+            io/mobula/serve/DeploymentFile io/mobula/serve/Server
             """.lines()
             .filter(line -> !line.startsWith("#"))
             .flatMap(Pattern.compile(" ")::splitAsStream)

@@ -1,5 +1,6 @@
 package io.mobula.serve.replica;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.DetachedProcesses;
@@ -67,7 +68,9 @@ public final class ReplicaVariables {
         String text =
                 "Deployment %s: System.getenv, native libraries and child processes do not see %s, only ReplicaContext.environment() and Python replicas do: %s"
                         .formatted(deployment, PrintableText.of(String.join(", ", variables)), why);
-        if (WARNED.add(text)) LOG.warn("{}", text);
+        if (!WARNED.add(text)) return;
+        LOG.warn("{}", text);
+        ThisProgram.resetAtEnd(WARNED::clear);
     }
 
     /** Replaces the names of secrets by their values. */
