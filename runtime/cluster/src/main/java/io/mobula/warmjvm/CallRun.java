@@ -78,8 +78,9 @@ final class CallRun {
         }
     }
 
-    /** A thread that would keep a JVM alive. */
-    private static Optional<Thread> otherThread() {
+    /** A thread that would keep a JVM alive. A command waits for none, because its own JVM ends with {@code exit}. */
+    private Optional<Thread> otherThread() {
+        if (path.isEmpty()) return Optional.empty();
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !thread.isDaemon() && !thread.equals(Thread.currentThread()))
                 .findAny();

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class WarmJvm {
     private static final Duration IDLE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** The time in which the threads of a closed session must end. The caller waits meanwhile. */
+    /** The time in which the threads of a closed session must end. */
     private static final Duration PATIENCE = Duration.ofMillis(250);
 
     private final Optional<List<Path>> libraries = LaunchPath.ofThisJvm().map(LaunchPath::libraries);
@@ -76,17 +76,22 @@ public final class WarmJvm {
         }
     }
 
-    /** The check comes before the answer, because a caller expects that its program's locks and ports are free then. */
+    /**
+     * The caller of a program waits for the check, because hooks may still have to run and locks to be released. A
+     * command closes its sessions itself, so its caller need not wait.
+     */
     private void finish(Call call, int code) throws IOException {
         streams.detach();
+        limits = new IdleLimits(maxWait);
+        boolean isCommand = libraries.isEmpty();
+        if (isCommand) channel.ended(call, code);
         Optional<String> left = leftBehind();
         if (left.isPresent()) {
             StandardStreams.log("This JVM ends with its call: " + left.get());
-            streams.attach(call); // for the shutdown hooks
+            if (!isCommand) streams.attach(call); // for the shutdown hooks
             System.exit(code);
         }
-        limits = new IdleLimits(maxWait);
-        channel.ended(call, code);
+        if (!isCommand) channel.ended(call, code);
     }
 
     private Optional<String> leftBehind() {

@@ -4,7 +4,7 @@
  *
  * <ol>
  *   <li>No code of a call runs before the answer {@code started}, and after that answer the script starts no other JVM.
- *   <li>The answer {@code ended} means that the call has left nothing. In all other cases the JVM really exits.
+ *   <li>If a call leaves anything, the JVM exits before it starts another.
  * </ol>
  *
  * <p>Concurrency: the JVM's first thread serves the calls in turn. Each call gets a new main thread.
