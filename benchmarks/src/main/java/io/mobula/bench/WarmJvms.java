@@ -2,7 +2,6 @@ package io.mobula.bench;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -56,7 +55,9 @@ final class WarmJvms {
                 Files.delete(pipe);
                 for (String pid : Files.readAllLines(pipe.resolveSibling("pid")))
                     ProcessHandle.of(Long.parseLong(pid))
-                            .ifPresent(jvm -> jvm.onExit().completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS).join());
+                            .ifPresent(jvm -> jvm.onExit()
+                                    .completeOnTimeout(jvm, END_LIMIT_SECONDS, TimeUnit.SECONDS)
+                                    .join());
             }
         }
     }

@@ -37,8 +37,7 @@ public final class ThisProgram {
     public static Optional<Path> terminal() {
         WarmRun run = current;
         if (run != null) return run.terminal;
-        Console console = System.console();
-        return console != null && console.isTerminal() ? Optional.of(Path.of("/dev/tty")) : Optional.empty();
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).map(_ -> Path.of("/dev/tty"));
     }
 
     /** Resets a static before the next program of a warm JVM. Does nothing in other JVMs. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.submit.Jars;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -196,9 +195,9 @@ class WarmJvmProcessIT {
     @ValueSource(strings = {"ClassLoader.getSystemClassLoader().loadClass(\"Own\")", "ProcessHandle.current()"})
     void aProgramThatUsesItsProcessRunsOnceInANewJvm(String use) throws Exception {
         long jvm = warmJvm();
-        String source = "public class Own { void main() throws Exception { IO.println(\"once\"); %s; } }";
+        String source = "public class Own { void main() throws Exception { IO.println(\"once\"); " + use + "; } }";
         String jar = "own" + use.length() + ".jar";
-        Jars.compile(folder.resolve(jar), Optional.of("Own"), Map.of("Own", source.formatted(use)));
+        Jars.compile(folder.resolve(jar), Optional.of("Own"), Map.of("Own", source));
         assertEquals("once", shell("truncate -s 0 mobula-warm-*/*/log; \"${run[@]}\" " + jar));
         assertTrue(shell("cat mobula-warm-*/*/log").contains("gets a new JVM: Own.class uses"));
         assertEquals(jvm, warmJvm());

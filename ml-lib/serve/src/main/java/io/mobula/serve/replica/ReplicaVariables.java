@@ -1,11 +1,11 @@
 package io.mobula.serve.replica;
 
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.Mobula;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.DetachedProcesses;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.serve.ReplicaContext;
 import java.util.HashMap;
 import java.util.Map;
