@@ -27,6 +27,8 @@ public final class OutputTap {
      */
     @CanIgnoreReturnValue
     public static <T extends @Nullable Object> T call(OutputStream copy, Callable<T> body) throws Exception {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
         if (!(System.out instanceof TappedStream && System.err instanceof TappedStream)) install();
         Tap outer = CURRENT.get();
         CURRENT.set(new Tap(copy, outer));
@@ -38,8 +40,12 @@ public final class OutputTap {
     }
 
     private static synchronized void install() {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
         if (!(System.out instanceof TappedStream)) System.setOut(new TappedStream(System.out));
         if (!(System.err instanceof TappedStream)) System.setErr(new TappedStream(System.err));
+        if (!out.equals(System.out)) ThisProgram.resetAtEnd(() -> System.setOut(out));
+        if (!err.equals(System.err)) ThisProgram.resetAtEnd(() -> System.setErr(err));
     }
 
     private static final class TappedStream extends PrintStream {
