@@ -47,7 +47,8 @@ public record RetryRule(
     public static List<String> typesOf(Throwable thrown) {
         if (!(thrown instanceof RemoteCause remote)) return typesOf(thrown.getClass());
         try {
-            return typesOf(Class.forName(remote.className(), false, ThisProgram.loader(RetryRule.class)));
+            return typesOf(Class.forName(
+                    remote.className(), false, Thread.currentThread().getContextClassLoader()));
         } catch (ClassNotFoundException | LinkageError unknownHere) {
             return List.of(remote.className(), Exception.class.getName(), Throwable.class.getName());
         }
