@@ -9,14 +9,9 @@ import sys
 import time
 
 if sys.argv[1] == "ray":
-    import ray_settings  # noqa: F401
+    import ray_settings
 
-    os.environ.update(
-        RAY_enable_metrics_collection="0",
-        RAY_enable_timeline="0",
-        RAY_event_stats="0",
-        RAY_task_events_report_interval_ms="0",
-    )
+    os.environ.update(ray_settings.WITHOUT_MONITORING)
     import ray
 
     SETTINGS = {"_node_ip_address": "127.0.0.1", "include_dashboard": False}

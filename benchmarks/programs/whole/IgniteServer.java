@@ -50,6 +50,13 @@ public class IgniteServer {
         }
     }
 
+    public static class Price extends Empty {
+        @Override
+        long body(int item) {
+            return MonteCarlo.price(item);
+        }
+    }
+
     public static void main(String[] arguments) throws IOException {
         int discoveryPort = freePort();
         var onlyThisNode = new TcpDiscoveryVmIpFinder().setAddresses(List.of(LOOPBACK + ":" + discoveryPort));

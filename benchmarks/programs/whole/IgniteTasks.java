@@ -11,7 +11,11 @@ public class IgniteTasks {
         var config = new ClientConfiguration().setAddresses("127.0.0.1:" + arguments[2]).setClusterDiscoveryEnabled(false);
         try (IgniteClient client = Ignition.startClient(config)) {
             ClientCompute compute = client.compute();
-            String task = program.equals("compute") ? "IgniteServer$Compute" : "IgniteServer$Empty";
+            String task = switch (program) {
+                case "compute" -> "IgniteServer$Compute";
+                case "monte-carlo" -> "IgniteServer$Price";
+                default -> "IgniteServer$Empty";
+            };
             long sum = program.equals("in-turn")
                     ? Work.inTurn(count, item -> compute.<Integer, Long>executeAsync2(task, item))
                     : Work.atOnce(count, item -> compute.<Integer, Long>executeAsync2(task, item));

@@ -29,6 +29,7 @@ public class MobulaTasks {
                     ActorHandle<Counter> counter = mobula.start(Counter::new);
                     yield inTurn(count, _ -> counter.call(Counter::next));
                 }
+                case "monte-carlo" -> atOnce(count, item -> mobula.submit(() -> MonteCarlo.price(item)));
                 default -> throw new IllegalArgumentException(program);
             };
             Work.check(program, count, sum);

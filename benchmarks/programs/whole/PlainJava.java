@@ -23,6 +23,7 @@ public class PlainJava {
                 case "map" -> saved(count, count, Path.of(arguments[2]));
                 case "chain" -> saved(count, 1, Path.of(arguments[2]));
                 case "commands" -> IntStream.range(0, count).parallel().mapToLong(PlainJava::echo).sum();
+                case "monte-carlo" -> Work.atOnce(count, item -> pool.submit(() -> MonteCarlo.price(item)));
                 default -> throw new IllegalArgumentException(program);
             };
             Work.check(program, count, sum);

@@ -42,8 +42,12 @@ final class Work {
         return sum;
     }
 
-    /** Throws unless the sum is that of the program's results for the items below the count. */
+    /** Throws unless the sum is that of the program's results for the items below the count. Prints the sum of the simulation, which is compared with the plain one. */
     static void check(String program, int count, long sum) {
+        if (program.equals("monte-carlo")) {
+            System.out.println("result " + sum);
+            return;
+        }
         long expected = program.equals("compute")
                 ? (count + 1) / 2 * compute(0) + count / 2 * compute(1)
                 : (long) count * (count - 1) / 2;

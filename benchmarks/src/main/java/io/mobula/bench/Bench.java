@@ -134,6 +134,8 @@ public final class Bench {
 
     private List<Measurement> install(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
+        if (section.kind() == Section.Kind.REAL) return new RealPrograms(options, folders, guard).install(section);
+        if (section.kind() == Section.Kind.GROWTH) return new GrowthRuns(options, guard).install();
         if (section.kind() == Section.Kind.TABLES)
             return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
         if (section.kind() == Section.Kind.PYTHON)

@@ -123,7 +123,7 @@ record Benchmark(String name, Unit unit, String description) {
 
     static Optional<Benchmark> named(String name) {
         return Stream.of(
-                        WholeProgram.BENCHMARKS,
+                        WholeProgram.BENCHMARKS, RealPrograms.ALL, GrowthRuns.ALL,
                         TableCase.BENCHMARKS,
                         PythonRuns.ALL,
                         RemoteRuns.ALL,

@@ -116,7 +116,7 @@ final class ChildProcess implements AutoCloseable {
     }
 
     /** The class path without the benchmarks, so that nodes run exactly the released classes. */
-    private static String productClassPath() {
+    static String productClassPath() {
         Path own;
         try {
             own = Path.of(ChildProcess.class

@@ -20,6 +20,11 @@ record Folders(Path root, Path programs, Path cache, Path work) {
                 work.toAbsolutePath());
     }
 
+    /** The folder from which Python imports the package {@code mobula} of the clone. */
+    Path pythonPackage() {
+        return root.resolve("ml-lib/python/src/main/python");
+    }
+
     private static Path property(String name, String otherwise) {
         return Path.of(System.getProperty("mobula.bench." + name, otherwise)).toAbsolutePath();
     }

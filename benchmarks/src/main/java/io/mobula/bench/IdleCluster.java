@@ -24,7 +24,13 @@ final class IdleCluster {
             "idle cluster, memory without files",
             Unit.MEBIBYTES,
             "the same without mapped files, which the system can drop and read again");
-    static final List<Benchmark> ALL = List.of(ALL_PAGES, OWN_PAGES);
+    private static final Benchmark ALL_PAGES_LATER = new Benchmark(
+            "idle cluster after programs, memory", Unit.MEBIBYTES, "that node after five programs of 10,000 tasks");
+    private static final Benchmark OWN_PAGES_LATER = new Benchmark(
+            "idle cluster after programs, memory without files", Unit.MEBIBYTES, "the same without mapped files");
+    static final List<Benchmark> ALL = List.of(ALL_PAGES, OWN_PAGES, ALL_PAGES_LATER, OWN_PAGES_LATER);
+
+    private static final int PROGRAMS = 5;
 
     /** Long enough for the next spare executor, and for the JVMs to return their compilers' memory. */
     private static final Duration SETTLE = Duration.ofSeconds(25);
@@ -55,7 +61,7 @@ final class IdleCluster {
 
     private IdleCluster() {}
 
-    static void measure(Results results) throws IOException, InterruptedException {
+    static void measure(Folders folders, Results results) throws IOException, InterruptedException {
         try (LocalCluster cluster = MobulaSystem.cluster()) {
             try (Mobula mobula = Mobula.connect(cluster.options())) {
                 Workflows.on(mobula).register(Work.NIGHTLY);
@@ -65,9 +71,31 @@ final class IdleCluster {
             }
             openDashboard(cluster);
             Thread.sleep(SETTLE);
-            List<ProcessHandle> supervisor = List.of(cluster.process());
-            results.add(ALL_PAGES.name(), ProcessMemory.mebibytes(supervisor, ProcessMemory.Pages.ALL));
-            results.add(OWN_PAGES.name(), ProcessMemory.mebibytes(supervisor, ProcessMemory.Pages.WITHOUT_FILES));
+            results.add(ALL_PAGES.name(), mebibytes(cluster, ProcessMemory.Pages.ALL));
+            results.add(OWN_PAGES.name(), mebibytes(cluster, ProcessMemory.Pages.WITHOUT_FILES));
+            runPrograms(cluster, folders);
+            Thread.sleep(SETTLE);
+            results.add(ALL_PAGES_LATER.name(), mebibytes(cluster, ProcessMemory.Pages.ALL));
+            results.add(OWN_PAGES_LATER.name(), mebibytes(cluster, ProcessMemory.Pages.WITHOUT_FILES));
+        }
+    }
+
+    private static double mebibytes(LocalCluster cluster, ProcessMemory.Pages pages) throws IOException {
+        return ProcessMemory.mebibytes(List.of(cluster.process()), pages);
+    }
+
+    private static void runPrograms(LocalCluster cluster, Folders folders) throws IOException, InterruptedException {
+        WholeProgram tasks = WholeProgram.TASKS;
+        ProgramSystem byJava = ProgramSystem.mobula(folders).getFirst();
+        List<String> command =
+                byJava.launcher().command(tasks, tasks.size(Timing.FULL), cluster.nodes().getFirst().address());
+        var log = new LogFile(folders.work().resolve("idle.log"));
+        for (int i = 0; i < PROGRAMS; i++) {
+            try (var program = ChildProcess.isolated(command, cluster.environment(), folders.work(), log)) {
+                var _ = program.finish();
+            } catch (IOException e) {
+                throw new IOException(e.getMessage() + " " + log.lastLines(), e);
+            }
         }
     }
 

@@ -44,7 +44,7 @@ record ProgramSystem(
 
     /** The same work in one JVM without any system, which no system can beat. */
     static ProgramSystem plainJava(Folders folders) throws IOException {
-        var jar = ProgramJar.compile(folders, "plain", List.of(), "whole/Work.java", "whole/PlainJava.java");
+        var jar = ProgramJar.compile(folders, "plain", List.of(), "whole/Work.java", "whole/MonteCarlo.java", "whole/PlainJava.java");
         return new ProgramSystem(
                 "plain Java",
                 Role.LIMIT,
@@ -72,6 +72,7 @@ record ProgramSystem(
                 "mobula",
                 List.of(folders.root().resolve("dist/lib")),
                 "whole/Work.java",
+"whole/MonteCarlo.java",
                 "whole/MobulaTasks.java",
                 "whole/MobulaSteps.java",
                 "Sweep.java",
@@ -113,11 +114,18 @@ record ProgramSystem(
                         folders.programs().resolve("whole/commands.yaml").toString(),
                         "{\"items\": " + IntStream.range(0, size).boxed().toList() + "}");
             case LIST_RUNS -> List.of("runs");
+            case MONTE_CARLO -> List.of("MobulaTasks", program.word(), count);
+            case PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER ->
+                throw new IllegalArgumentException(program + " is written in Python");
         };
     }
 
     private static Server node(Path folder) throws IOException {
-        var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), Map.of());
+        return node(folder, Map.of());
+    }
+
+    static Server node(Path folder, Map<String, String> variables) throws IOException {
+        var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), variables);
         return new Server(cluster.nodes().getFirst().address(), cluster.environment(), cluster::close);
     }
 

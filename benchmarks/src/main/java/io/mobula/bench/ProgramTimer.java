@@ -15,8 +15,14 @@ final class ProgramTimer {
     private final Timing timing;
     private final ShutdownGuard guard;
     private final Results results;
+    private final PrintedResults printed;
 
     ProgramTimer(ProgramSystem system, Timing timing, ShutdownGuard guard) {
+        this(system, timing, guard, new PrintedResults());
+    }
+
+    ProgramTimer(ProgramSystem system, Timing timing, ShutdownGuard guard, PrintedResults printed) {
+        this.printed = printed;
         this.system = system;
         this.timing = timing;
         this.guard = guard;
@@ -75,7 +81,7 @@ final class ProgramTimer {
                 int port = URI.create(line.substring(line.lastIndexOf(' ') + 1)).getPort();
                 results.add(WholeProgram.FIRST_REQUESTS.name(), HttpLoad.echoesPerSecond(port, size));
             }
-            var _ = process.finish();
+            printed.check(program, system.role(), process.finish());
             return Timing.secondsSince(start);
         } catch (IOException e) {
             throw new IOException(e.getMessage() + " " + log.lastLines(), e);

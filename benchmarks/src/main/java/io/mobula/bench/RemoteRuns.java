@@ -86,7 +86,7 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
                 Integer.toString(options.timing().repeats()));
         try (var cluster = LocalCluster.start(1, Runtime.getRuntime().availableProcessors())) {
             var environment = new HashMap<>(cluster.environment());
-            environment.put("PYTHONPATH", sources().toString());
+            environment.put("PYTHONPATH", folders.pythonPackage().toString());
             try (var process = ChildProcess.isolated(command, environment, folders.work(), log())) {
                 process.measureInto(results);
             }
@@ -98,12 +98,8 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         var command = new ArrayList<>(program);
         command.addAll(arguments);
         Path home = folders.work().resolve("mobula-folder");
-        var environment = Map.of("PYTHONPATH", sources().toString(), "MOBULA_DIR", home.toString());
+        var environment = Map.of("PYTHONPATH", folders.pythonPackage().toString(), "MOBULA_DIR", home.toString());
         return ChildProcess.isolated(command, environment, folders.work(), log());
-    }
-
-    private Path sources() {
-        return folders.root().resolve("ml-lib/python/src/main/python");
     }
 
     private LogFile log() {

@@ -181,6 +181,7 @@ record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, Li
 
     private static String spread(Unit unit, List<Double> values) {
         var spread = Results.Spread.of(values);
+        if (values.size() > 1 && spread.min() == spread.max()) return unit.text(spread.median());
         String range = values.size() == 1 ? "once" : unit.number(spread.min()) + " to " + unit.number(spread.max());
         return unit.text(spread.median()) + " (" + range + ")";
     }

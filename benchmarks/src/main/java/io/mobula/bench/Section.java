@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
     enum Kind {
         PROGRAMS("<!-- figures of mobula bench, whole programs -->"),
+        REAL("<!-- figures of mobula bench, real programs -->"),
+        GROWTH("<!-- figures of mobula bench, growth -->"),
         RATES("<!-- figures of mobula bench -->"),
         DURABLE("<!-- figures of mobula bench, durable steps -->"),
         TABLES("<!-- figures of mobula bench, tables -->"),
@@ -64,6 +66,12 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     WholeProgram.BENCHMARKS,
                     peers.stream().filter(runsOne).toList()));
         }
+        if (selection.names(RealPrograms.PREFIX)) {
+            Predicate<Peer> runsOne = peer ->
+                    !selection.of(WholeProgram.benchmarksOf(RealPrograms.of(peer))).isEmpty();
+            offered.add(new Section(Kind.REAL, RealPrograms.ALL, peers.stream().filter(runsOne).toList()));
+        }
+        if (selection.names(GrowthRuns.PREFIX)) offered.add(new Section(Kind.GROWTH, GrowthRuns.ALL, List.of()));
         boolean tables = selection.names(TableCase.PREFIX) || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);
         if (tables)
             offered.add(new Section(

@@ -5,6 +5,7 @@ import java.util.Locale;
 /** The unit of a result, and whether higher or lower values are better. */
 enum Unit {
     PER_SECOND("%s /s", Better.MORE),
+    MEGABYTES_PER_SECOND("%s MB/s", Better.MORE),
     GIGABYTES_PER_SECOND("%s GB/s", Better.MORE),
     TIMES("%s times", Better.MORE),
     SECONDS("%s s", Better.LESS),

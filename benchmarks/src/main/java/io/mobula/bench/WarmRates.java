@@ -116,11 +116,11 @@ final class WarmRates {
         if (hasAny(ApplyTimes.ALL)) attempt("apply", ours, () -> ApplyTimes.measure(ours));
         if (hasAny(RefreshTimes.ALL)) attempt("refresh", ours, () -> RefreshTimes.measure(ours));
         if (hasAny(NewFiles.ALL)) attempt("folders", ours, () -> NewFiles.measure(options.timing(), ours));
-        if (hasAny(IdleCluster.ALL)) attempt("idle cluster", ours, () -> IdleCluster.measure(ours));
         if (hasAny(JournalWrites.ALL))
             attempt("forced writes", ours, () -> JournalWrites.measure(benchmarks, options.timing(), ours));
         if (hasAny(ContinuedRuns.ALL))
             attempt("continued run", ours, () -> ContinuedRuns.measure(folders, options.timing(), ours));
+        if (hasAny(IdleCluster.ALL)) attempt("idle cluster", ours, () -> IdleCluster.measure(folders, ours));
         if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
             attempt(
                     "embedded workflows",

@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A program that is timed from the start of its process to its end. The sources are in {@code benchmarks/programs}. */
 enum WholeProgram {
@@ -18,7 +19,14 @@ enum WholeProgram {
     CHAIN("workflow, chain of 200 steps", "chain", 200),
     DEPLOYMENT("deployment and 5,000 requests", "deployment", 5_000),
     COMMANDS("workflow file with 1,000 commands", "commands", 1_000),
-    LIST_RUNS("mobula runs", "runs", 1);
+    LIST_RUNS("mobula runs", "runs", 1),
+    MONTE_CARLO("Monte Carlo, in Java", "monte-carlo", 1_000),
+    PARAMETER_SERVER("parameter server, in Python", "parameter-server", 50),
+    XGBOOST_TASKS("XGBoost sweep by tasks, in Python", "xgboost-tasks", 30),
+    XGBOOST_TUNER("XGBoost sweep by the tuner, in Python", "xgboost-tuner", 30);
+
+    /** The programs that stand in the table of {@link RealPrograms}. */
+    static final List<WholeProgram> REAL = List.of(MONTE_CARLO, PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER);
 
     /** The first word of each benchmark's name. */
     static final String PREFIX = "program";
@@ -27,7 +35,7 @@ enum WholeProgram {
     static final Benchmark FIRST_REQUESTS =
             new Benchmark(PREFIX + ": deployment, only its requests", Unit.PER_SECOND, "");
 
-    static final List<Benchmark> BENCHMARKS = benchmarksOf(List.of(values()));
+    static final List<Benchmark> BENCHMARKS = benchmarksOf(Stream.of(values()).filter(program -> !REAL.contains(program)).toList());
 
     private static final int QUICK_DIVISOR = 50;
 
@@ -48,7 +56,7 @@ enum WholeProgram {
     }
 
     Benchmark benchmark() {
-        return new Benchmark(PREFIX + ": " + title, Unit.SECONDS, "");
+        return new Benchmark((REAL.contains(this) ? RealPrograms.PREFIX : PREFIX) + ": " + title, Unit.SECONDS, "");
     }
 
     /** All figures that one run gives. */
@@ -61,7 +69,7 @@ enum WholeProgram {
         return word;
     }
 
-    /** The number of tasks, calls, trials, steps or requests. */
+    /** The number of tasks, calls, trials, steps, requests, rounds or trees. */
     int size(Timing timing) {
         return timing.equals(Timing.QUICK) ? Math.ceilDiv(size, QUICK_DIVISOR) : size;
     }

@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.bench.Results.Role;
@@ -25,6 +26,31 @@ class ProgramTimerTest {
         assertEquals(List.of(), results.failures());
         for (WholeProgram program : plain.programs())
             assertEquals(1, results.of(program.benchmark()).size(), program::name);
+    }
+
+    @Test
+    void aRealProgramHasATimeOnlyIfItPrintsThePlainResult() throws Exception {
+        var printed = new PrintedResults();
+        assertFalse(isTimed(Role.PEER, "result 7", printed), "no plain program has run");
+        assertTrue(isTimed(Role.LIMIT, "result 7", printed));
+        assertTrue(isTimed(Role.PEER, "a warning\nresult 7", printed));
+        assertFalse(isTimed(Role.MOBULA, "result 8", printed));
+        assertFalse(isTimed(Role.MOBULA, "a warning", printed));
+        assertFalse(isTimed(Role.LIMIT, "result 8", printed));
+    }
+
+    private static boolean isTimed(Role role, String output, PrintedResults printed) throws InterruptedException {
+        var system = new ProgramSystem(
+                "echo",
+                role,
+                List.of(WholeProgram.MONTE_CARLO),
+                WholeProgram.ONE_TASK,
+                _ -> new Server("none", Map.of(), () -> {}),
+                (_, _, _) -> List.of("echo", output));
+        try (ShutdownGuard guard = ShutdownGuard.install()) {
+            Results results = new ProgramTimer(system, Timing.QUICK, guard, printed).measure(RealPrograms.ALL);
+            return results.spread(WholeProgram.MONTE_CARLO.benchmark()).isPresent();
+        }
     }
 
     @Test

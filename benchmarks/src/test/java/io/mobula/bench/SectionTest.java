@@ -36,6 +36,16 @@ class SectionTest {
     }
 
     @Test
+    void realProgramsAndGrowthHaveTablesOfTheirOwn() {
+        assertEquals(
+                List.of(
+                        new Section(Kind.REAL, RealPrograms.ALL, List.of(Peer.IGNITE, Peer.RAY)),
+                        new Section(Kind.GROWTH, GrowthRuns.ALL, List.of())),
+                sections("--only", "real", "--only", "growth", "--peer", "ignite,ray"));
+        assertThrows(IllegalArgumentException.class, () -> sections("--only", "real: monte", "--peer", "ray"));
+    }
+
+    @Test
     void besideOtherPeersOfTablesRayRunsOnlyTables() {
         assertEquals(
                 List.of(new Section(Kind.TABLES, TableCase.BENCHMARKS, List.of(Peer.DAFT, Peer.RAY, Peer.DUCKDB))),

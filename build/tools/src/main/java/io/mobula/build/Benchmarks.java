@@ -37,12 +37,18 @@ final class Benchmarks {
                                    environment of Ray. --only fastapi runs a FastAPI application as a replica, in that
                                    environment too. --only keys runs actors by key and saved maps, and writes some gigabytes.
                                    --only remote runs a Python program with remote functions, in the environment of Ray.
+                                   --only real runs a Monte Carlo simulation, a parameter server and a sweep of XGBoost. It
+                                   adds XGBoost to the environment of Ray, and its peers are ignite and ray.
+                                   --only growth measures rates on 1 to 16 nodes with limited links. It needs the user
+                                   namespaces of Linux, and the commands ip, tc, unshare and nsenter.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.
                   --json FILE      Write all measurements to FILE, with the machine, the versions and the date.
                   --markdown FILE  Write each table into FILE, between its marker and the line <!-- end of figures -->:
                                      <!-- figures of mobula bench, whole programs -->
+                                     <!-- figures of mobula bench, real programs -->
+                                     <!-- figures of mobula bench, growth -->
                                      <!-- figures of mobula bench, durable steps -->   with peers that have durable steps
                                      <!-- figures of mobula bench, tables -->
                                      <!-- figures of mobula bench, python -->

@@ -1,0 +1,101 @@
+package io.mobula.bench;
+
+import static io.mobula.bench.WholeProgram.MONTE_CARLO;
+import static io.mobula.bench.WholeProgram.PARAMETER_SERVER;
+import static io.mobula.bench.WholeProgram.XGBOOST_TASKS;
+import static io.mobula.bench.WholeProgram.XGBOOST_TUNER;
+
+import io.mobula.bench.Bench.Measurement;
+import io.mobula.bench.ProgramSystem.Launcher;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Times whole programs that do real work. The plain programs run first, and each system must print their results. */
+record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard) {
+    static final String PREFIX = "real";
+    static final List<Benchmark> ALL = WholeProgram.benchmarksOf(WholeProgram.REAL);
+
+    private static final List<WholeProgram> IN_PYTHON = List.of(PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER);
+
+    /** The programs for which this is the best peer in their language. */
+    static List<WholeProgram> of(Peer peer) {
+        if (peer == Peer.IGNITE) return List.of(MONTE_CARLO);
+        return peer == Peer.RAY ? IN_PYTHON : List.of();
+    }
+
+    List<Measurement> install(Section section) throws IOException, InterruptedException {
+        PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
+        // XGBoost imports scikit-learn if it is there. So the times do not depend on which other benchmarks have run.
+        if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu", "scikit-learn");
+        copyScripts();
+        var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python(), section)));
+        for (Peer peer : section.peers()) systems.add(peer(peer, ray));
+        var printed = new PrintedResults();
+        return systems.stream()
+                .<Measurement>map(system ->
+                        () -> new ProgramTimer(system, options.timing(), guard, printed).measure(section.benchmarks()))
+                .toList();
+    }
+
+    /** Within the clone, Mobula would take the requirements of its own {@code pyproject.toml} for the scripts. */
+    private void copyScripts() throws IOException {
+        Files.createDirectory(scripts());
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(folders.programs().resolve("real"), "*.py")) {
+            for (Path script : all) Files.copy(script, scripts().resolve(script.getFileName()));
+        }
+        Files.copy(folders.programs().resolve("ray_settings.py"), scripts().resolve("ray_settings.py"));
+    }
+
+    private Path scripts() {
+        return folders.work().resolve("real");
+    }
+
+    private ProgramSystem plain(Path python) throws IOException {
+        ProgramSystem java = ProgramSystem.plainJava(folders);
+        Launcher launcher = withScript(java, python, "on_threads.py");
+        return new ProgramSystem(
+                "plain Java or Python", java.role(), WholeProgram.REAL, java.warmUp(), java.server(), launcher);
+    }
+
+    private ProgramSystem mobula(Path python, Section section) throws IOException {
+        ProgramSystem java = ProgramSystem.mobula(folders).getLast();
+        var nodeVariables = Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"));
+        // The tuner needs the control API, which a node starts only at the first request.
+        WholeProgram warmUp = section.benchmarks().contains(XGBOOST_TUNER.benchmark()) ? XGBOOST_TUNER : java.warmUp();
+        return new ProgramSystem(
+                "Mobula",
+                java.role(),
+                WholeProgram.REAL,
+                warmUp,
+                folder -> ProgramSystem.node(folder, nodeVariables),
+                withScript(java, python, "on_mobula.py"));
+    }
+
+    private ProgramSystem peer(Peer peer, PythonPeer ray) throws IOException, InterruptedException {
+        ProgramSystem whole = peer.isJava()
+                ? JavaPeer.install(peer, folders, System.err::println).wholePrograms()
+                : ProgramSystem.ray(ray);
+        Launcher launcher = peer.isJava() ? whole.launcher() : withScript(whole, ray.python(), "on_ray.py");
+        return new ProgramSystem(whole.name(), whole.role(), of(peer), whole.warmUp(), whole.server(), launcher);
+    }
+
+    /** Starts the real programs in Python from this script, and all others as the system does. */
+    private Launcher withScript(ProgramSystem system, Path python, String script) {
+        return (program, size, address) -> IN_PYTHON.contains(program)
+                ? List.of(
+                        "env",
+                        "PYTHONPATH=" + folders.pythonPackage(),
+                        python.toString(),
+                        scripts().resolve(script).toString(),
+                        program.word(),
+                        Integer.toString(size),
+                        address)
+                : system.launcher().command(program, size, address);
+    }
+}
