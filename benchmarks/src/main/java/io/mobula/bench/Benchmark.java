@@ -123,7 +123,9 @@ record Benchmark(String name, Unit unit, String description) {
 
     static Optional<Benchmark> named(String name) {
         return Stream.of(
-                        WholeProgram.BENCHMARKS, RealPrograms.ALL, GrowthRuns.ALL,
+                        WholeProgram.BENCHMARKS,
+                        RealPrograms.ALL,
+                        GrowthRuns.ALL,
                         TableCase.BENCHMARKS,
                         PythonRuns.ALL,
                         RemoteRuns.ALL,

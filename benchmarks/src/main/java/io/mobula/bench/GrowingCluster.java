@@ -74,12 +74,14 @@ final class GrowingCluster {
                 home.resolve("node.conf"),
                 SETTINGS.formatted(id, name, host.address(), CPUS_PER_NODE, name(0), LimitedNetwork.address(1)));
         JvmCommand node = JvmCommand.node(MobulaConfig.load(ConfigSources.none().withFile(settings)));
-        List<String> command = new JvmCommand(node.java(), ChildProcess.productClassPath(), node.aotCache(), node.flags())
+        List<String> command = new JvmCommand(
+                        node.java(), ChildProcess.productClassPath(), node.aotCache(), node.flags())
                 .running(NodeMain.class.getName(), List.of("--config", settings.toString()));
         return Server.start(host.running(command), Map.of(), home, ClusterRun.NODE_IS_UP);
     }
 
     Mobula connect() {
-        return Mobula.connect(ConnectOptions.to(LimitedNetwork.address(1) + ":7400").withDirectory(folder));
+        return Mobula.connect(
+                ConnectOptions.to(LimitedNetwork.address(1) + ":7400").withDirectory(folder));
     }
 }

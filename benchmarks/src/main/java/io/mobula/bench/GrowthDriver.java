@@ -32,7 +32,7 @@ final class GrowthDriver {
             var cluster = new GrowingCluster(network, Path.of(arguments[0]));
             cluster.growTo(1);
             try (Mobula session = cluster.connect()) {
-Mobula mobula = session.withDeadline(LIMIT);
+                Mobula mobula = session.withDeadline(LIMIT);
                 for (int nodes : GrowthRuns.sizes(timing)) {
                     cluster.growTo(nodes);
                     startExecutors(mobula, nodes);
@@ -47,7 +47,8 @@ Mobula mobula = session.withDeadline(LIMIT);
 
     private static void startExecutors(Mobula mobula, int nodes) {
         var _ = mobula.getAll(IntStream.range(0, nodes)
-                .mapToObj(node -> mobula.task().onNode(GrowingCluster.name(node)).submit(() -> node))
+                .mapToObj(
+                        node -> mobula.task().onNode(GrowingCluster.name(node)).submit(() -> node))
                 .toList());
     }
 
@@ -71,7 +72,8 @@ Mobula mobula = session.withDeadline(LIMIT);
         private static final int KINDS_OF_TICK = 8;
 
         static Counters read(LimitedNetwork network) throws IOException {
-            long[] ticks = Stream.of(Files.readAllLines(Path.of("/proc/stat")).getFirst().split("\\s+", -1))
+            long[] ticks = Stream.of(
+                            Files.readAllLines(Path.of("/proc/stat")).getFirst().split("\\s+", -1))
                     .skip(1)
                     .limit(KINDS_OF_TICK)
                     .mapToLong(Long::parseLong)
@@ -96,7 +98,8 @@ Mobula mobula = session.withDeadline(LIMIT);
                     case IDEAL_RATE -> idealRate;
                     case LINK -> 100 * (busiestLinkBytes / seconds) / LimitedNetwork.LINK_BYTES_PER_SECOND;
                     case MACHINE_CPU -> 100 - 100.0 * (idleTicks - before.idleTicks) / (ticks - before.ticks);
-                    case PROGRAM_CPU -> 100 * (programCpu.minus(before.programCpu).toNanos() / 1e9) / seconds;
+                    case PROGRAM_CPU ->
+                        100 * (programCpu.minus(before.programCpu).toNanos() / 1e9) / seconds;
                 };
                 Results.report(figure.of(load).name(), value);
             }

@@ -97,8 +97,8 @@ sealed interface GrowthLoad {
         @Override
         public Runnable prepare(Mobula mobula, int nodes) {
             int others = nodes - 1;
-            List<List<ObjectRef<long[]>>> inputs = each(
-                    nodes, reader -> each(others, other -> storeOn(mobula, (reader + 1 + other) % nodes, others)));
+            List<List<ObjectRef<long[]>>> inputs =
+                    each(nodes, reader -> each(others, other -> storeOn(mobula, (reader + 1 + other) % nodes, others)));
             inputs.forEach(arrays -> await(mobula, arrays));
             return () -> readOnNodes(mobula, inputs);
         }

@@ -87,7 +87,8 @@ record GrowthRuns(Bench.Options options, ShutdownGuard guard) {
     }
 
     private List<String> command(Path folder) {
-        var arguments = new ArrayList<>(List.of(folder.toString(), options.selection().argument()));
+        var arguments =
+                new ArrayList<>(List.of(folder.toString(), options.selection().argument()));
         arguments.addAll(options.timing().arguments());
         JvmCommand own = JvmCommand.small();
         // In its namespace the account is root, but cannot write to the home folder of root.

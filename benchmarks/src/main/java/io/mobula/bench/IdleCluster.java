@@ -87,8 +87,11 @@ final class IdleCluster {
     private static void runPrograms(LocalCluster cluster, Folders folders) throws IOException, InterruptedException {
         WholeProgram tasks = WholeProgram.TASKS;
         ProgramSystem byJava = ProgramSystem.mobula(folders).getFirst();
-        List<String> command =
-                byJava.launcher().command(tasks, tasks.size(Timing.FULL), cluster.nodes().getFirst().address());
+        List<String> command = byJava.launcher()
+                .command(
+                        tasks,
+                        tasks.size(Timing.FULL),
+                        cluster.nodes().getFirst().address());
         var log = new LogFile(folders.work().resolve("idle.log"));
         for (int i = 0; i < PROGRAMS; i++) {
             try (var program = ChildProcess.isolated(command, cluster.environment(), folders.work(), log)) {

@@ -99,7 +99,7 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
                 peer.word(),
                 List.of(library.install(folders, progress)),
                 "whole/Work.java",
-"whole/MonteCarlo.java",
+                "whole/MonteCarlo.java",
                 "whole/" + title + "Tasks.java",
                 "whole/" + title + "Server.java");
         List<String> flags = List.of("@" + folders.programs().resolve("whole/" + peer.word() + ".options"));

@@ -99,7 +99,8 @@ final class LimitedNetwork implements AutoCloseable {
                 .map(line -> line.strip().split("[:\\s]+", -1))
                 .filter(columns -> columns[0].startsWith("port"))
                 .flatMap(columns -> Stream.of(columns[RECEIVED_BYTES], columns[SENT_BYTES]))
-                .map(Long::valueOf).toList();
+                .map(Long::valueOf)
+                .toList();
     }
 
     @Override

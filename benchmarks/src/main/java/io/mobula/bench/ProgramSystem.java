@@ -44,7 +44,8 @@ record ProgramSystem(
 
     /** The same work in one JVM without any system, which no system can beat. */
     static ProgramSystem plainJava(Folders folders) throws IOException {
-        var jar = ProgramJar.compile(folders, "plain", List.of(), "whole/Work.java", "whole/MonteCarlo.java", "whole/PlainJava.java");
+        var jar = ProgramJar.compile(
+                folders, "plain", List.of(), "whole/Work.java", "whole/MonteCarlo.java", "whole/PlainJava.java");
         return new ProgramSystem(
                 "plain Java",
                 Role.LIMIT,
@@ -67,12 +68,17 @@ record ProgramSystem(
 
     /** Mobula twice: with programs that plain {@code java} starts, and with those that the command {@code mobula} starts. */
     static List<ProgramSystem> mobula(Folders folders) throws IOException {
+        return mobula(folders, Map.of());
+    }
+
+    static List<ProgramSystem> mobula(Folders folders, Map<String, String> nodeVariables) throws IOException {
+        Server.Starter node = folder -> node(folder, nodeVariables);
         var jar = ProgramJar.compile(
                 folders,
                 "mobula",
                 List.of(folders.root().resolve("dist/lib")),
                 "whole/Work.java",
-"whole/MonteCarlo.java",
+                "whole/MonteCarlo.java",
                 "whole/MobulaTasks.java",
                 "whole/MobulaSteps.java",
                 "Sweep.java",
@@ -92,9 +98,9 @@ record ProgramSystem(
             return command;
         };
         Server.Starter warm = folder -> WarmJvms.beside(
-                node(folder), folder, List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
+                node(folder, nodeVariables), folder, List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
         return List.of(
-                new ProgramSystem("Mobula by java", Role.MOBULA, inJava, ONE_TASK, ProgramSystem::node, byJava),
+                new ProgramSystem("Mobula by java", Role.MOBULA, inJava, ONE_TASK, node, byJava),
                 new ProgramSystem("Mobula by mobula run", Role.MOBULA, all, ONE_TASK, warm, byCommand));
     }
 
@@ -120,11 +126,7 @@ record ProgramSystem(
         };
     }
 
-    private static Server node(Path folder) throws IOException {
-        return node(folder, Map.of());
-    }
-
-    static Server node(Path folder, Map<String, String> variables) throws IOException {
+    private static Server node(Path folder, Map<String, String> variables) throws IOException {
         var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), variables);
         return new Server(cluster.nodes().getFirst().address(), cluster.environment(), cluster::close);
     }

@@ -31,8 +31,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
 
     List<Measurement> install(Section section) throws IOException, InterruptedException {
         PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
-        // XGBoost imports scikit-learn if it is there. So the times do not depend on which other benchmarks have run.
-        if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu", "scikit-learn");
+        if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu");
         copyScripts();
         var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python(), section)));
         for (Peer peer : section.peers()) systems.add(peer(peer, ray));
@@ -46,7 +45,8 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     /** Within the clone, Mobula would take the requirements of its own {@code pyproject.toml} for the scripts. */
     private void copyScripts() throws IOException {
         Files.createDirectory(scripts());
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(folders.programs().resolve("real"), "*.py")) {
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(folders.programs().resolve("real"), "*.py")) {
             for (Path script : all) Files.copy(script, scripts().resolve(script.getFileName()));
         }
         Files.copy(folders.programs().resolve("ray_settings.py"), scripts().resolve("ray_settings.py"));
@@ -64,8 +64,8 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     }
 
     private ProgramSystem mobula(Path python, Section section) throws IOException {
-        ProgramSystem java = ProgramSystem.mobula(folders).getLast();
         var nodeVariables = Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"));
+        ProgramSystem java = ProgramSystem.mobula(folders, nodeVariables).getLast();
         // The tuner needs the control API, which a node starts only at the first request.
         WholeProgram warmUp = section.benchmarks().contains(XGBOOST_TUNER.benchmark()) ? XGBOOST_TUNER : java.warmUp();
         return new ProgramSystem(
@@ -73,7 +73,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
                 java.role(),
                 WholeProgram.REAL,
                 warmUp,
-                folder -> ProgramSystem.node(folder, nodeVariables),
+                java.server(),
                 withScript(java, python, "on_mobula.py"));
     }
 

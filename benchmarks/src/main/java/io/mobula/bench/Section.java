@@ -67,9 +67,11 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     peers.stream().filter(runsOne).toList()));
         }
         if (selection.names(RealPrograms.PREFIX)) {
-            Predicate<Peer> runsOne = peer ->
-                    !selection.of(WholeProgram.benchmarksOf(RealPrograms.of(peer))).isEmpty();
-            offered.add(new Section(Kind.REAL, RealPrograms.ALL, peers.stream().filter(runsOne).toList()));
+            Predicate<Peer> runsOne = peer -> !selection
+                    .of(WholeProgram.benchmarksOf(RealPrograms.of(peer)))
+                    .isEmpty();
+            offered.add(new Section(
+                    Kind.REAL, RealPrograms.ALL, peers.stream().filter(runsOne).toList()));
         }
         if (selection.names(GrowthRuns.PREFIX)) offered.add(new Section(Kind.GROWTH, GrowthRuns.ALL, List.of()));
         boolean tables = selection.names(TableCase.PREFIX) || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);

@@ -20,7 +20,7 @@ enum WholeProgram {
     DEPLOYMENT("deployment and 5,000 requests", "deployment", 5_000),
     COMMANDS("workflow file with 1,000 commands", "commands", 1_000),
     LIST_RUNS("mobula runs", "runs", 1),
-    MONTE_CARLO("Monte Carlo, in Java", "monte-carlo", 1_000),
+    MONTE_CARLO("Monte Carlo, in Java", "monte-carlo", 600),
     PARAMETER_SERVER("parameter server, in Python", "parameter-server", 50),
     XGBOOST_TASKS("XGBoost sweep by tasks, in Python", "xgboost-tasks", 30),
     XGBOOST_TUNER("XGBoost sweep by the tuner, in Python", "xgboost-tuner", 30);
@@ -35,7 +35,8 @@ enum WholeProgram {
     static final Benchmark FIRST_REQUESTS =
             new Benchmark(PREFIX + ": deployment, only its requests", Unit.PER_SECOND, "");
 
-    static final List<Benchmark> BENCHMARKS = benchmarksOf(Stream.of(values()).filter(program -> !REAL.contains(program)).toList());
+    static final List<Benchmark> BENCHMARKS = benchmarksOf(
+            Stream.of(values()).filter(program -> !REAL.contains(program)).toList());
 
     private static final int QUICK_DIVISOR = 50;
 
