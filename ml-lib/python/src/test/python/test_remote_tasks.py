@@ -15,7 +15,7 @@ import threading
 
 import numpy as np
 import pytest
-from remote_tools import call, echo, fail, hang, has_ended, note, noted, until
+from remote_tools import Keeper, call, echo, fail, hang, has_ended, note, noted, until
 
 import mobula
 from mobula import exceptions, get, put, remote
@@ -338,6 +338,30 @@ def test_dropped_values_leave_room_and_a_kept_array_stays():
     for number in range(10):
         assert get(echo.remote(np.full(4_000_000, number)))[-1] == number
     assert (kept == -1).all()
+
+
+def test_waiting_calls_keep_the_results_whose_refs_were_dropped(tmp_path):
+    gate = light.remote(until, (tmp_path / "open").exists)
+    keeper = Keeper.remote()
+
+    def ones():
+        return keeper.call.remote(np.ones, 200_000)  # nothing can compute the result of an actor again
+
+    def total(_, *arrays):
+        return sum(array.sum() for array in arrays)
+
+    twice, inside = ones(), ones()
+    totals = [
+        call.remote(total, None, twice),
+        call.remote(total, gate, twice),
+        call.remote(total, gate, ones(), np.zeros(200_000)),
+        call.remote(lambda _, refs: get(refs[0]).sum(), gate, [inside]),
+        keeper.call.remote(total, gate, ones()),
+    ]
+    del twice, inside
+    get(totals[0])
+    (tmp_path / "open").touch()
+    assert get(totals) == [200_000] * 5
 
 
 def test_output_and_logging_reach_the_program(monkeypatch, caplog):

@@ -18,11 +18,19 @@ final class Collector {
     /** A collection pays for this many reserved bytes in each nanosecond that it takes. */
     private static final int BYTES_PER_NANO = 48;
 
+    /** Touching this many times the live heap in new pages takes longer than a collection. */
+    private static final int MIN_BYTES_PER_HEAP_BYTE = 4;
+
+    /** Dropped places may take this part of all bytes that were ever reserved. */
+    private static final int DROPPED_SHARE_DIVISOR = 8;
+
+    private static final AtomicLong EVER_RESERVED_BYTES = new AtomicLong();
     private static final AtomicLong RESERVED_BYTES = new AtomicLong();
     private static final long MAX_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final AtomicBoolean IS_DUE = new AtomicBoolean();
     private static volatile long pauseNanos = MIN_PAUSE_NANOS;
     private static volatile long lastDropNanos;
+    private static volatile long heapBytes = usedHeapBytes();
 
     private Collector() {}
 
@@ -35,10 +43,20 @@ final class Collector {
             });
     }
 
-    /** A loop of large values should reuse the places that it has dropped, because new pages are much slower. */
+    /**
+     * A loop of large values should reuse the places that it has dropped, because new pages are much slower. A page is new
+     * only once, so a short loop collects often, and a long one ever more rarely.
+     */
     static void beforeReserving(long sizeBytes) {
         long durationNanos = pauseNanos / PAUSE_PER_DURATION;
-        if (RESERVED_BYTES.addAndGet(sizeBytes) > durationNanos * BYTES_PER_NANO && IS_DUE.get()) collect();
+        long shareBytes = EVER_RESERVED_BYTES.addAndGet(sizeBytes) / DROPPED_SHARE_DIVISOR;
+        long limitBytes =
+                Math.min(Math.max(shareBytes, MIN_BYTES_PER_HEAP_BYTE * heapBytes), durationNanos * BYTES_PER_NANO);
+        if (RESERVED_BYTES.addAndGet(sizeBytes) > limitBytes && IS_DUE.get()) collect();
+    }
+
+    private static long usedHeapBytes() {
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     /** Collects again after growing pauses, because a result that is on its way holds its refs a little longer. */
@@ -47,6 +65,7 @@ final class Collector {
         long beginNanos = System.nanoTime();
         RESERVED_BYTES.set(0);
         System.gc();
+        heapBytes = usedHeapBytes();
         pauseNanos = Math.max(MIN_PAUSE_NANOS, PAUSE_PER_DURATION * (System.nanoTime() - beginNanos));
         if (beginNanos - dropNanos < MAX_REPEAT_NANOS)
             after(pauseNanos + 2 * (beginNanos - dropNanos), () -> {

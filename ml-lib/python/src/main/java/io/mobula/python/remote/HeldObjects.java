@@ -2,6 +2,7 @@ package io.mobula.python.remote;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.spi.SharedMemory;
 import java.lang.foreign.MemorySegment;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -24,6 +26,13 @@ final class HeldObjects {
     private static final int MIN_LENT_BYTES = 1 << 18;
 
     private final Map<Long, Object> objects = new ConcurrentHashMap<>();
+
+    /**
+     * The ordered objects that nothing but submitted calls has used. Such a ref is released when Python drops it, so a
+     * chain of calls frees each value right after its last reader. Other refs wait for the {@link Collector}.
+     */
+    private final Set<Long> unshared = ConcurrentHashMap.newKeySet();
+
     private final AtomicLong lastNumber = new AtomicLong();
     private final SharedMemory store;
 
@@ -36,6 +45,7 @@ final class HeldObjects {
         try {
             List<?> made = maker.get();
             for (int i = 0; i < numbers.size(); i++) objects.put(numbers.get(i), made.get(i));
+            unshared.addAll(numbers);
         } catch (RuntimeException failure) {
             numbers.forEach(number -> objects.put(number, failure));
         }
@@ -49,6 +59,7 @@ final class HeldObjects {
 
     /** The object, or the exception that stands in its place. */
     Object peek(long number) {
+        unshared.remove(number);
         return Objects.requireNonNull(objects.get(number));
     }
 
@@ -59,9 +70,17 @@ final class HeldObjects {
         return (T) found;
     }
 
+    /** Reads a ref for a call that is submitted before the next message. That call holds the ref until it ends. */
+    Object readArgument(Message message) {
+        Object found = Objects.requireNonNull(objects.get(message.number()));
+        if (found instanceof RuntimeException failure) throw failure;
+        return found;
+    }
+
     void drop(long number) {
         Object dropped = objects.remove(number);
-        if (dropped instanceof ObjectStream<?> stream) stream.close();
+        if (unshared.remove(number) && dropped instanceof ObjectRef<?> ref) ref.release();
+        else if (dropped instanceof ObjectStream<?> stream) stream.close();
         else if (dropped instanceof SharedMemory.OpenObject object) object.close();
         Collector.soon();
     }

@@ -7,6 +7,7 @@ import io.mobula.api.ObjectStream;
 import io.mobula.api.TaskBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Carries out the messages for which Python does not wait, in their order. */
 record Orders(Peer peer) {
@@ -16,15 +17,19 @@ record Orders(Peer peer) {
         return switch (order.kind) {
             case OPTIONS -> List.of(Options.read(order, held));
             case CODE -> List.of(Code.of(order.number(), held.readValue(order), peer.scope.session()));
-            case SUBMIT -> submit(held.read(order), held.read(order), inputs(order, held));
-            case CALL -> call(held.read(order), held.read(order), inputs(order, held));
+            case SUBMIT -> submit(held.read(order), held.read(order), inputs(order, held, held::readArgument));
+            case CALL -> call(held.read(order), held.read(order), inputs(order, held, held::readArgument));
             default -> throw new IllegalStateException(order.kind + " is no order");
         };
     }
 
     static Inputs inputs(Message message, HeldObjects held) {
+        return inputs(message, held, held::read);
+    }
+
+    private static Inputs inputs(Message message, HeldObjects held, Function<Message, Object> readRef) {
         var values = new ArrayList<Object>(List.of(held.readValue(message)));
-        values.addAll(message.list(() -> held.read(message)));
+        values.addAll(message.list(() -> readRef.apply(message)));
         return Inputs.of(values);
     }
 
