@@ -24,19 +24,6 @@ import java.util.concurrent.Future;
 final class GrowingCluster {
     static final int CPUS_PER_NODE = 4;
 
-    /** The hosts share the cores of one machine, so they neither encrypt nor warm up spares, and may answer late. */
-    private static final String SETTINGS = """
-            mobula {
-              profile = lan
-              cluster { id = "%1$s", token-file = ../token }
-              node { name = %2$s, host = "%3$s", cpus = %4$d, data-dir = data, unix-socket = off }
-              control { nodes = ["%5$s@%6$s:7401:7402"], node-timeout = 30 s }
-              store.memory = 256 MiB
-              executor.spares = 0
-              tls.mode = off
-            }
-            """;
-
     private final LimitedNetwork network;
     private final Path folder;
     private final UUID id;
@@ -70,14 +57,27 @@ final class GrowingCluster {
 
     private Server.Ready start(String name, LimitedNetwork.Host host) throws IOException, InterruptedException {
         Path home = Files.createDirectory(folder.resolve(name));
-        Path settings = Files.writeString(
-                home.resolve("node.conf"),
-                SETTINGS.formatted(id, name, host.address(), CPUS_PER_NODE, name(0), LimitedNetwork.address(1)));
+        Path settings = Files.writeString(home.resolve("node.conf"), settingsOf(name, host));
         JvmCommand node = JvmCommand.node(MobulaConfig.load(ConfigSources.none().withFile(settings)));
         List<String> command = new JvmCommand(
                         node.java(), ChildProcess.productClassPath(), node.aotCache(), node.flags())
                 .running(NodeMain.class.getName(), List.of("--config", settings.toString()));
         return Server.start(host.running(command), Map.of(), home, ClusterRun.NODE_IS_UP);
+    }
+
+    /** The hosts share the cores of one machine, so they neither encrypt nor warm up spares, and may answer late. */
+    private String settingsOf(String name, LimitedNetwork.Host host) {
+        return """
+                mobula {
+                  profile = lan
+                  cluster { id = "%1$s", token-file = ../token }
+                  node { name = %2$s, host = "%3$s", cpus = %4$d, data-dir = data, unix-socket = off }
+                  control { nodes = ["%5$s@%6$s:7401:7402"], node-timeout = 30 s }
+                  store.memory = 256 MiB
+                  executor.spares = 0
+                  tls.mode = off
+                }
+                """.formatted(id, name, host.address(), CPUS_PER_NODE, name(0), LimitedNetwork.address(1));
     }
 
     Mobula connect() {

@@ -25,7 +25,7 @@ final class GrowthDriver {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Selection selection = Selection.parse(arguments[1]);
         Timing timing = Timing.parse(arguments[2], arguments[3], arguments[4]);
-        List<GrowthLoad> loads = GrowthLoad.ALL.stream()
+        List<GrowthLoad> loads = GrowthLoad.all().stream()
                 .filter(load -> !selection.of(Figure.allOf(load)).isEmpty())
                 .toList();
         try (var network = new LimitedNetwork()) {

@@ -13,9 +13,11 @@ import java.util.stream.IntStream;
 
 /** Work whose rate is measured on clusters of several sizes. At its ideal rate, a round takes one second at each size. */
 sealed interface GrowthLoad {
-    List<GrowthLoad> ALL = List.of(new Sleep(100), new Sleep(5), new Gather(), new Shuffle(), new Broadcast());
-
     double LINK_MEGABYTES_PER_SECOND = LINK_BYTES_PER_SECOND / 1e6;
+
+    static List<GrowthLoad> all() {
+        return List.of(new Sleep(100), new Sleep(5), new Gather(), new Shuffle(), new Broadcast());
+    }
 
     String title();
 

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 /** Measures how rates grow with the number of nodes. Each size is a column, and one {@link GrowthDriver} fills them all. */
 record GrowthRuns(Bench.Options options, ShutdownGuard guard) {
     static final String PREFIX = "growth";
-    static final List<Benchmark> ALL =
-            GrowthLoad.ALL.stream().flatMap(load -> Figure.allOf(load).stream()).toList();
+    static final List<Benchmark> ALL = GrowthLoad.all().stream()
+            .flatMap(load -> Figure.allOf(load).stream())
+            .toList();
 
     /** The rows of each load: its rate, and the figures that show what bounds it. */
     enum Figure {
