@@ -98,7 +98,9 @@ record ProgramSystem(
             return command;
         };
         Server.Starter warm = folder -> WarmJvms.beside(
-                node(folder, nodeVariables), folder, List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
+                node(folder, nodeVariables),
+                folder,
+                List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
         return List.of(
                 new ProgramSystem("Mobula by java", Role.MOBULA, inJava, ONE_TASK, node, byJava),
                 new ProgramSystem("Mobula by mobula run", Role.MOBULA, all, ONE_TASK, warm, byCommand));

@@ -24,13 +24,14 @@ public final class ThisProgram {
     /**
      * The loader that finds the classes of the program or job for which this thread works.
      *
-     * @param library its loader is used if the thread has no context class loader
+     * @param library its loader is used if the thread has no context class loader of its own
      */
     public static ClassLoader loader(Class<?> library) {
         ClassLoader loader =
                 Objects.requireNonNullElse(Thread.currentThread().getContextClassLoader(), library.getClassLoader());
+        if (!loader.equals(ClassLoader.getSystemClassLoader())) return loader;
         WarmRun run = current;
-        return run != null && loader.equals(ClassLoader.getSystemClassLoader()) ? run.loader : loader;
+        return run == null ? library.getClassLoader() : run.loader;
     }
 
     /** The terminal's device. Empty unless both standard input and standard output are a terminal. */

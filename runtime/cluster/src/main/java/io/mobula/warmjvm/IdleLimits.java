@@ -1,12 +1,9 @@
 package io.mobula.warmjvm;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.mobula.launch.LaunchPath;
+import io.mobula.reuse.UsedMemory;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,13 +34,8 @@ final class IdleLimits {
     Optional<String> reasonToEnd() throws IOException {
         if (System.nanoTime() - endNanos > 0) return Optional.of("no call has come");
         if (JAR.lastModified() != JAR_TIME) return Optional.of(JAR + " has changed");
-        if (memoryMib() > MAX_MEMORY_MIB) return Optional.of("it holds more than " + MAX_MEMORY_MIB + " MiB");
+        if ((UsedMemory.resident() >> 20) > MAX_MEMORY_MIB)
+            return Optional.of("it holds more than " + MAX_MEMORY_MIB + " MiB");
         return folders.stream().filter(folder -> !folder.exists()).findFirst().map(folder -> folder + " is gone");
-    }
-
-    private static long memoryMib() throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc/self/status"), ISO_8859_1))
-            if (line.startsWith("RssAnon:")) return Long.parseLong(line.replaceAll("\\D", "")) >> 10;
-        throw new IOException("/proc/self/status has no line RssAnon");
     }
 }

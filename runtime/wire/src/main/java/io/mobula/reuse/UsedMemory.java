@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param heapBytes the objects that have survived the collection
  * @param residentBytes all memory that no file backs, with the heap
  */
-record UsedMemory(long heapBytes, long directBytes, long residentBytes) {
+public record UsedMemory(long heapBytes, long directBytes, long residentBytes) {
     private static final long MIB = 1L << 20;
     private static final long MAX_HEAP_GROWTH_BYTES = 32 * MIB;
     private static final long MAX_DIRECT_GROWTH_BYTES = 16 * MIB;
@@ -36,7 +36,8 @@ record UsedMemory(long heapBytes, long directBytes, long residentBytes) {
         return new UsedMemory(heap, direct, resident());
     }
 
-    private static long resident() throws IOException {
+    /** The bytes of this process that no file backs. */
+    public static long resident() throws IOException {
         for (String line : Files.readAllLines(ProcessResources.SELF.resolve("status"), ISO_8859_1))
             if (line.startsWith("RssAnon:")) return Long.parseLong(line.replaceAll("\\D", "")) << 10;
         throw new IOException("/proc/self/status has no line RssAnon");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.resource.Bytes;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Gpus;
 import io.mobula.api.Mobula;
