@@ -42,8 +42,9 @@ final class WarmJvms {
             if (!isWarm) cluster.close();
         }
         return new Server(cluster.address(), environment, () -> {
-            cluster.close();
-            end(home);
+            try (cluster) { // deletes the folder
+                end(home);
+            }
         });
     }
 
