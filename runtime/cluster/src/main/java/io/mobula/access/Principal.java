@@ -13,16 +13,19 @@ import java.util.function.Supplier;
  *
  * @param name the name of its token, or {@code jobs:PROJECT} for a project's key
  * @param lapse tells without blocking why the credential is no longer valid; empty while it is
+ * @param uniqueName tells its token from an earlier one with the same name; empty if the token is unknown, as behind a
+ *     project's key
  */
-public record Principal(String name, Grants grants, Supplier<Optional<String>> lapse) {
+public record Principal(String name, Grants grants, Supplier<Optional<String>> lapse, Optional<String> uniqueName) {
     /** The holder of the same token as this process has. No named token can have its name. */
-    public static final Principal MEMBER = new Principal("cluster", Grants.everywhere(Role.ADMIN), Optional::empty);
+    public static final Principal MEMBER =
+            new Principal("cluster", Grants.everywhere(Role.ADMIN), Optional::empty, Optional.of("cluster"));
 
     private static final String JOBS = "jobs:";
 
     /** The executors and submitted jobs of a project. */
     public static Principal jobsOf(ProjectName project) {
-        return new Principal(JOBS + project, Grants.in(project, Role.RUNNER), Optional::empty);
+        return new Principal(JOBS + project, Grants.in(project, Role.RUNNER), Optional::empty, Optional.empty());
     }
 
     public boolean isMember() {

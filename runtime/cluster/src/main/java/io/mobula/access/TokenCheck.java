@@ -60,7 +60,8 @@ public final class TokenCheck {
             NamedToken token = found.orElseThrow(() -> refused("the token was revoked, or is of another cluster"));
             Optional<String> lapse = lapse(token);
             if (lapse.isPresent()) throw refused(lapse.get());
-            return new Principal(token.name(), token.grants(), () -> lapse(token));
+            return new Principal(
+                    token.name(), token.grants(), () -> lapse(token), Optional.of(token.name() + "#" + token.id()));
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
             throw unavailable();

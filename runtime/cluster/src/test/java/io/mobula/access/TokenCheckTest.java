@@ -80,6 +80,17 @@ class TokenCheckTest {
     }
 
     @Test
+    void aUniqueNameStandsForOneToken() {
+        Principal first = create("runner", Optional.empty());
+        Token next = Token.of("mobula_" + "cd".repeat(32));
+        var again = new NamedToken("ci", first.grants(), Optional.empty(), now, "cluster", ProjectTokens.hash(next));
+        journal.write(NamedToken.deletion("ci")).join();
+        journal.write(again.creation()).join();
+        assertNotEquals(first.uniqueName(), check.ofToken(next).uniqueName());
+        assertEquals(Optional.empty(), Principal.jobsOf(SALES).uniqueName());
+    }
+
+    @Test
     void keysAndPassesOpenOnlyTheirProject() {
         var _ = create("sales=runner,default=admin", Optional.empty());
         assertEquals(List.of(), journal.listAll("access/tokens/"));

@@ -178,7 +178,7 @@ public final class ExecutorControl extends BaseControlClient {
                         new ToNode.CheckPass(dialer.token(), dialer.sender(), dialer.jobCapability()))
                 .join();
         ToDriver.PassHolder holder = Link.answer(ToDriver.PassHolder.class, answer, link.node());
-        return new Principal(holder.name(), holder.grants(), Optional::empty);
+        return new Principal(holder.name(), holder.grants(), Optional::empty, Optional.empty());
     }
 
     /** Borrows resources from the node. {@code borrower} is told what the node lends. */
