@@ -1,12 +1,15 @@
 package io.mobula.reuse;
 
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ConstantPool;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds uses of the JDK whose effect outlasts a program, and cannot be read afterwards or only at a high cost. It reads
@@ -73,17 +76,23 @@ final class LastingCalls {
             javax/imageio/ImageIO
             """);
 
+    /** The JDK reads many of its properties only once, so a value may last after the program has restored it. */
+    private static final Pattern JDK_PROPERTY = Pattern.compile("(javax?|jdk|sun|com\\.sun|https?)\\.[\\w.-]+");
+
     private LastingCalls() {}
 
     /** The first such member that the class names, for example {@code java.io.File.deleteOnExit}. */
     static Optional<String> firstIn(byte[] classFile) {
         try {
-            for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
+            ConstantPool pool = ClassFile.of().parse(classFile).constantPool();
+            for (PoolEntry entry : pool) {
                 if (!(entry instanceof MemberRefEntry member)) continue;
                 String owner = member.owner().asInternalName();
                 List<String> beginnings = MEMBERS.get(owner);
                 if (beginnings == null) continue;
                 String name = member.name().stringValue();
+                if (owner.equals("java/lang/System") && name.equals("setProperty") && namesJdkProperty(pool))
+                    return Optional.of("java.lang.System.setProperty, and names a property of the JDK");
                 if (beginnings.isEmpty() || beginnings.stream().anyMatch(name::startsWith))
                     return Optional.of(owner.replace('/', '.') + "." + name);
             }
@@ -91,6 +100,13 @@ final class LastingCalls {
         } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             return Optional.of("a class file that cannot be read");
         }
+    }
+
+    private static boolean namesJdkProperty(ConstantPool pool) {
+        for (PoolEntry entry : pool)
+            if (entry instanceof StringEntry text
+                    && JDK_PROPERTY.matcher(text.stringValue()).matches()) return true;
+        return false;
     }
 
     private static Map<String, List<String>> parse(String table) {

@@ -31,6 +31,7 @@ class JvmStateTest {
             new Case(Leftovers.ShutdownHook.class, "class loader"),
             new Case(Leftovers.CachedObject.class, "class loader"),
             new Case(Leftovers.Property.class, "system property left"),
+            new Case(Leftovers.RestoredProperty.class, "a property of the JDK"),
             new Case(Leftovers.DefaultLocale.class, "locale"),
             new Case(Leftovers.DefaultZone.class, "time zone"),
             new Case(Leftovers.StandardStream.class, "System.out"),

@@ -93,6 +93,14 @@ public final class Leftovers {
         }
     }
 
+    public static final class RestoredProperty implements Program {
+        @Override
+        public void run(List<Object> cache, Path file) throws Exception {
+            System.setProperty("jdk.tls.client.protocols", "TLSv1.2");
+            System.clearProperty("jdk.tls.client.protocols");
+        }
+    }
+
     public static final class DefaultLocale implements Program {
         @Override
         public void run(List<Object> cache, Path file) throws Exception {
