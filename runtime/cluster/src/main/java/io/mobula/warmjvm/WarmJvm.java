@@ -81,23 +81,25 @@ public final class WarmJvm {
      * command closes its sessions itself, so its caller need not wait.
      */
     private void finish(Call call, int code) throws IOException {
-        streams.detach();
         limits = new IdleLimits(maxWait);
         boolean isCommand = libraries.isEmpty();
-        if (isCommand) channel.ended(call, code);
+        if (isCommand) {
+            streams.detach();
+            channel.ended(call, code);
+        }
         Optional<String> left = leftBehind();
         if (left.isPresent()) {
             StandardStreams.log("This JVM ends with its call: " + left.get());
-            if (!isCommand) streams.attach(call); // for the shutdown hooks
             System.exit(code);
         }
         if (!isCommand) channel.ended(call, code);
     }
 
-    private Optional<String> leftBehind() {
+    private Optional<String> leftBehind() throws IOException {
         Optional<String> left = state.leftBehind(PATIENCE);
         if (left.isPresent()) return left;
         if (!SecretMask.ofProcess().isEmpty()) return Optional.of("it has read a secret");
+        streams.detach(); // not earlier, because a program's daemon threads and hooks still use its streams
         return streams.reset() ? Optional.empty() : Optional.of("a standard stream is closed");
     }
 }

@@ -52,7 +52,10 @@ class WarmJvmProcessIT {
                                 IO.println(mobula.submit(() -> io.mobula.api.spi.ThisProgram.loader(Mobula.class).loadClass("Probe").getName()).get());
                             }
                         }).join();
-                        case "hook" -> hook();
+                        case "hook" -> {
+                            var last = CompletableFuture.runAsync(() -> IO.println("daemon"), CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
+                            io.mobula.api.spi.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> { last.join(); IO.println("hook"); });
+                        }
                         case "daemon" -> Thread.ofPlatform().daemon().start(Probe::forever);
                         case "virtual" -> Thread.startVirtualThread(Probe::forever);
                         case "locale" -> Locale.setDefault(Locale.ITALY);
@@ -125,7 +128,7 @@ class WarmJvmProcessIT {
     @Test
     void hooksRunBeforeTheCallEnds() throws Exception {
         long jvm = warmJvm();
-        assertEquals("hook\n0", shell("probe hook; echo $?"));
+        assertEquals("daemon\nhook\n0", shell("probe hook; echo $?"));
         assertEquals(jvm, lastJvm());
     }
 

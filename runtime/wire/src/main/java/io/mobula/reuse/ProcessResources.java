@@ -28,6 +28,9 @@ record ProcessResources(Set<String> facts) {
     private static final List<String> OPENED_ON_DEMAND = List.of(
             "anon_inode:[eventpoll]", "anon_inode:[eventfd]", "/dev/random", "/dev/urandom", "/libnss_", "/libresolv");
 
+    /** A warm JVM points these descriptors at its caller's streams. */
+    private static final Set<String> STANDARD_STREAMS = Set.of("0", "1", "2");
+
     private static final String JDK = realPath(System.getProperty("java.home")) + File.separator;
     private static final Set<String> CLASS_PATH = classPath();
 
@@ -43,6 +46,7 @@ record ProcessResources(Set<String> facts) {
         Path descriptors = SELF.resolve("fd").toRealPath();
         try (DirectoryStream<Path> links = Files.newDirectoryStream(descriptors)) {
             for (Path link : links) {
+                if (STANDARD_STREAMS.contains(link.getFileName().toString())) continue;
                 try {
                     Path file = Files.readSymbolicLink(link);
                     if (!file.equals(descriptors) && !belongsToJvm(file.toString()))
