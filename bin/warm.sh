@@ -176,6 +176,9 @@ call_warm_jvm() {
     read_notes && note "$warm_key unfit ${1@Q}"
   fi
   close_fds warm_in warm_out warm_err warm_calls warm_answers warm_lock
-  ((${#warm_relays[@]} == 0)) || wait "${warm_relays[@]}"
+  local relay
+  for relay in "${warm_relays[@]}"; do
+    wait "$relay" || [[ $? != 1 || $warm_code != 0 ]] || warm_code=1 # The program cannot see that `cat` has failed, as on a full disk.
+  done
   [[ -z $warm_code$warm_signal_code ]] || exit "${warm_code:-$warm_signal_code}"
 }

@@ -111,6 +111,7 @@ class WarmJvmProcessIT {
         long jvm = warmJvm();
         assertEquals("1\na\nb\nc\n2", shell("{ echo 1; probe both; echo 2; } >all 2>&1; cat all"));
         assertEquals("b\na\nc", shell("probe both >out 2>err; cat err out"));
+        assertEquals("1", shell("probe echo 1<out 2>err; echo $?"), "the output cannot be written");
         assertEquals("kept", shell("echo kept | { probe nothing; cat; }"));
         assertEquals("read 1\nread 3", shell("printf '1\\n2\\n' | probe read; echo 3 | probe read"));
         assertEquals(jvm, lastJvm());
