@@ -49,6 +49,31 @@ def test_a_source_and_a_function_may_reuse_one_object():
     assert [row[0] for row in doubled] == list(range(0, 600, 2))
 
 
+def test_an_input_that_can_rewind_is_read_once():
+    class Countdown:
+        def __iter__(self):
+            self.numbers = iter((3, 2, 1))
+            return self
+
+        def __next__(self):
+            return next(self.numbers)
+
+    assert mobula.map(Countdown(), abs) == [3, 2, 1]
+
+
+def test_an_item_that_is_a_closure_keeps_the_values_of_its_turn():
+    def closures():
+        def read():
+            return number
+
+        number = 0
+        while number < 100:
+            yield read
+            number += 1
+
+    assert mobula.map(closures(), lambda read: read()) == list(range(100))
+
+
 def test_map_reads_on_the_thread_of_its_caller():
     database = sqlite3.connect(":memory:")
     assert mobula.map(database.execute("values (1, 2), (3, 4)"), sum) == [3, 7]

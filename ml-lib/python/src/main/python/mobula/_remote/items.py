@@ -2,12 +2,13 @@
 
 import contextvars
 import io
+import itertools
 import math
 import pickle
 import threading
 import time
 import types
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from mobula._remote.code import Constant
@@ -58,7 +59,8 @@ class _SharingPickler(Pickler):
     def reducer_override(self, part: Any) -> Any:
         if part is _shared_at:
             return NotImplemented
-        if not isinstance(part, _SHARED):
+        is_closure = isinstance(part, types.FunctionType) and part.__closure__  # its maker may assign its variables
+        if is_closure or not isinstance(part, _SHARED):
             return super().reducer_override(part)
         self.shared.append(part)
         return _shared_at, (len(self.shared) - 1,)
@@ -89,8 +91,8 @@ class Limit(NamedTuple):
 class Source:
     """Reads the input on the caller's thread, to which a cursor may be bound."""
 
-    def __init__(self, items: Iterator[Any]) -> None:
-        self._input = items
+    def __init__(self, items: Iterable[Any]) -> None:
+        self._input = itertools.islice(items, None)  # calls __iter__ only once, because that may rewind the input
         self._lock = threading.Condition()
         self._limit = Limit(1, 1, 0)
         self._collected: list[Any] = []

@@ -25,7 +25,7 @@ def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list
     The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
     """
     task = _task_for_batches(function, given)
-    return list(ParallelMap(Source(iter(items)), task).results())
+    return list(ParallelMap(Source(items), task).results())
 
 
 def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> Generator[R, None, None]:
@@ -35,7 +35,7 @@ def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) 
     the generator cancels the rest. Another thread reads the items, so results arrive also while the input blocks.
     """
     task = _task_for_batches(function, given)
-    return ParallelMap(ThreadSource(iter(items)), task).results()
+    return ParallelMap(ThreadSource(items), task).results()
 
 
 def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:
