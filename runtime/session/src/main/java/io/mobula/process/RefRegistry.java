@@ -112,7 +112,7 @@ public final class RefRegistry {
 
     /** A handle that user code has. */
     public interface Handle {
-        /** Takes the hold, to end it on release. Returns false if the handle was already released. */
+        /** Takes the hold, to end it on release. Returns false if the handle was released, and no task needs it. */
         boolean holdUntilReleased(Hold hold);
     }
 

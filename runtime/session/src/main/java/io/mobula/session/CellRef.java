@@ -96,7 +96,7 @@ public final class CellRef<T extends @Nullable Object>
     @Override
     public synchronized boolean holdUntilReleased(RefRegistry.Hold newHold) {
         hold = newHold;
-        return !released;
+        return !released || openTasks > 0;
     }
 
     @Override

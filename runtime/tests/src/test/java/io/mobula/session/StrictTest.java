@@ -11,6 +11,7 @@ import io.mobula.api.Task;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.process.Cell;
 import java.util.List;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +35,19 @@ class StrictTest extends MobulaContract {
         assertEquals(ErrorCode.CAPTURE_STATIC_STATE, failure.code());
         assertTrue(failure.getMessage().contains("assigned"), failure.getMessage());
         assertThrows(CaptureException.class, () -> mobula().map(List.of(1), n -> n + assigned));
+    }
+
+    /** The thread that ends a result may still be registering it while its user submits a task and releases the ref. */
+    @Test
+    void aHoldThatArrivesAfterTheReleaseLastsForAnOpenTask() {
+        var ref = (CellRef<Integer>) mobula().put(1);
+        Cell openTask = Cell.of(ref.cell.key());
+        ref.holdUntilEndOf(openTask);
+        ref.release();
+        var refs = ref.runtime().process().refs();
+        refs.escape(ref.cell);
+        assertEquals(ref.cell, refs.own(ref.cell.key()));
+        assertTrue(openTask.complete(ref.cell.outcome()));
     }
 
     static final class Hoard implements Restorable<byte[]> {
