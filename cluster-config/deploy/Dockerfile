@@ -26,10 +26,12 @@ RUN --mount=type=bind,target=/context \
     && /opt/mobula/bin/make-aot
 
 # Mount the node's settings, token and certificates at /etc/mobula.
+# A warm JVM of a probe or a command would take memory that the node counts as its own.
 ENV PATH=/opt/mobula:$PATH \
     MOBULA_DIR=/etc/mobula \
     MOBULA_CONFIG=/etc/mobula/node.conf \
-    MOBULA_NODE_DATA_DIR=/var/lib/mobula/node
+    MOBULA_NODE_DATA_DIR=/var/lib/mobula/node \
+    MOBULA_WARM=off
 
 USER 10001:10001
 WORKDIR /var/lib/mobula
