@@ -153,6 +153,7 @@ try_warm_jvm() {
   esac
   [[ $OSTYPE == linux* && -z ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}${MOBULA_DASHBOARD_PORT:-} ]] || return 0
   ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] >= 501 && ${#module_jars[@]} == 0)) || return 0
+  [[ -z ${SLURM_JOB_ID:-} ]] || return 0 # It would take the job's memory, and could outlive the job.
   warm_jvm+=(io.mobula.warmjvm.WarmJvm)
   # shellcheck source=bin/warm.sh
   source "$root/bin/warm.sh"

@@ -174,6 +174,7 @@ class WarmJvmProcessIT {
                 "umask 037; probe nothing",
                 "ulimit -n 500; probe nothing",
                 "export MOBULA_WARM=off; probe nothing; probe nothing",
+                "export SLURM_JOB_ID=7; probe nothing; probe nothing",
                 "probe nothing <(echo)",
                 "probe nothing <probe.jar",
                 "chmod 755 mobula-warm-*; probe nothing; probe nothing; chmod 700 mobula-warm-*"
