@@ -156,6 +156,7 @@ class HostsProcessIT {
     @Order(8)
     void stopsAndStartsAgainWithoutALostHost() throws IOException {
         lab.succeeds("mobula cluster down", "The cluster has stopped (3 nodes)");
+        lab.succeeds("rm -rf $XDG_RUNTIME_DIR/mobula-warm-*"); // ends the warm JVM of `mobula status`
         lab.await("! grep -sxE 'java|ssh' /proc/[0-9]*/comm");
         lab.fails("mobula status", "is not up");
 
