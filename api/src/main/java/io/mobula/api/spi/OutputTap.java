@@ -27,8 +27,6 @@ public final class OutputTap {
      */
     @CanIgnoreReturnValue
     public static <T extends @Nullable Object> T call(OutputStream copy, Callable<T> body) throws Exception {
-        PrintStream out = System.out;
-        PrintStream err = System.err;
         if (!(System.out instanceof TappedStream && System.err instanceof TappedStream)) install();
         Tap outer = CURRENT.get();
         CURRENT.set(new Tap(copy, outer));
