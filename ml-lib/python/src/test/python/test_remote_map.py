@@ -152,6 +152,24 @@ def test_a_function_that_changes_its_variables_is_stopped():
         assert raised.value.code == "CAPTURE_CHANGED"
 
 
+def test_a_function_may_read_the_attributes_of_its_classes_but_not_change_them():
+    class Ticket:
+        issued = 0
+        prices = np.array([2, 3])
+
+        @property
+        def price(self):
+            return Ticket.prices[0]
+
+    def issue(_):
+        Ticket.issued += 1
+        return Ticket.issued
+
+    assert mobula.map((Ticket() for _ in range(200)), lambda one: one.price + Ticket.prices[1]) == [5] * 200
+    with pytest.raises(mobula.MobulaError, match=r"has changed its variable 'Ticket\.issued'"):
+        mobula.map(range(9), issue)
+
+
 def test_the_function_keeps_the_values_of_the_call(recwarn):
     table = np.ones(1 << 19)
     results = mobula.map_lazily(range(100), lambda n: table[n])

@@ -56,6 +56,7 @@ class BatchRunner:
 
     def run(self, function: Callable[[Any], Any], items: list[Any], max_bytes: int) -> Answer:
         watch = self._watch = self._watch or code.VariableWatch(function)
+        watch.note_classes()
         results, size, failure = [], 0, None
         begin = time.monotonic()
         end = begin + _MAX_OVERRUN * _target_seconds(self._check_seconds)

@@ -166,15 +166,29 @@ class VariableWatch:
     """Notices changes of the variables that have travelled with a function, and of a callable object itself."""
 
     def __init__(self, function: Any) -> None:
-        variables = (*_variables(sent_with(function)), _Variable("self", lambda: function, function))
+        by_value = sent_with(function)
+        variables = (*_variables(by_value), _Variable("self", lambda: function, function))
         self._checksums = [(variable, _checksum(variable.value)) for variable in variables]
+        self._classes = [part for part in by_value if isinstance(part, type)]
+        self._of_classes: list[tuple[_Variable, int | None]] = []
+
+    def note_classes(self) -> None:
+        """Call it for each batch, because items that bring their class set its attributes again."""
+        self._of_classes = [(variable, _checksum(variable.value)) for variable in _attributes(self._classes)]
 
     def changed(self) -> str | None:
         """The name of a changed variable."""
-        for (name, read, value), checksum in self._checksums:
+        for (name, read, value), checksum in self._checksums + self._of_classes:
             if read() is not value or _checksum(value) != checksum:
                 return name
         return None
+
+
+def _attributes(classes: list[type]) -> Iterator[_Variable]:
+    for owner in classes:
+        for name, value in list(vars(owner).items()):
+            if not name.endswith("_"):  # Python and its enums keep their own caches under such names
+                yield _Variable(f"{owner.__name__}.{name}", functools.partial(vars(owner).get, name), value)
 
 
 def _checksum(value: object) -> int | None:

@@ -14,6 +14,7 @@ import io.mobula.core.message.GpuDevices;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Selector;
 import io.mobula.gpu.MachineGpus;
+import io.mobula.reuse.JvmState;
 import io.mobula.runstorage.EmbeddedRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.EmbeddedNode;
@@ -93,8 +94,10 @@ final class EmbeddedBoot {
 
         private static Demand gpus() {
             MachineGpus found = MachineGpus.find(System.getenv(), Optional.empty());
-            if (found.problem().isPresent())
+            if (found.problem().isPresent()) {
                 LazyLogger.of(EmbeddedBoot.class).warn(found.problem().get());
+                JvmState.changedForGood("it could not count the GPUs");
+            }
             if (found.count() == 0) return Demand.NONE;
             var amounts = new ArrayList<>(List.of(new Demand.Amount(GpuDevices.GPU, found.count() * Demand.UNIT)));
             found.type()
