@@ -31,9 +31,9 @@ final class Engines {
     /** Whether the CPUs and the memory that a container has reserved are also its limits. */
     static boolean setsLimits() {
         String value = read(LIMITS, "on");
-        return switch (value) {
-            case "on" -> true;
-            case "off" -> false;
+        return switch (value.toLowerCase(Locale.ROOT)) {
+            case "on", "true" -> true;
+            case "off", "false" -> false;
             default -> throw new IllegalArgumentException(LIMITS + " must be on or off, but is '" + value + "'");
         };
     }
