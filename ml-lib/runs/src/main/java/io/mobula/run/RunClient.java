@@ -215,6 +215,8 @@ public final class RunClient {
         otherChanges.apply(summary.id()).parts().forEach(change::add);
         if (journal().commit(change).isPresent()) return Optional.of(summary.id());
         deciders.refused(run.program());
+        // The next try gets this number again, unless another client has taken it.
+        if (store().find(summary.id()).isEmpty()) numbers.replace(run.workflow(), number, number - 1);
         return Optional.empty();
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.Transaction;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.exec.JsonInput;
+import io.mobula.run.log.StoredCause;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -35,6 +37,18 @@ class RegistrationTest {
 
     private Mobula connect() {
         return Mobula.connect(ConnectOptions.embedded().withDirectory(folder));
+    }
+
+    @Test
+    void aRefusedStartUsesUpNoNumber() {
+        try (Mobula mobula = connect()) {
+            Workflows.on(mobula).register(SUM);
+            var registered = new RegisteredWorkflows(RunClient.of(mobula));
+            var run = new RegisteredWorkflows.CausedRun("sum", "", "[1]", 0, StoredCause.NONE);
+
+            assertEquals(Optional.empty(), registered.tryStart(run, _ -> new Transaction().expect("absent/stream", 7)));
+            assertEquals(Optional.of("sum-1"), registered.tryStart(run, _ -> new Transaction()));
+        }
     }
 
     @Test

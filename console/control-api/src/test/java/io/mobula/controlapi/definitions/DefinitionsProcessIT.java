@@ -211,7 +211,9 @@ class DefinitionsProcessIT {
         String page = Files.readString(ROOT.resolve("docs/python-client.md"));
         String program = page.split("```python\n", 2)[1].split("```\n", 2)[0];
 
-        assertTrue(page.contains("$ python letters.py\n" + python(folder, "letters.py", program) + "```"));
+        String printed = python(folder, "letters.py", program);
+
+        assertTrue(page.contains("$ python letters.py\n" + printed + "```"), printed);
     }
 
     @Test
