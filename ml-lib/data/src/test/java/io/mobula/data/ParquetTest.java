@@ -97,16 +97,6 @@ class ParquetTest extends TableFixture {
     }
 
     @Test
-    void docsListEveryCode() throws IOException {
-        assertEquals(
-                Stream.of(TableException.Code.values()).map(Enum::name).toList(),
-                Files.readAllLines(Path.of("../../docs/errors.md")).stream()
-                        .filter(line -> line.startsWith("| `TABLE_"))
-                        .map(line -> line.split("`", -1)[1])
-                        .toList());
-    }
-
-    @Test
     void anIntervalInAListIsNotCut() {
         DataTable micros = DataTable.parquet(parquet("micros.parquet", "FROM (VALUES (1000), (1500)) t(n)"))
                 .withColumn("waits", "[to_microseconds(n)]");

@@ -11,21 +11,41 @@ public final class DjlException extends CodedException implements RestartAdvice 
 
     /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
-        /** DJL's PyTorch engine is not on the class path, or its native library cannot be loaded or use the GPU. */
+        /**
+         * The PyTorch engine is not on the class path, or its native library cannot be loaded or cannot use the rank's
+         * GPU. Remedy: Add the <a href="{@docRoot}/../djl.html#dependencies">three dependencies</a>, for the platform
+         * of the nodes. A GPU needs a <a href="{@docRoot}/../gpus.html#libraries">build with CUDA</a>.
+         */
         ENGINE_MISSING,
-        /** The model or its optimizer has a part that cannot be shared or saved. */
+        /**
+         * A parameter is not {@code float32}, all are frozen, the file cannot be loaded, training changes the buffers
+         * of a TorchScript file, or the optimizer's state cannot be saved. Remedy: Change the part that the message
+         * names.
+         */
         MODEL_UNSUPPORTED,
-        /** The model or a batch needs more memory than the rank has. */
+        /**
+         * The model needs more memory than the rank or its machine has, or PyTorch could not allocate an array.
+         * Remedy: Add memory, freeze parameters, or use a smaller model or batch.
+         */
         MODEL_TOO_LARGE,
-        /** The ranks have different models, optimizers or frozen parameters. */
+        /**
+         * The ranks have different parameters or optimizers, or have frozen different parameters. Remedy: Build and
+         * freeze the model in the same way on all ranks.
+         */
         MODELS_DIFFER,
-        /** The checkpoint was written for another model or optimizer. */
+        /**
+         * The checkpoint has other parameters or another optimizer. Remedy: Use the parameters and the optimizer that
+         * wrote it, or rename the run.
+         */
         OTHER_CHECKPOINT,
-        /** The model or the loss function cannot process a batch. */
+        /** PyTorch refused a batch in the model or the loss. Remedy: Check the shapes and types of its arrays. */
         BATCH_REFUSED,
-        /** No rank has any examples. */
+        /** No rank had an example in {@code train} or {@code evaluate}. Remedy: Check the data. */
         NO_DATA,
-        /** The loss is not a finite number, or a parameter is NaN. */
+        /**
+         * The loss is infinite or not a number, and no update was made with it. Or {@code state()} has found a
+         * parameter that is NaN. Remedy: Lower the learning rate, and check the data.
+         */
         DIVERGED
     }
 

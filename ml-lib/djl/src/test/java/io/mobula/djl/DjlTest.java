@@ -1,16 +1,12 @@
 package io.mobula.djl;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.djl.DjlException.Code;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,14 +64,5 @@ class DjlTest {
         assertTrue(said.contains("Offline mode is enabled"), said);
         assertTrue(said.contains("ai.djl.pytorch:pytorch-native-cpu with the classifier"), said);
         assertFalse(said.contains("Exception in thread"), said);
-    }
-
-    @Test
-    void docsListEveryCodeInItsOrder() throws IOException {
-        List<String> documented = Files.readAllLines(Path.of("../../docs/errors.md")).stream()
-                .filter(line -> line.startsWith("| `DJL_"))
-                .map(line -> line.split("`", -1)[1])
-                .toList();
-        assertEquals(Stream.of(Code.values()).map(code -> "DJL_" + code).toList(), documented);
     }
 }

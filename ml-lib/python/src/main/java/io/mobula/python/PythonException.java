@@ -13,19 +13,39 @@ public final class PythonException extends CodedException implements RetryAdvice
 
     /** The reasons for a {@link PythonException}. */
     public enum Code {
-        /** The folder of a project does not exist, cannot be read, or is too large. */
+        /**
+         * The folder of a Python project does not exist, cannot be read, or is too large. Remedy: Fix the path, or name
+         * the large files in {@code .mobulaignore}.
+         */
         PYTHON_PROJECT_INVALID,
-        /** uv or the interpreter is missing, or the packages cannot be resolved or installed. */
+        /**
+         * uv or the interpreter is missing, or the packages cannot be resolved or installed. Remedy: Read uv's reason
+         * in the message.
+         */
         PYTHON_ENVIRONMENT_FAILED,
-        /** The code has raised an exception. The message has its traceback. */
+        /** Python code has raised an exception. Remedy: Read the traceback in the message. */
         PYTHON_FAILED,
-        /** A workflow has asked for another step when its function ran again. */
+        /**
+         * A <a href="{@docRoot}/../python-client.html#the-rules-of-code-replay">workflow in Python</a> has asked for
+         * another step when its function ran again in a new Python worker. Remedy: Use {@code w.now()} and
+         * {@code w.random()}, sort sets, and read files and services inside tasks.
+         */
         PYTHON_WORKFLOW_DIFFERS,
-        /** {@code module:name} names nothing that can be called. */
+        /**
+         * {@code module:name} names no function or class, or a lambda or a nested function. Or an actor lacks the
+         * method that the other language has called. Remedy: Use one of the names in the message, or move the function
+         * to the top level of a module.
+         */
         PYTHON_TARGET_NOT_FOUND,
-        /** A value cannot pass between Java and Python, or does not fit the Java type. */
+        /**
+         * A value cannot pass between Java and Python, or does not fit the Java type. Remedy: Change the part that the
+         * message names, or take a {@code PythonValue}.
+         */
         PYTHON_VALUE_UNFIT,
-        /** The interpreter has not started, or a preloaded module has failed. */
+        /**
+         * The interpreter has not started, is older than 3.10, or a preloaded module has failed. Remedy: Read Python's
+         * output in the message.
+         */
         PYTHON_START_FAILED
     }
 

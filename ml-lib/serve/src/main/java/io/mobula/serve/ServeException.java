@@ -10,29 +10,53 @@ public final class ServeException extends CodedException {
 
     /** The reasons for a {@link ServeException}. */
     public enum Code {
-        /** The user's factory threw an exception, which is the cause. Fix it and deploy again. If an earlier version exists, it keeps serving. */
+        /**
+         * The factory threw an exception, which is the cause. An earlier version keeps serving. Remedy: Fix it, and
+         * deploy again.
+         */
         DEPLOYMENT_FAILED,
-        /** The replicas were not ready in time. See with {@code mobula serve status} what they wait for, or raise {@link Deployment#deployTimeout}. */
+        /**
+         * Replicas were not ready in time. An earlier version keeps serving. Remedy: See {@code mobula serve status}.
+         * Ask for less, or raise {@link Deployment#deployTimeout}.
+         */
         DEPLOYMENT_NOT_READY,
-        /** The deploy was cancelled, because another deploy of the same name or its removal followed. */
+        /**
+         * Another deploy, a removal, {@code close()} or the controller's failure cancelled it. Remedy: Deploy again.
+         */
         DEPLOYMENT_SUPERSEDED,
-        /** A deployment of another class has this name, or only one of the two has {@link Deployment#objectPerKey}. Remove it, or choose another name. */
+        /**
+         * A deployment of another class has this name, or only one of the two has {@link Deployment#objectPerKey}.
+         * Remedy: Remove it, or rename.
+         */
         DEPLOYMENT_NAME_TAKEN,
-        /** Another deployment has a route with the same path. Choose another path, or remove that deployment. */
+        /** Another deployment has this path. Remedy: Remove it, or choose another path. */
         ROUTE_TAKEN,
-        /** No deployment has this name. */
+        /** No deployment has this name. Remedy: See {@code mobula serve status}. */
         DEPLOYMENT_UNKNOWN,
-        /** The HTTP listener could not start; the cause has the reason. */
+        /**
+         * The HTTP listener could not start, and the cause says why. Or it is already open with other limits.
+         * Remedy: Free the port, or choose another.
+         */
         INGRESS_FAILED,
-        /** The new version was rolled back before its update had ended, by {@link Serve#rollback} or because its requests failed. */
+        /**
+         * The new version was rolled back during its update, by {@link Serve#rollback} or because its requests failed.
+         * Remedy: See the reason in {@code mobula serve status}.
+         */
         DEPLOYMENT_ROLLED_BACK,
-        /** The deployment has no version to promote, or none to return to. */
+        /** There is no version to promote, or none to return to. Remedy: Deploy the version that you want. */
         VERSION_MISSING,
-        /** A canary or shadow lacks a route of the version that serves. Add the route, or deploy it as a plain update. */
+        /** A canary or shadow lacks a route of the version that serves. Remedy: Add it, or deploy a plain update. */
         ROUTE_MISSING,
-        /** The cluster's deployments still run on another release of Mobula. Remove them, then deploy again. */
+        /**
+         * The cluster's deployments run on another release than the program.
+         * Remedy: <a href="{@docRoot}/../compatibility.html#upgrades">Upgrade</a> the nodes. If they are new, end the
+         * program that started serving, and restart them.
+         */
         OTHER_RELEASE,
-        /** The version of a model is blocked, or no ready server can open its files. */
+        /**
+         * The version of a model is blocked, or no ready server can open its files. Remedy: Deploy another version, or
+         * add the module that the message names.
+         */
         MODEL_NOT_SERVABLE
     }
 

@@ -12,7 +12,10 @@ import java.util.function.Function;
 public final class TrainChangedException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    /** The code at the end of the message. */
+    /**
+     * Another loop has made the saved checkpoint or result. Remedy: Choose
+     * <a href="{@docRoot}/../train.html#when-the-loop-has-changed">{@code ifChanged}</a>, undo the change, or rename.
+     */
     public static final String CODE = "TRAIN_CHANGED";
 
     /** @param spelling says how the user makes a choice */

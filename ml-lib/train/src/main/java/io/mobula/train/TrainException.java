@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 public final class TrainException extends CodedException implements RetryAdvice {
     private static final long serialVersionUID = 1L;
 
-    /** The code at the end of the message. */
+    /**
+     * A rank failed, and no restart was left or could help. Remedy: Fix the cause, or set {@code retry(…)}. Continue
+     * with {@code resume()}.
+     */
     public static final String CODE = "TRAIN_FAILED";
 
     private final int restarts;

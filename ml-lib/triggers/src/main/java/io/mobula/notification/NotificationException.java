@@ -7,11 +7,14 @@ import java.util.Map;
 public final class NotificationException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    /** The reasons; {@code docs/errors.md} says what to do for each. */
+    /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
-        /** No notification has this name. */
+        /** No notification has this name. Remedy: See {@code mobula notifications}, also with {@code --local}. */
         NOTIFICATION_UNKNOWN,
-        /** No control node has reported the outcome of a test in time. */
+        /**
+         * No control node has reported the outcome of a test in time. Remedy: See {@code mobula events} and the logs of
+         * the control nodes.
+         */
         NOTIFICATION_TEST_UNANSWERED
     }
 

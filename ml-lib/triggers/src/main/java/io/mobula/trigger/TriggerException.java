@@ -7,19 +7,28 @@ import java.util.Map;
 public final class TriggerException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    /** The reasons; {@code docs/errors.md} says what to do for each. */
+    /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
-        /** No trigger has this name. */
+        /**
+         * No trigger has this name, or it is no webhook. Remedy: See {@code mobula triggers}, also with
+         * {@code --local}.
+         */
         TRIGGER_UNKNOWN,
-        /** A webhook was called while its trigger is paused. */
+        /** A webhook was called during its pause. Remedy: Resume the trigger, and send the request again. */
         TRIGGER_PAUSED,
-        /** Too many causes wait for the end of a run. */
+        /** 1,000 causes wait for the end of a run. Remedy: End that run, or choose another rule for overlaps. */
         TRIGGER_QUEUE_FULL,
-        /** The signature of a webhook is missing, wrong or too old. */
+        /**
+         * The signature is missing, wrong or too old. Remedy: See
+         * <a href="{@docRoot}/../triggers.html#webhooks">webhooks</a>.
+         */
         WEBHOOK_SIGNATURE_INVALID,
-        /** No backfill has this id. */
+        /** No backfill has this id. Remedy: See {@code mobula backfill}. */
         BACKFILL_UNKNOWN,
-        /** A change or the removal of a trigger would drop work that waits. */
+        /**
+         * A change or a removal would drop <a href="{@docRoot}/../triggers.html#changing-a-trigger">waiting work</a>.
+         * Remedy: Let that work start first, or add {@code --drop-waiting}.
+         */
         TRIGGER_HAS_WAITING_WORK
     }
 

@@ -10,15 +10,28 @@ public final class SweepException extends CodedException {
 
     /** The reasons for a {@link SweepException}. */
     public enum Code {
-        /** All trials failed, or the best ones did not read their checkpoints. The cause is the exception of the first one. */
+        /**
+         * All trials failed, or the best ones did not read their checkpoints. The cause is the exception of the first
+         * one. Remedy: Test a single configuration, or set {@code retry(…)}.
+         */
         SWEEP_FAILED,
-        /** There is no best trial, because each one has failed or has not reported. */
+        /**
+         * {@code best()} found no successful trial with a report. Remedy: Read {@code all()}. Allow more time or
+         * budget.
+         */
         SWEEP_EMPTY,
-        /** The session was closed while the sweep was running, or a saved sweep has stopped before its end. */
+        /**
+         * The session closed, or a saved sweep stopped early. Remedy: Close after {@code results()}. Continue with
+         * {@code resume()}.
+         */
         SWEEP_LOST,
-        /** The saved sweep of this name has other code, values, data or settings, or more trials. */
+        /**
+         * The saved sweep has other code, data or settings, or more trials. Remedy: Choose
+         * <a href="{@docRoot}/../tune.html#when-a-saved-sweep-has-changed">{@code ifChanged}</a>, undo the change, or
+         * rename.
+         */
         SWEEP_CHANGED,
-        /** The saved sweep of this name is already running. */
+        /** The saved sweep is already running. Remedy: Read it with {@code find}, or use {@code mobula runs cancel}. */
         SWEEP_BUSY
     }
 

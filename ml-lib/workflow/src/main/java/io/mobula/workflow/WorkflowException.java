@@ -17,42 +17,64 @@ import org.jspecify.annotations.Nullable;
 public final class WorkflowException extends CodedException {
     private static final long serialVersionUID = 1L;
 
-    /** The reasons; {@code docs/errors.md} says what to do for each. */
+    /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
-        /** A body, or the workflow's own code, threw an exception. */
+        /** A step or the workflow's own code threw. Remedy: Read {@code mobula runs logs RUN}, fix, and retry. */
         STEP_FAILED,
-        /** A step reached its timeout or its deadline. */
+        /** A step reached its {@code timeout} or {@code deadline}. Remedy: Retry, perhaps with a longer limit. */
         STEP_TIMED_OUT,
-        /** A step was lost with its process again and again. */
+        /** Many processes ended while they had the step. Remedy: See {@code mobula events}, and retry. */
         STEP_LOST,
-        /** An at-most-once step was lost with its process. */
+        /** A process ended during an {@code atMostOnce} step. Remedy: Check its effect. A retry runs it again. */
         STEP_OUTCOME_UNKNOWN,
-        /** The code does not fit the recorded steps: one has other code or other values, or is not reached. */
+        /**
+         * A recorded step has other code or values, or is not reached. Remedy: Restore the code, or
+         * <a href="{@docRoot}/../workflows.html#the-check-before-a-run-continues">choose a retry</a>.
+         */
         STEP_CODE_CHANGED,
-        /** The run has no step with this path. */
+        /** The run has no such step. Remedy: See {@code mobula runs show RUN --all}. */
         STEP_UNKNOWN,
+        /** The run was cancelled or killed. Remedy: Retry it to continue. */
         RUN_CANCELLED,
-        /** No run has this id. */
+        /** No run has this id. Remedy: See {@code mobula runs}, also with {@code --local}. */
         RUN_UNKNOWN,
-        /** The request is not possible in the state of the run. */
+        /**
+         * The command needs a live run, an ended one or, for an upgrade, one that only waits. Remedy: Check
+         * {@code status()}; cancel or pause a live run first.
+         */
         RUN_IN_OTHER_STATE,
-        /** A run with this key exists and has another input. */
+        /**
+         * {@code startOnce} or {@code --key} found this key with another input. Remedy: Use another key, continue that
+         * run by its id, or delete it.
+         */
         RUN_KEY_TAKEN,
-        /** The run has not ended within the time that the caller wanted to wait. */
+        /**
+         * {@code result(atMost)} timed out. The run continues. Remedy: Wait again; see {@code mobula runs show RUN}.
+         */
         RUN_NOT_ENDED,
-        /** An artifact is not in its store. */
+        /** The artifact was deleted, or its folder is not shared. Remedy: Run the command in the message. */
         ARTIFACT_MISSING,
-        /** The contents of an artifact differ from those that were saved. */
+        /** The artifact's contents do not match their hash. Remedy: Run the command in the message. */
         ARTIFACT_DAMAGED,
-        /** An asset that the step produces, checks or reads has failed a blocking check. */
+        /**
+         * An asset that the step produces, checks or reads has failed a blocking check. Remedy: See
+         * {@code mobula assets show NAME}. Make a version that passes, then retry the run.
+         */
         ASSET_CHECK_FAILED,
-        /** No version of this asset is recorded. */
+        /** The asset has no version. Remedy: See {@code mobula assets}, also with {@code --local}. */
         ASSET_UNKNOWN,
-        /** No refresh has this id. */
+        /** No refresh has this id. Remedy: See {@code mobula assets refreshes}. */
         REFRESH_UNKNOWN,
-        /** There is no such model, or it has no version with this number or alias. */
+        /**
+         * There is no such model, or it has no version with this number or alias. Remedy: See {@code mobula models},
+         * also with {@code --local}.
+         */
         MODEL_UNKNOWN,
-        /** A prune cannot know which files of the store are needed. */
+        /**
+         * Another project, cluster or Mobula folder uses the store, or this one never has; or the input of a run cannot
+         * be read. Nothing was deleted. Remedy: Check the address. Give each its own store, or
+         * <a href="{@docRoot}/../folders.html#pruning">retire</a> the other one.
+         */
         STORE_NOT_PRUNED
     }
 

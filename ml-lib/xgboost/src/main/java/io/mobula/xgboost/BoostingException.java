@@ -14,19 +14,37 @@ public final class BoostingException extends CodedException implements RestartAd
 
     /** The reason of the failure. The message ends with it. */
     public enum Code {
-        /** The native library, or the OpenMP library that it needs, could not be loaded. */
+        /** The native library or OpenMP could not be loaded. Remedy: Install the package that the message names. */
         XGBOOST_NOT_LOADED,
-        /** A parameter is unknown or has a wrong value. */
+        /**
+         * A parameter is unknown or has a wrong value, XGBoost would ignore it, or several ranks cannot compute the
+         * metric. Remedy: Correct it, or leave it out.
+         */
         XGBOOST_BAD_PARAMETER,
-        /** There are no rows, their features differ, or they give early stopping no metric. */
+        /**
+         * No rank has rows, their features differ from each other or from the model's, XGBoost cannot read them, or
+         * they give early stopping no metric. Remedy: Check how the data is read and divided.
+         */
         XGBOOST_BAD_DATA,
-        /** The checkpoint is not a model with these features, this objective and this booster, or has too many rounds. */
+        /**
+         * The checkpoint has other features, another objective, another booster or too many rounds. Remedy: Use its
+         * data and parameters, or another name for the run.
+         */
         XGBOOST_OTHER_MODEL,
-        /** The ranks could not open or reach XGBoost's ports. */
+        /**
+         * The ranks could not open or reach XGBoost's ports. Remedy: Open
+         * <a href="{@docRoot}/../xgboost.html#ports-and-security">these ports</a> between the nodes.
+         */
         XGBOOST_NOT_JOINED,
-        /** XGBoost reported another error, such as a label that the objective does not allow. */
+        /**
+         * XGBoost reported another error, such as a label that the objective does not allow. Remedy: Read its message.
+         */
         XGBOOST_FAILED,
-        /** The training needs more memory than the rank or its machine has. */
+        /**
+         * The rows and their gradients need <a href="{@docRoot}/../xgboost.html#memory">more memory</a> than the
+         * machine has, or XGBoost could not allocate it. Remedy: Add memory, spread more ranks over more nodes, or use
+         * fewer rows, features or classes.
+         */
         XGBOOST_TOO_LARGE
     }
 

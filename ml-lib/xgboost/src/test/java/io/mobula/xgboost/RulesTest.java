@@ -10,16 +10,12 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.train.MemoryBudget;
 import io.mobula.xgboost.BoostingException.Code;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.junit.jupiter.api.Test;
 
@@ -146,15 +142,5 @@ class RulesTest {
     void messagesLoseTheNativeStack() {
         var error = new XGBoostError("[08:00:01] /src/objective.cc:7: Bad\nlabel.\nStack trace:\n  [bt] (0) lib.so");
         assertEquals("Bad label", NativeLibrary.reason(error));
-    }
-
-    @Test
-    void docsListEveryCode() throws IOException {
-        assertEquals(
-                Stream.of(BoostingException.Code.values()).map(Enum::name).toList(),
-                Files.readAllLines(Path.of("../../docs/errors.md")).stream()
-                        .filter(line -> line.startsWith("| `XGBOOST_"))
-                        .map(line -> line.split("`", -1)[1])
-                        .toList());
     }
 }

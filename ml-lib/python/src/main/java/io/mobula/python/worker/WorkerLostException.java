@@ -6,6 +6,10 @@ import java.util.Map;
 
 /** The process of a worker has ended. The runtime treats a body that ends with this exception as a lost process. */
 public final class WorkerLostException extends CodedException implements LostProcess {
+    /**
+     * The process of a Python worker has ended. A task or an actor that ends with this counts as a lost process.
+     * Remedy: Find the crash by the line in the message, or use less memory.
+     */
     public static final String CODE = "PYTHON_WORKER_LOST";
 
     private static final long serialVersionUID = 1L;

@@ -10,26 +10,35 @@ public final class CheckpointException extends CodedException {
 
     /** The kind of failure. Each kind has its own remedy. */
     public enum Reason {
-        /** The folder cannot be created or written to. */
+        /** The folder cannot be created, read or written. Remedy: Fix its permissions, or choose another. */
         FOLDER_UNUSABLE,
-        /** The disk is full. */
+        /** The disk is full. The run continues. Remedy: Free space, or keep fewer checkpoints. */
         FOLDER_FULL,
-        /** Another run is using the folder. */
+        /** Another run uses the folder. Remedy: Wait, or choose another name. */
         FOLDER_IN_USE,
         /**
-         * The folder contains checkpoints of an earlier run with this name, and {@link Checkpoints#resume} was not
-         * called.
+         * An earlier run of this name left checkpoints in the folder. Remedy: Call {@link Checkpoints#resume}, rename,
+         * or delete them.
          */
         EARLIER_RUN,
-        /** The checkpoint has a value for each rank, but the resuming run has a different number of ranks. */
+        /**
+         * A {@code perRank()} checkpoint has another number of ranks. Remedy: Use that number, or begin anew from
+         * {@code Checkpoint.open(…)}.
+         */
         OTHER_RANKS,
-        /** The format cannot encode a value. */
+        /** The value cannot be encoded. Remedy: Use records, arrays and collections, or a {@code CheckpointFormat}. */
         NOT_WRITABLE,
-        /** A file of the checkpoint is missing or damaged. */
+        /** A file of the checkpoint is missing or changed. Remedy: Use another checkpoint, as {@code resume()} does. */
         CORRUPT,
-        /** The files are intact, but cannot be decoded as the requested class. */
+        /**
+         * The checkpoint is intact, but has another class or format. Remedy: Use the class and the format that wrote
+         * it.
+         */
         NOT_READABLE,
-        /** The checkpoint has the requested class, but arrays of other lengths. */
+        /**
+         * The checkpoint's arrays differ in number or length from the model's. Remedy: Use the model that wrote it, or
+         * another name.
+         */
         OTHER_MODEL
     }
 

@@ -15,19 +15,31 @@ public final class CollectiveException extends CodedException {
 
     /** The reason of the failure. */
     public enum Reason {
-        /** The connection to a rank ended without a message: its process died, or the network failed. */
+        /**
+         * The connection to a rank broke: its process died, or the network failed. Remedy: Do not catch it:
+         * {@code retry(…)} restarts the group.
+         */
         PEER_LOST,
-        /** A rank left the group because its loop threw an exception. */
+        /** Another rank's loop threw. Remedy: Fix that failure. */
         PEER_LEFT,
-        /** No byte moved for as long as the group's timeout allows. */
+        /** No data moved for the trainer's {@code timeout}. Remedy: Check the named ranks, or raise {@code timeout}. */
         TIMED_OUT,
-        /** Two ranks made different calls, used arrays of different lengths, or one ended after fewer calls. */
+        /**
+         * Ranks made different calls or passed different lengths, or one ended after fewer calls. There is no restart.
+         * Remedy: Make the same calls on all ranks.
+         */
         MISMATCH,
-        /** The program that created the group has ended it. */
+        /**
+         * The program that created the group has ended it, because another rank failed or a new group takes over.
+         * Remedy: Do not catch it. If a rank failed, fix that failure.
+         */
         ABORTED,
-        /** The ranks did not connect to one another in time. */
+        /**
+         * The ranks could not connect in time. Remedy: Open {@code node.port-range} between the nodes, or raise
+         * {@code startTimeout}.
+         */
         NOT_JOINED,
-        /** The calling thread was interrupted. */
+        /** The thread was interrupted. Remedy: Do not catch it. */
         INTERRUPTED
     }
 

@@ -10,13 +10,22 @@ public final class DataException extends CodedException {
 
     /** The kind of failure. Each kind has its own remedy. */
     public enum Reason {
-        /** No shard has a row. */
+        /** No shard has a row. Remedy: Check the shards and the loader. */
         EMPTY,
-        /** The loader of a shard has failed; its exception is the cause. */
+        /**
+         * The loader of a shard threw an exception, which is the cause. Remedy: Fix the cause. Every node must be able
+         * to read every shard.
+         */
         SHARD_UNREADABLE,
-        /** A shard has another number of rows than when the data set was created. */
+        /**
+         * A shard has another number of rows than was counted or given. Remedy: Correct the number. Do not change
+         * shards during a run.
+         */
         SHARD_CHANGED,
-        /** A position within an epoch belongs to a data set with other shards or another seed. */
+        /**
+         * A position within an epoch belongs to other shards or another seed. Remedy: Use the position's shards and
+         * seed, or {@code DataPosition.startOf(epoch)}.
+         */
         OTHER_POSITION
     }
 

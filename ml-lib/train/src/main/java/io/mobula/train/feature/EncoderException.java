@@ -11,17 +11,29 @@ public final class EncoderException extends CodedException implements RestartAdv
 
     /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
-        /** The row lacks a column of the encoder. */
+        /** A row lacks a column of the encoder. Remedy: Add it. A missing value is {@code null}. */
         ENCODER_COLUMN_MISSING,
-        /** A value is null or NaN, and its column has no rule for that. */
+        /**
+         * A label is null or NaN, or a feature is and has no rule for that. Remedy: Supply the value, filter out the
+         * row, or fit the encoder with the option that the message names.
+         */
         ENCODER_VALUE_MISSING,
-        /** A value has the wrong type, or is too large for a {@code float}. */
+        /**
+         * A value has the wrong type or is too large for a {@code float}, or two ids or times become the same
+         * {@code float}. Remedy: Convert or correct it.
+         */
         ENCODER_BAD_VALUE,
-        /** The encoder was fitted without this category, and the column has no rule for that. */
+        /**
+         * The encoder was fitted without this category, and the column has no rule for that. Remedy: Correct the value,
+         * or fit with {@code unknownAsMissing()}.
+         */
         ENCODER_UNKNOWN_CATEGORY,
-        /** A column has no values, or too many categories. */
+        /**
+         * A column has no values, infinite ones, or more than 10,000 categories. Remedy: Leave it out, filter its rows,
+         * or set {@code mostFrequent(n)}.
+         */
         ENCODER_CANNOT_FIT,
-        /** The file is not an encoder, or a later release wrote it. */
+        /** {@code encoder.json} is damaged, or a later release wrote it. Remedy: Save it again, or use that release. */
         ENCODER_FILE_INVALID
     }
 
