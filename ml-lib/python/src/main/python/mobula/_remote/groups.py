@@ -96,11 +96,11 @@ class PlacementGroupSchedulingStrategy(options.Strategy):
     placement_group_bundle_index: int = -1
     placement_group_capture_child_tasks: bool | None = None
 
-    def of_children(self) -> options.Strategy | None:
+    def _of_children(self) -> options.Strategy | None:
         captures = self.placement_group_capture_child_tasks
         return dataclasses.replace(self, placement_group_bundle_index=-1) if captures else None
 
-    def place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
+    def _place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
         if (group := self.placement_group) is None:
             return {}, []
         bundle = group._choose(self.placement_group_bundle_index, resources, is_actor)
@@ -115,5 +115,5 @@ class NodeAffinitySchedulingStrategy(options.Strategy):
     node_id: str
     soft: bool
 
-    def place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
+    def _place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
         return {"preferredNode" if self.soft else "node": self.node_id}, []

@@ -22,11 +22,11 @@ Given = Mapping[str, Any]
 class Strategy:
     """A value of the option `scheduling_strategy`."""
 
-    def place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
+    def _place(self, resources: Mapping[str, float], is_actor: bool) -> tuple[dict[str, Any], list[Held]]:
         """The options for one task or actor, and the objects that these name."""
         raise NotImplementedError
 
-    def of_children(self) -> "Strategy | None":
+    def _of_children(self) -> "Strategy | None":
         """The default for the work that a task or an actor with this strategy starts."""
         return None
 
@@ -42,7 +42,7 @@ def strategy_of(given: Given) -> Strategy | None:
 
 def of_children(given: Given) -> Strategy | None:
     strategy = strategy_of(given)
-    return strategy.of_children() if strategy else None
+    return strategy._of_children() if strategy else None
 
 
 def _is_amount(value: Any) -> bool:
@@ -178,7 +178,7 @@ def send(connection: Connection, own: Given, *named: Held) -> Held:
 def send_placed(connection: Connection, given: Given, own: Given, *, is_actor: bool) -> Held:
     needed = ({} if is_actor else {"cpu": 1.0}) | resources(given)
     strategy = strategy_of(given)
-    place, named = strategy.place(needed, is_actor) if strategy else ({}, [])
+    place, named = strategy._place(needed, is_actor) if strategy else ({}, [])
     spreads = given.get("scheduling_strategy") == "SPREAD"
     common = {"resources": needed, "variables": variables(given), "spreads": spreads}
     return send(connection, {**own, **common, **place, **({"name": given["name"]} if "name" in given else {})}, *named)
