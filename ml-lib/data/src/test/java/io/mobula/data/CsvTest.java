@@ -196,7 +196,7 @@ class CsvTest extends FormatFixture {
         assertEquals("[[x, 1.0], [y, 2.6]]", text(table));
 
         Files.delete(folder.resolve("in/2.csv"));
-        Files.writeString(file, "a,c\nx,1\n");
+        Files.setLastModifiedTime(Files.writeString(file, "a,c\nx,1\n"), FileTime.fromMillis(0));
         assertEquals(List.of("a", "c"), table.schema(mobula).names());
     }
 

@@ -49,9 +49,9 @@ public interface InputFile extends Serializable {
     /** A text that changes with the content, such as the time of the last change. */
     String version();
 
-    /** Whether any change from now on gives another {@link #version}. */
-    default boolean isSettled() {
-        return true;
+    /** A text that differs after any change from now on, but may also differ between machines. Empty if there is none. */
+    default Optional<String> stamp() {
+        return Optional.of(version());
     }
 
     /** Reads the file from this byte on, without a copy. */

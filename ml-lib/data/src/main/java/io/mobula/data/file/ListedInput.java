@@ -38,9 +38,16 @@ record ListedInput(FileSystem files, FileEntry entry) implements InputFile {
         return entry.version();
     }
 
+    /** A copy may keep the size and the time of modification, but not the time of the last change. */
     @Override
-    public boolean isSettled() {
-        return entry.location().isUrl() || entry.written().plus(CLOCK_STEP).isBefore(Instant.now());
+    public Optional<String> stamp() {
+        if (entry.location().isUrl()) return Optional.of(version());
+        if (entry.written().plus(CLOCK_STEP).isAfter(Instant.now())) return Optional.empty();
+        try {
+            return Optional.of(Files.readAttributes(entry.location().path(), "unix:ctime,ino").toString());
+        } catch (IOException | UnsupportedOperationException unknown) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -31,6 +31,9 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
     /** Spark names itself in the metadata. It has only microseconds, so its many INT96 files need no search for more. */
     private static final String SPARK = "org.apache.spark";
 
+    /** In GeoParquet, this property turns columns of bytes into geometries. */
+    private static final String GEO = "geo";
+
     /** @param bytes an estimate of the size in memory */
     record RowGroup(long rows, long bytes) implements Serializable {}
 
@@ -73,7 +76,7 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
         FileMetadata metadata = FileMetadata.read(path);
         List<Unit> units = ArrowDurations.of(metadata.properties().getOrDefault(ArrowDurations.KEY, ""));
         Fields fields = known.computeIfAbsent(
-                List.of(metadata.encodedSchema(), units), _ -> Fields.of(session, file, path, units, withNanos));
+                List.of(metadata.encodedSchema(), units, metadata.properties().getOrDefault(GEO, "")), _ -> Fields.of(session, file, path, units, withNanos));
         var times = new Int96Times(session, path, fields.int96());
         if (withNanos) times.requireNearYears(file.name());
         boolean isFromSpark = metadata.properties().keySet().stream().anyMatch(key -> key.startsWith(SPARK));

@@ -1,5 +1,6 @@
 package io.mobula.data.text;
 
+import java.util.Optional;
 import io.mobula.data.Schema;
 import io.mobula.data.file.InputFile;
 import io.mobula.data.file.TableFiles;
@@ -21,7 +22,7 @@ public final class KnownSurveys {
         }
     }
 
-    private record Known(List<InputFile> files, long shardBytes, Found found) {}
+    private record Known(List<InputFile> files, List<Optional<String>> stamps, long shardBytes, Found found) {}
 
     private static final Map<Source, Known> KNOWN = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -32,11 +33,11 @@ public final class KnownSurveys {
         TableFiles listed = TableFiles.of(pattern);
         List<InputFile> files = listed.files();
         long shardBytes = job.limits().shardBytes();
+        List<Optional<String>> stamps = files.stream().map(InputFile::stamp).toList();
         Known known = KNOWN.get(source);
-        if (known == null || known.shardBytes != shardBytes || !known.files.equals(files)) {
-            boolean isSettled = files.stream().allMatch(InputFile::isSettled);
-            known = new Known(files, shardBytes, survey.apply(listed));
-            if (isSettled) KNOWN.put(source, known);
+        if (known == null || known.shardBytes != shardBytes || !known.files.equals(files) || !known.stamps.equals(stamps)) {
+            known = new Known(files, stamps, shardBytes, survey.apply(listed));
+            if (stamps.stream().allMatch(Optional::isPresent)) KNOWN.put(source, known);
         }
         return known.found.scan();
     }

@@ -1,5 +1,6 @@
 package io.mobula.data.parquet;
 
+import io.mobula.data.sql.Session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,6 +46,20 @@ class FileMetadataTest extends TableFixture {
                 Stream.of("text", "items", "never", "nested", "a", "early", "late")
                         .filter(metadata::hasOnlyNulls)
                         .toList());
+    }
+
+    @Test
+    void aFileOfGeometriesHasAnotherSchemaThanOneOfBytes() {
+        String bytes = parquet("a.parquet", "SELECT ST_AsWKB('POINT (1 2)'::GEOMETRY) AS place");
+        String geo = """
+                {"version": "1.0.0", "primary_column": "place", "columns": {"place": {"encoding": "WKB", "geometry_types": []}}}""";
+        try (Session session = Session.open(Limits.DEFAULT.memoryBytes())) {
+            session.execute("COPY (FROM %s) TO %s (KV_METADATA {geo: %s})".formatted(Sql.text(bytes), Sql.text(path("b.parquet")), Sql.text(geo)));
+        }
+
+        var refusal = assertThrows(TableException.class, () -> DataTable.parquet(path("*.parquet")).schema(mobula));
+
+        assertTrue(refusal.getMessage().contains("GEOMETRY"), refusal.getMessage());
     }
 
     @Test
