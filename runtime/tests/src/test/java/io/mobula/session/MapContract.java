@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import java.util.ArrayDeque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -217,6 +218,15 @@ interface MapContract extends ContractBase {
                 assertInstanceOf(CaptureException.class, failure.getCause()).code());
         assertTrue(failure.getMessage().contains("(item 0) failed"), failure.getMessage());
         assertTrue(failure.getMessage().contains("java.util.Random"), failure.getMessage());
+    }
+
+    @Test
+    default void aFunctionThatReordersItsRefsIsStopped() {
+        var turns = new ArrayDeque<>(List.of(mobula().put(0), mobula().put(1)));
+
+        var failure = assertThrows(TaskFailedException.class, () -> mobula().map(numbers(9), _ -> turns.add(turns.remove())));
+
+        assertInstanceOf(CaptureException.class, failure.getCause());
     }
 
     @Test

@@ -2,12 +2,12 @@ package io.mobula.wire.value;
 
 import org.jspecify.annotations.Nullable;
 
-/** The forms for bytes that are only counted or compared. Refs, handles and sessions are written as null, so they need no port. */
+/** The forms for bytes that are only counted or compared. Refs, handles and sessions are written as their identity, so they need no port. */
 final class MeasuringForms extends ProgramForms {
-    private static final Form LEFT_OUT = new Form.WriteOnly() {
+    private static final Form IDENTITY = new Form.WriteOnly() {
         @Override
         void write(Encoder out, Object value) {
-            out.sink.u8(Tag.NULL);
+            out.sink.i32(System.identityHashCode(value));
         }
 
         @Override
@@ -23,6 +23,6 @@ final class MeasuringForms extends ProgramForms {
     @Override
     Form of(Class<?> type) {
         Form form = super.of(type);
-        return form instanceof SessionForms.Shared ? LEFT_OUT : form;
+        return form instanceof SessionForms.Shared ? IDENTITY : form;
     }
 }
