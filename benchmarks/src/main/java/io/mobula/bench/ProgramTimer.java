@@ -9,7 +9,7 @@ import java.util.List;
 /** Starts the server of one system, and times whole programs on it. */
 final class ProgramTimer {
     /** A program that takes longer than this is not repeated. */
-    private static final double MAX_REPEATED_SECONDS = 6;
+    private static final double MAX_REPEATED_SECONDS = 20;
 
     private final ProgramSystem system;
     private final Timing timing;
