@@ -32,8 +32,8 @@ final class Engines {
     static boolean setsLimits() {
         String value = read(LIMITS, "on");
         return switch (value.toLowerCase(Locale.ROOT)) {
-            case "on", "true" -> true;
-            case "off", "false" -> false;
+            case "on", "true", "yes" -> true;
+            case "off", "false", "no" -> false;
             default -> throw new IllegalArgumentException(LIMITS + " must be on or off, but is '" + value + "'");
         };
     }

@@ -39,7 +39,7 @@ public final class TaskOutputCopy implements AutoCloseable {
         if (log.isEmpty())
             throw new JobException(
                     ErrorCode.JOB_UNKNOWN,
-                    "There is no output of tasks and actors of %s: they printed nothing, or the nodes deleted it to make room for newer output (setting mobula.jobs.task-output-total). To see all jobs, run `mobula jobs --all`. To see the output of a submitted job's main program, run `mobula logs %s`"
+                    "There is no output of tasks and actors of %s: they printed nothing, or the nodes deleted it to make room for newer output (setting mobula.jobs.task-output-total). A program that has ended is found only by its id, such as driver-7: see `mobula list tasks`, or `mobula jobs --all` if it was submitted. To see the output of a submitted job's main program, run `mobula logs %s`"
                             .formatted(job, job),
                     null);
     }

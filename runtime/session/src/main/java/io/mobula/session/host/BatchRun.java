@@ -129,7 +129,7 @@ public final class BatchRun {
         if (changed < 0) return;
         throw new CaptureException(
                 ErrorCode.CAPTURE_CHANGED,
-                "%s has changed the %s that it captures. Each batch of a map has its own copy, so the results would depend on the sizes of the batches. Create the object inside the function, or return the change. Keep a cache in a transient field"
+                "%s has changed the %s that it captures. Each batch of a map has its own copy, so the results would depend on the sizes of the batches. Create the object inside the function, or return the change. If its class has a cache, make that field transient"
                         .formatted(
                                 body.facts().title(),
                                 Objects.requireNonNull(body.held()[changed])

@@ -116,8 +116,8 @@ final class Forms {
         if (Map.Entry.class.isAssignableFrom(type)) return CollectionForms.ENTRY;
         if (Collection.class.isAssignableFrom(type)) return CollectionForms.ARRAY_LIST;
         return refused(
-                type.getName() + " is closed and not Serializable, so it cannot travel",
-                SerializerForm.advice("Create it inside the body from plain data", type));
+                type.getName() + " is not Serializable and its module hides its fields, so it cannot travel",
+                SerializerForm.advice("Create it inside the body from plain data, and return only plain data", type));
     }
 
     private static Form ofTheUser(Class<?> type) {
