@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,14 @@ public final class OutputTap {
     }
 
     private static synchronized void install() {
-        PrintStream out = System.out;
-        PrintStream err = System.err;
-        if (!(System.out instanceof TappedStream)) System.setOut(new TappedStream(System.out));
-        if (!(System.err instanceof TappedStream)) System.setErr(new TappedStream(System.err));
-        if (!out.equals(System.out)) ThisProgram.resetAtEnd(() -> System.setOut(out));
-        if (!err.equals(System.err)) ThisProgram.resetAtEnd(() -> System.setErr(err));
+        wrap(System.out, System::setOut);
+        wrap(System.err, System::setErr);
+    }
+
+    private static void wrap(PrintStream stream, Consumer<PrintStream> setter) {
+        if (stream instanceof TappedStream) return;
+        setter.accept(new TappedStream(stream));
+        ThisProgram.resetAtEnd(() -> setter.accept(stream));
     }
 
     private static final class TappedStream extends PrintStream {

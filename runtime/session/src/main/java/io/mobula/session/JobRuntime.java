@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.Tracer;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.CopyKey;
@@ -139,7 +140,7 @@ public final class JobRuntime {
         if (!TraceVariables.nameCollector(variables)) return;
         SpanExporter.start(variables, isEmbedded() ? "embedded" : self().toString())
                 .ifPresent(exporter -> {
-                    setSpanExporter(exporter, Thread.currentThread().getContextClassLoader());
+                    setSpanExporter(exporter, ThisProgram.loader(JobRuntime.class));
                     afterEnd.add(exporter::close);
                 });
     }
