@@ -7,16 +7,23 @@ import io.mobula.launch.Launcher;
 import io.mobula.launch.NeedsNewJvm;
 import io.mobula.launch.WarmLoader;
 import io.mobula.reuse.JvmState;
+import io.mobula.reuse.PlatformThreads;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one call as the {@code java} command would: on a new thread named main, until all threads but daemons have ended. */
 final class CallRun {
     private static final int UNCAUGHT_EXCEPTION = 1;
+
+    /** The threads of a pool end just after its {@code close} has returned. */
+    private static final Duration DAEMON_END_WAIT = Duration.ofMillis(10);
 
     private final Call call;
     private final CallChannel channel;
@@ -32,7 +39,7 @@ final class CallRun {
         path = libraries.map(jars -> new LaunchPath(jars, first.isEmpty() ? List.of() : LaunchPath.split(first)));
     }
 
-    /** Returns the exit code. */
+    /** Returns the exit code. Exits the JVM if the program leaves a daemon thread, which only that can stop. */
     int run() throws IOException, InterruptedException, NeedsNewJvm {
         try (var loader = new WarmLoader(path.map(LaunchPath::program).orElse(List.of()))) {
             Runnable end = ThisProgram.begin(loader, call.terminal());
@@ -41,10 +48,20 @@ final class CallRun {
             main.start();
             for (Optional<Thread> next = Optional.of(main); next.isPresent(); next = otherThread())
                 next.get().join();
+            // Before the loader closes, because such a thread may load classes until the JVM halts.
+            Optional<Thread> daemon = daemonOf(loader);
+            if (daemon.isPresent())
+                exit(code, "the daemon thread " + daemon.get().getName() + " still runs");
             end.run();
         }
         if (refusal != null) throw refusal;
         return code;
+    }
+
+    /** Ends the JVM as if it had been started for this call. */
+    static void exit(int code, String reason) {
+        StandardStreams.log("This JVM ends with its call: " + reason);
+        System.exit(code);
     }
 
     private void runMain(ClassLoader loader) {
@@ -78,10 +95,23 @@ final class CallRun {
         }
     }
 
+    /** A program's threads inherit its class loader, and those of the runtime and the JDK's pools do not. */
+    private Optional<Thread> daemonOf(ClassLoader program) throws InterruptedException {
+        if (path.isEmpty() || refusal != null) return Optional.empty();
+        long endNanos = System.nanoTime() + DAEMON_END_WAIT.toNanos();
+        for (Thread thread : PlatformThreads.running()) {
+            boolean isOfProgram = Stream.iterate(
+                            thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent)
+                    .anyMatch(program::equals);
+            if (isOfProgram && !thread.join(Duration.ofNanos(endNanos - System.nanoTime()))) return Optional.of(thread);
+        }
+        return Optional.empty();
+    }
+
     /** A thread that would keep a JVM alive. A command waits for none, because its own JVM ends with {@code exit}. */
     private Optional<Thread> otherThread() {
         if (path.isEmpty()) return Optional.empty();
-        return Thread.getAllStackTraces().keySet().stream()
+        return PlatformThreads.running().stream()
                 .filter(thread -> !thread.isDaemon() && !thread.equals(Thread.currentThread()))
                 .findAny();
     }

@@ -87,11 +87,7 @@ public final class WarmJvm {
             streams.detach();
             channel.ended(call, code);
         }
-        Optional<String> left = leftBehind();
-        if (left.isPresent()) {
-            StandardStreams.log("This JVM ends with its call: " + left.get());
-            System.exit(code);
-        }
+        leftBehind().ifPresent(left -> CallRun.exit(code, left));
         if (!isCommand) channel.ended(call, code);
     }
 

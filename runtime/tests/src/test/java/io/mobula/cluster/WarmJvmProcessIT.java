@@ -56,7 +56,7 @@ class WarmJvmProcessIT {
                             var last = CompletableFuture.runAsync(() -> IO.println("daemon"), CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
                             io.mobula.api.spi.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> { last.join(); IO.println("hook"); });
                         }
-                        case "daemon" -> Thread.ofPlatform().daemon().start(Probe::forever);
+                        case "daemon" -> Thread.ofPlatform().name("left").daemon().start(Probe::forever);
                         case "virtual" -> Thread.startVirtualThread(Probe::forever);
                         case "locale" -> Locale.setDefault(Locale.ITALY);
                         case "out" -> System.out.close();
@@ -133,9 +133,17 @@ class WarmJvmProcessIT {
         assertEquals(jvm, lastJvm());
     }
 
+    @Test
+    void aDaemonThreadEndsTheJvmBeforeItsCheck() throws Exception {
+        long jvm = warmJvm();
+        assertEquals("0", shell("probe daemon; echo $?"));
+        assertEquals(Optional.empty(), ProcessHandle.of(jvm));
+        assertTrue(shell("cat mobula-warm-*/*/log").contains("the daemon thread left still runs"));
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"daemon", "virtual", "locale", "out", "in", "secret", "session"})
+    @ValueSource(strings = {"virtual", "locale", "out", "in", "secret", "session"})
     void stateThatIsLeftBehindEndsTheJvm(String kind) throws Exception {
         long jvm = warmJvm();
         assertEquals("0", shell("probe " + kind + "; echo $?"));
@@ -197,7 +205,12 @@ class WarmJvmProcessIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ClassLoader.getSystemClassLoader().loadClass(\"Own\")", "ProcessHandle.current()"})
+    @ValueSource(
+            strings = {
+                "ClassLoader.getSystemClassLoader().loadClass(\"Own\")",
+                "ProcessHandle.current()",
+                "System.setProperty(\"javax.net.ssl.trustStore\", \"own\")"
+            })
     void aProgramThatUsesItsProcessRunsOnceInANewJvm(String use) throws Exception {
         long jvm = warmJvm();
         String source = "public class Own { void main() throws Exception { IO.println(\"once\"); " + use + "; } }";

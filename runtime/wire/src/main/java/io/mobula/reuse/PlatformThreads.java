@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The platform threads that ran at one moment. */
-record PlatformThreads(Set<Long> ids) {
+public record PlatformThreads(Set<Long> ids) {
     /** The JDK starts such threads on demand. One that works for a program keeps its class loader in use. */
     private static final Set<String> JDK_CLASSES = Set.of(
             "jdk.internal.misc.InnocuousThread",
@@ -46,7 +46,8 @@ record PlatformThreads(Set<Long> ids) {
                 || thread.getName().equals("Attach Listener"); // serves jcmd
     }
 
-    private static List<Thread> running() {
+    /** Unlike {@link Thread#getAllStackTraces}, this does not stop the threads. */
+    public static List<Thread> running() {
         ThreadGroup root = Thread.currentThread().getThreadGroup();
         while (root.getParent() != null) root = root.getParent();
         for (int room = 64; ; room *= 4) {
