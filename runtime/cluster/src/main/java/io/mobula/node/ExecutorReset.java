@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.config.MobulaConfig;
 import io.mobula.reuse.JvmState;
+import io.mobula.reuse.WatchedProperties;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,7 +31,9 @@ record ExecutorReset(JvmState jvm, SecretMask mask, ExecutorFolder folder, Print
     static Optional<ExecutorReset> prepare(MobulaConfig config) {
         try {
             var folder = new ExecutorFolder(config.node().dataDir());
-            return Optional.of(new ExecutorReset(JvmState.record(), SecretMask.ofProcess(), folder, System.out));
+            JvmState jvm = JvmState.record();
+            WatchedProperties.install();
+            return Optional.of(new ExecutorReset(jvm, SecretMask.ofProcess(), folder, System.out));
         } catch (IOException unknown) {
             LOG.debug("This process cannot be checked, so it runs only one job: {}", unknown.toString());
             return Optional.empty();

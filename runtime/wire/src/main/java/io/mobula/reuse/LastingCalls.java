@@ -104,9 +104,12 @@ final class LastingCalls {
 
     private static boolean namesJdkProperty(ConstantPool pool) {
         for (PoolEntry entry : pool)
-            if (entry instanceof StringEntry text
-                    && JDK_PROPERTY.matcher(text.stringValue()).matches()) return true;
+            if (entry instanceof StringEntry text && isJdkProperty(text.stringValue())) return true;
         return false;
+    }
+
+    static boolean isJdkProperty(String name) {
+        return JDK_PROPERTY.matcher(name).matches();
     }
 
     private static Map<String, List<String>> parse(String table) {

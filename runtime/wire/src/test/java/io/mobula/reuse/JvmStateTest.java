@@ -10,7 +10,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,7 +52,9 @@ class JvmStateTest {
             new Case(Leftovers.ChildProcess.class, "the process"),
             new Case(Leftovers.NativeMemory.class, "native memory"),
             new Case(Leftovers.DirectMemory.class, "direct memory"),
-            new Case(Leftovers.Heap.class, "heap memory"));
+            new Case(Leftovers.Heap.class, "heap memory"),
+            new Case(Leftovers.TlsOfRuntime.class, NOTHING),
+            new Case(Leftovers.DefaultTls.class, "the JDK has read"));
 
     private static final List<Object> CACHE = new ArrayList<>();
 
@@ -82,12 +88,23 @@ class JvmStateTest {
         Path file = Files.writeString(Path.of(arguments[0], "data"), "data");
         var findings = new ArrayList<String>();
         for (Case one : CASES) {
+            if (one.program() == Leftovers.TlsOfRuntime.class) {
+                // Not earlier, because this JVM has initialised less of the JDK than an executor has.
+                WatchedProperties.install();
+                CACHE.add((Callable<?>) JvmStateTest::tlsEngine);
+            }
             JvmState before = JvmState.record();
             run(one.program(), file);
             Duration patience = one.finding().equals(NOTHING) ? Duration.ofSeconds(20) : Duration.ZERO;
             findings.add(before.leftBehind(patience).orElse(NOTHING));
         }
         Files.write(file.resolveSibling("findings"), findings);
+    }
+
+    private static SSLEngine tlsEngine() throws Exception {
+        SSLContext context = SSLContext.getInstance("TLSv1.3");
+        context.init(null, new TrustManager[0], null);
+        return context.createSSLEngine();
     }
 
     private static void run(Class<?> program, Path file) throws Exception {

@@ -7,6 +7,7 @@ import java.lang.foreign.Arena;
 import java.lang.management.ManagementFactory;
 import java.net.CookieHandler;
 import java.net.CookieManager;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.Timer;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -98,6 +100,23 @@ public final class Leftovers {
         public void run(List<Object> cache, Path file) throws Exception {
             System.setProperty("jdk.tls.client.protocols", "TLSv1.2");
             System.clearProperty("jdk.tls.client.protocols");
+        }
+    }
+
+    /** Calls code outside the program, as a task calls the runtime. */
+    public static final class TlsOfRuntime implements Program {
+        @Override
+        public void run(List<Object> cache, Path file) throws Exception {
+            var _ = ((Callable<?>) cache.getLast()).call();
+            cache.add(System.getProperty("java.version"));
+        }
+    }
+
+    /** Makes the JDK load its default trust store, but connects to nothing. */
+    public static final class DefaultTls implements Program {
+        @Override
+        public void run(List<Object> cache, Path file) throws Exception {
+            var _ = URI.create("https://localhost").toURL().openConnection();
         }
     }
 
