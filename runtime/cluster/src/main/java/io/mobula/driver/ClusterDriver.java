@@ -125,7 +125,13 @@ public final class ClusterDriver implements AutoCloseable {
                 NodeAddresses.firstChoice(target.nodes(), ThreadLocalRandom.current()),
                 target.access(),
                 new JobRequest(
-                        name, code.manifest(), code.newestClass(), settings.jobShare(), host, settings.project()),
+                        name,
+                        code.manifest(),
+                        code.newestClass(),
+                        settings.jobShare(),
+                        host,
+                        settings.project(),
+                        hasOwnToken()),
                 settings.connectTimeout()));
         ProcessId self = attachment.driver();
         var identity = new Identity(
@@ -195,6 +201,11 @@ public final class ClusterDriver implements AutoCloseable {
 
     private static Optional<String> submittedAs() {
         return Optional.ofNullable(System.getenv("MOBULA_JOB")).filter(id -> !id.isEmpty());
+    }
+
+    /** Submitted jobs and the control API have a credential of their node, whoever they work for. */
+    private static boolean hasOwnToken() {
+        return submittedAs().isEmpty() && !name().equals(JobRequest.CONTROL_API);
     }
 
     /** Connects to a cluster, uploads the program's code and returns the session. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param home the node that the driver is connected to; it reports the driver's death
  * @param code hashes of the files in the job's class path
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
- * @param tokenName the unique name of the driver's token; empty for a project's key, and under an earlier protocol
+ * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
  */
 public record JobSpec(
         String name,

@@ -18,19 +18,28 @@ import io.mobula.call.ProjectTokens;
 import io.mobula.call.Token;
 import io.mobula.credential.Grants;
 import io.mobula.credential.JobToken;
+import io.mobula.submit.Jars;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** An executor runs the next job of its owner, unless the last one has left something in it. */
 @EnabledOnOs(OS.LINUX)
@@ -86,10 +95,7 @@ class KeptExecutorProcessIT {
         for (int tries = 0; tries < MAX_TRIES; tries++) {
             ProcessHandle executor = run(program);
             if (executor.isAlive()) return executor;
-            Until.holds(
-                    "a spare has started",
-                    LIMIT,
-                    () -> cluster.process("node-1").children().findAny().isPresent());
+            var _ = spareOf(cluster);
         }
         throw new AssertionError(logged("is not kept"));
     }
@@ -134,6 +140,80 @@ class KeptExecutorProcessIT {
                                 .threadId())
                         .get(LIMIT)));
         assertFalse(kept.isAlive());
+    }
+
+    @Test
+    void aJobCanSetAPropertyThatTheJdkHasReadForAnEarlierJob() throws Exception {
+        String data = Files.writeString(cluster.dir().resolve("currencies"), "JP=JPZ,999,0")
+                .toString();
+        ProcessHandle kept = keptAfter(job -> assertEquals(
+                Properties.class,
+                job.submit(() -> System.getProperties()).get(LIMIT).getClass()));
+        assertEquals(
+                kept, run(job -> assertEquals("JPY", job.submit(() -> yen()).get(LIMIT))));
+        var _ = run(job ->
+                assertEquals("JPZ", job.submit(() -> OwnCurrencies.yenIn(data)).get(LIMIT)));
+    }
+
+    private static String yen() {
+        return Currency.getInstance(Locale.JAPAN).getCurrencyCode();
+    }
+
+    /** A class of its own, because loading it ends an executor. */
+    private static final class OwnCurrencies {
+        static String yenIn(String data) {
+            System.setProperty("java.util.currency.data", data);
+            return yen();
+        }
+    }
+
+    @Test
+    void aSubmittedJobEndsItsProcessAlthoughItHasTheClustersToken(@TempDir Path folder) throws Exception {
+        String source = """
+                public class Pid {
+                    public static void main(String[] words) {
+                        try (var job = io.mobula.api.Mobula.connect()) {
+                            IO.println(job.submit(() -> ProcessHandle.current().pid()).get());
+                        }
+                    }
+                }
+                """;
+        Path jar = folder.resolve("pid.jar");
+        Jars.compile(jar, Optional.of("Pid"), Map.of("Pid", source));
+        try (var own = LocalCluster.start(1, List.of("api.port=off"))) {
+            ProcessHandle spare = spareOf(own);
+            assertEquals(
+                    String.valueOf(spare.pid()),
+                    CommandLine.run(own, 0, "submit", jar.toString()).strip());
+            assertEndsUnchecked(own, spare);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aKeepOfZeroEndsEachProcessWithItsJob() throws Exception {
+        try (var own = LocalCluster.start(1, List.of("api.port=off", "executor.keep=0"))) {
+            ProcessHandle spare = spareOf(own);
+            try (Mobula job = own.connect()) {
+                assertEquals(spare, executorOf(job));
+            }
+            assertEndsUnchecked(own, spare);
+        }
+    }
+
+    private static ProcessHandle spareOf(LocalCluster idle) throws Exception {
+        ProcessHandle node = idle.process("node-1");
+        Supplier<Optional<ProcessHandle>> spare = () -> node.children()
+                .filter(child -> child.info().command().orElse("").endsWith("java"))
+                .findAny();
+        Until.holds("a spare has started", LIMIT, () -> spare.get().isPresent());
+        return spare.get().orElseThrow();
+    }
+
+    private static void assertEndsUnchecked(LocalCluster own, ProcessHandle executor) throws Exception {
+        Until.holds("the executor has ended", LIMIT, () -> !executor.isAlive());
+        String log = Files.readString(own.dir().resolve("logs/node-1.log"));
+        assertFalse(log.contains("waits for the next job") || log.contains("is not kept"), log);
     }
 
     @Test

@@ -153,6 +153,7 @@ public final class AttachCodec {
 
     private static ToNodeProto.StartJob startJob(ToNode.StartJob start) {
         var proto = ToNodeProto.StartJob.newBuilder().setName(start.name());
+        if (start.hasOwnToken()) proto.setOwnToken(true);
         if (start.jobShare().weight() != Share.EQUAL)
             proto.setWeight(start.jobShare().weight());
         if (start.jobShare().isCapped()) proto.setQuota(start.jobShare().quota());
@@ -178,7 +179,8 @@ public final class AttachCodec {
                         ? new ClassVersion(newest.getName(), newest.getMajor(), newest.getMinor())
                         : ClassVersion.NONE,
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota(), ""),
-                proto.getProject().isEmpty() ? Optional.empty() : Optional.of(new ProjectName(proto.getProject())));
+                proto.getProject().isEmpty() ? Optional.empty() : Optional.of(new ProjectName(proto.getProject())),
+                proto.getOwnToken());
     }
 
     static List<CodePartProto> code(Manifest code) {

@@ -15,6 +15,8 @@ import java.util.Optional;
  * @param newest the newest class file in it, which the nodes' Java must be able to read
  * @param host the driver's machine; a node on the same machine notices at once when the driver's process ends
  * @param project empty if the node chooses it
+ * @param hasOwnToken whether the driver's token is that of the job's user. A node lends its own to the drivers that it
+ *     starts, whoever has asked for them
  */
 public record JobRequest(
         String name,
@@ -22,11 +24,12 @@ public record JobRequest(
         ClassVersion newest,
         JobShare jobShare,
         Identity.Host host,
-        Optional<ProjectName> project) {
+        Optional<ProjectName> project,
+        boolean hasOwnToken) {
     /** The name of the session of a control API's server. */
     public static final String CONTROL_API = "Mobula's control API";
 
     public JobRequest(String name, Manifest code, ClassVersion newest, Identity.Host host) {
-        this(name, code, newest, JobShare.USUAL, host, Optional.empty());
+        this(name, code, newest, JobShare.USUAL, host, Optional.empty(), true);
     }
 }

@@ -29,11 +29,18 @@ public sealed interface ToNode {
      *
      * @param newest the newest class file in the checked part of the code
      * @param jobShare the requested quota and weight
+     * @param hasOwnToken as in {@link JobRequest}; false from drivers of earlier releases
      */
-    record StartJob(String name, Manifest code, ClassVersion newest, JobShare jobShare, Optional<ProjectName> project)
+    record StartJob(
+            String name,
+            Manifest code,
+            ClassVersion newest,
+            JobShare jobShare,
+            Optional<ProjectName> project,
+            boolean hasOwnToken)
             implements ToNode {
         public StartJob(String name, Manifest code, ClassVersion newest) {
-            this(name, code, newest, JobShare.USUAL, Optional.empty());
+            this(name, code, newest, JobShare.USUAL, Optional.empty(), false);
         }
     }
 

@@ -286,8 +286,8 @@ final class ServedConnection {
                 ask.jobShare().atMost(services.host().largestQuota()).in(project);
         boolean knowsProjects =
                 peerProtocol >= Projects.PROTOCOL && services.control().hasProtocol(Projects.PROTOCOL);
-        Optional<String> token =
-                caller.uniqueName().filter(_ -> services.control().hasProtocol(JobSpec.TOKEN_NAME_SINCE_PROTOCOL));
+        Optional<String> token = caller.uniqueName()
+                .filter(_ -> ask.hasOwnToken() && services.control().hasProtocol(JobSpec.TOKEN_NAME_SINCE_PROTOCOL));
         CompletableFuture<ProcessId> starting = services.control()
                 .startJob(
                         new JobSpec(ask.name(), services.control().self(), ask.code(), jobShare, knowsProjects, token))

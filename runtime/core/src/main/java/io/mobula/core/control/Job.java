@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param home the node that checks whether the driver is alive
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
- * @param tokenName the unique name of the driver's token; empty for a project's key, and under an earlier protocol
+ * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
  */
 public record Job(
         String name,
