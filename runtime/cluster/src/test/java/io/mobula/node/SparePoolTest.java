@@ -35,6 +35,15 @@ class SparePoolTest {
     }
 
     @Test
+    void aKeepOfZeroLeavesOnlyFreshExecutors() {
+        var keepsNone = new SparePool<String>(1, Duration.ZERO);
+        keepsNone.addFresh("fresh");
+        keepsNone.addKept("used", ANN, 0);
+        assertEquals(List.of("used"), keepsNone.removeSurplus(0));
+        assertEquals(Optional.of("fresh"), keepsNone.take(ANN, 0));
+    }
+
+    @Test
     void aKeptExecutorTakesThePlaceOfTheFreshOneUntilItExpires() {
         pool.addFresh("fresh");
         pool.addKept("kept", ANN, 0);
