@@ -1,4 +1,6 @@
+import collections
 import dataclasses
+import enum
 import functools
 import itertools
 import os
@@ -13,6 +15,7 @@ from remote_tools import Keeper, call, echo, fail, hang, note, noted, until
 
 import mobula
 from mobula._remote.batches import MAX_GROWTH, TARGET_SECONDS, Answer, BatchSize
+from mobula._remote.functions import RemoteFunction
 from mobula.exceptions import RayTaskError
 
 pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
@@ -168,6 +171,86 @@ def test_a_function_may_read_the_attributes_of_its_classes_but_not_change_them()
     assert mobula.map((Ticket() for _ in range(200)), lambda one: one.price + Ticket.prices[1]) == [5] * 200
     with pytest.raises(mobula.MobulaError, match=r"has changed its variable 'Ticket\.issued'"):
         mobula.map(range(9), issue)
+
+
+def script(text):
+    """The globals of a program whose code workers cannot import."""
+    names = {"__name__": "__main__", "collections": collections, "functools": functools, "random": random}
+    exec(text, names)
+    return names
+
+
+def fails_for(variable):
+    return pytest.raises(
+        mobula.MobulaError, match=f"variable '{variable}'", check=lambda e: e.code == "CAPTURE_CHANGED"
+    )
+
+
+@pytest.mark.parametrize(
+    ("variable", "text"),
+    [
+        ("R", "R = random.Random(1)\nclass Trial:\n def __call__(self, _): return R.random()\nf = Trial()"),
+        ("R", "R = random.Random(1)\nf = functools.partial(lambda n, _: R.randrange(n), 9)"),
+        ("found", "found = False\ndef f(_): global found; found = True"),
+        ("found", "found = False\ndef f(_): global found; del found"),
+        ("f.__dict__", "def f(_): f.n = 1"),
+        ("S.n_", "class S: n_ = 0\ndef f(_): S.n_ += 1"),
+        ("S.n", "class S: pass\ndef f(_): S.n = 1"),
+        ("turns", "turns = collections.deque([lambda: 0, lambda: 1])\ndef f(_): turns.rotate()"),
+    ],
+)
+def test_a_change_is_found_in_the_function_and_in_the_code_of_items(variable, text):
+    with fails_for(variable):
+        mobula.map([0], script(text)["f"])
+    with fails_for(variable):
+        mobula.map([script(text)["f"]], lambda f: f(0))
+
+
+@pytest.mark.parametrize("item", ["lambda: K", "Scaled()", "(lambda: 0, lambda: K)[K > 0]"])
+def test_an_input_that_changes_the_variables_of_its_items_gives_no_wrong_result(item):
+    names = script(f"class Scaled:\n def __call__(self): return K\nmake = lambda: {item}")
+    with fails_for("K"):
+        mobula.map((names["make"]() for names["K"] in range(3000)), lambda f: f())
+
+
+def test_the_reader_of_a_lazy_map_must_not_change_the_variables_of_its_items():
+    names = script("K = 1\nclass Scaled:\n def value(self): return K")
+    results = mobula.map_lazily(itertools.repeat(names["Scaled"]()), lambda one: one.value())
+    assert next(results) == 1
+    names["K"] = 2
+    with fails_for("K"):
+        assert all(result == 1 for result in results)
+
+
+def test_ordinary_items_are_no_change_even_if_their_classes_arrive_again():
+    @dataclasses.dataclass
+    class Point:
+        tags: list = dataclasses.field(default_factory=list)
+
+        def count(self):
+            return len(self.tags)
+
+    access, pair = enum.Flag("Access", "READ WRITE RUN"), collections.namedtuple("Pair", "a b")
+    items = [(Point(), access.READ, pair(1, 2), functools.partial(lambda n: n, 3))] * 20
+
+    def use(item):
+        point, flag, two, three = mobula.get(mobula.put(item))
+        return repr(point), point.count(), ~flag, two._replace(a=0), three()
+
+    assert mobula.map(items, use) == [use(items[0])] * 20
+    assert mobula.get(call.remote(lambda points: mobula.map(points, echo), [Point()] * 50)) == [Point()] * 50
+
+
+def test_batches_are_objects_because_the_jvm_warns_of_large_arguments(monkeypatch):
+    sent, remote = [], RemoteFunction.remote
+    monkeypatch.setattr(RemoteFunction, "remote", lambda task, *args: sent.append(args[0]) or remote(task, *args))
+    assert mobula.map([bytes(200_000)] * 3, len) == [200_000] * 3
+    assert {type(items) for items in sent} == {mobula.ObjectRef}
+
+
+def test_a_long_item_is_shown_as_cut():
+    with pytest.raises(TypeError, match=r"Item 0 \(\['a+', 'b+…\) of"):
+        mobula.map([["a" * 50, "b" * 50]], int)
 
 
 def test_the_function_keeps_the_values_of_the_call(recwarn):

@@ -5,8 +5,10 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
-from mobula._remote import code, failures
+from mobula._remote import failures
 from mobula._remote.items import freeze, thaw
+from mobula._remote.watch import VariableWatch
+from mobula._snapshot.by_value import keeping
 
 TARGET_SECONDS = 0.05
 MAX_GROWTH = 8
@@ -51,12 +53,19 @@ class BatchRunner:
         self._name = name
         self._retried = retried
         self._retries = retries
-        self._watch: code.VariableWatch | None = None
+        self._watch = VariableWatch()
         self._check_seconds = 0.0
 
-    def run(self, function: Callable[[Any], Any], items: list[Any], max_bytes: int) -> Answer:
-        watch = self._watch = self._watch or code.VariableWatch(function)
-        watch.note_classes()
+    def run(self, function: Callable[[Any], Any], items: list[Any], code_of_items: list[Any], max_bytes: int) -> Answer:
+        self._watch.renew_classes()  # the other tasks of this worker share them
+        self._watch.add(function)
+        of_items = VariableWatch()
+        for part in code_of_items:
+            of_items.add(part)
+        with keeping(of_items.classes):
+            return self._run(function, items, of_items, max_bytes)
+
+    def _run(self, function: Callable[[Any], Any], items: list[Any], of_items: VariableWatch, max_bytes: int) -> Answer:
         results, size, failure = [], 0, None
         begin = time.monotonic()
         end = begin + _MAX_OVERRUN * _target_seconds(self._check_seconds)
@@ -71,7 +80,7 @@ class BatchRunner:
             _, failure = failures.pack(error)
         item_seconds = time.monotonic() - begin
         if results:
-            self._check(watch)
+            self._check(of_items)
         return Answer(results, size, item_seconds, self._check_seconds, failure)
 
     def _with_retries(self, function: Callable[[Any], Any], item: Any) -> Any:
@@ -82,9 +91,9 @@ class BatchRunner:
                 time.sleep(_RETRY_PAUSE_SECONDS)
         return function(thaw(item))
 
-    def _check(self, watch: code.VariableWatch) -> None:
+    def _check(self, of_items: VariableWatch) -> None:
         begin = time.monotonic()
-        if changed := watch.changed():
+        if changed := self._watch.changed() or of_items.changed():
             raise MobulaError(
                 "CAPTURE_CHANGED",
                 f"{self._name} has changed its variable '{changed}'. Each worker has its own copy, so the results"

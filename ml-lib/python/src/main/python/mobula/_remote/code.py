@@ -8,7 +8,6 @@ import os
 import sys
 import types
 import warnings
-import zlib
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
@@ -24,6 +23,8 @@ _MAX_QUIET_BYTES = 1 << 20
 _DEFAULT_LOG_LEVEL = 30
 _REMEDY = "Store large values with put(), and pass their refs"
 _MISSING = object()
+_USES_OF_GLOBALS = ("LOAD_GLOBAL", "LOAD_NAME", "STORE_GLOBAL", "DELETE_GLOBAL")
+FUNCTION_STATE = ("__defaults__", "__kwdefaults__", "__dict__")
 
 
 class Constant:
@@ -38,11 +39,11 @@ class Constant:
         return self
 
 
-_CODE = (Constant, type, types.ModuleType, types.FunctionType)
-_CONSTANTS = (*_CODE, types.NoneType, int, float, complex, str, bytes)
+CODE_TYPES = (Constant, type, types.ModuleType, types.FunctionType)
+_CONSTANTS = (*CODE_TYPES, types.NoneType, int, float, complex, str, bytes)
 
 
-class _Variable(NamedTuple):
+class Variable(NamedTuple):
     name: str
     read: Callable[[], object]
     value: object
@@ -51,7 +52,7 @@ class _Variable(NamedTuple):
 class _Version(NamedTuple):
     held: Held
     content: tuple[bytes, list[Held]]
-    variables: list[_Variable] | None
+    variables: list[Variable] | None
     """None if only a new pickle can show a change."""
 
 
@@ -72,9 +73,9 @@ class Code:
             return sent.held
         by_value: list[Any] = []
         packed = self._pack(by_value)
-        variables = [*_variables(by_value), _Variable("the log level", _log_level, _log_level())]
+        variables = [*variables_of(by_value), Variable("the log level", _log_level, _log_level())]
         can_change = any(isinstance(part, type) for part in by_value) or not all(
-            map(_is_constant, [self.target, *(variable.value for variable in variables)])
+            map(is_constant, [self.target, *(variable.value for variable in variables)])
         )
         if can_change and packed.size > _MAX_QUIET_BYTES:
             self._warn_of_size(packed.size)
@@ -82,7 +83,7 @@ class Code:
         modules.check_unchanged(connection, used)
         for module in used:  # a reload gives it a new spec
             spec = functools.partial(vars(module).get, "__spec__")
-            variables.append(_Variable(module.__name__, spec, spec()))
+            variables.append(Variable(module.__name__, spec, spec()))
         content = b"".join(packed.pieces), packed.inside
         if sent and sent.content == content:
             held = sent.held
@@ -100,7 +101,7 @@ class Code:
                 (self.target, _Sources(by_value), _log_level()), self.name, functools.partial(_ListingPickler, by_value)
             )
         except TypeError:
-            for variable in reversed(list(_variables(by_value))):
+            for variable in reversed(list(variables_of(by_value))):
                 Packed(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
             raise
         if packed.size > _MAX_BYTES:
@@ -155,56 +156,11 @@ def name_of(target: Any) -> str:
     return getattr(target, "__name__", type(target).__name__)
 
 
-def sent_with(target: Any) -> list[Any]:
+def sent_with(target: Any, name: str) -> list[Any]:
     """The classes and functions whose code travels with the target, because workers cannot import them."""
     by_value: list[Any] = []
-    Packed(target, name_of(target), functools.partial(_ListingPickler, by_value))
+    Packed(target, name, functools.partial(_ListingPickler, by_value))
     return by_value
-
-
-class VariableWatch:
-    """Notices changes of the variables that have travelled with a function, and of a callable object itself."""
-
-    def __init__(self, function: Any) -> None:
-        by_value = sent_with(function)
-        variables = (*_variables(by_value), _Variable("self", lambda: function, function))
-        self._checksums = [(variable, _checksum(variable.value)) for variable in variables]
-        self._classes = [part for part in by_value if isinstance(part, type)]
-        self._of_classes: list[tuple[_Variable, int | None]] = []
-
-    def note_classes(self) -> None:
-        """Call it for each batch, because items that bring their class set its attributes again."""
-        self._of_classes = [(variable, _checksum(variable.value)) for variable in _attributes(self._classes)]
-
-    def changed(self) -> str | None:
-        """The name of a changed variable."""
-        for (name, read, value), checksum in self._checksums + self._of_classes:
-            if read() is not value or _checksum(value) != checksum:
-                return name
-        return None
-
-
-def _attributes(classes: list[type]) -> Iterator[_Variable]:
-    for owner in classes:
-        for name, value in list(vars(owner).items()):
-            if not name.endswith("_"):  # Python and its enums keep their own caches under such names
-                yield _Variable(f"{owner.__name__}.{name}", functools.partial(vars(owner).get, name), value)
-
-
-def _checksum(value: object) -> int | None:
-    """None if the value can no longer be pickled."""
-    try:
-        pieces = [] if _is_constant(value) else Packed(value, "A variable", _DataPickler).pieces
-    except TypeError:
-        return None
-    return functools.reduce(lambda checksum, piece: zlib.crc32(piece, checksum), pieces, 0)
-
-
-class _DataPickler(Pickler):
-    """Leaves out code, whose pickle changes when a module is imported."""
-
-    def reducer_override(self, part: Any) -> Any:
-        return (tuple, ()) if part is not tuple and isinstance(part, _CODE) else super().reducer_override(part)
 
 
 class _ListingPickler(Pickler):
@@ -233,7 +189,7 @@ class _Sources:
         return dict, ([(file, linecache.getlines(file)) for file in sorted(files) if not os.path.exists(file)],)
 
 
-def _variables(by_value: list[Any]) -> Iterator[_Variable]:
+def variables_of(by_value: list[Any]) -> Iterator[Variable]:
     for function in by_value:
         if not isinstance(function, types.FunctionType):
             continue
@@ -242,15 +198,15 @@ def _variables(by_value: list[Any]) -> Iterator[_Variable]:
         }
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
             reads[name] = functools.partial(_content, cell)
-        for name in ("__defaults__", "__kwdefaults__", "__dict__"):
+        for name in FUNCTION_STATE:
             if getattr(function, name):
                 reads[name] = functools.partial(getattr, function, name)
-        yield from (_Variable(name, read, read()) for name, read in reads.items())
+        yield from (Variable(name, read, read()) for name, read in reads.items())
 
 
 @functools.lru_cache(maxsize=1024)
 def _globals(code: types.CodeType) -> frozenset[str]:
-    own = (one.argval for one in dis.get_instructions(code) if one.opname in ("LOAD_GLOBAL", "LOAD_NAME"))
+    own = (one.argval for one in dis.get_instructions(code) if one.opname in _USES_OF_GLOBALS)
     return frozenset(own).union(*(_globals(inner) for inner in code.co_consts if isinstance(inner, types.CodeType)))
 
 
@@ -260,9 +216,9 @@ def _content(cell: types.CellType) -> object:
     return _MISSING
 
 
-def _is_constant(value: object) -> bool:
+def is_constant(value: object) -> bool:
     if isinstance(value, types.BuiltinFunctionType):
-        return _is_constant(value.__self__)
+        return is_constant(value.__self__)
     if isinstance(value, tuple | frozenset):
-        return all(map(_is_constant, value))
+        return all(map(is_constant, value))
     return value is _MISSING or isinstance(value, _CONSTANTS)

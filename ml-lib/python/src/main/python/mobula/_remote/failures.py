@@ -82,9 +82,11 @@ def of_item(name: str, index: int, item: object, raised: bytes) -> BaseException
     short = reprlib.Repr()
     short.maxstring = short.maxother = _MAX_ITEM_CHARS
     try:
-        shown = short.repr(item)[:_MAX_ITEM_CHARS]
+        shown = short.repr(item)
     except ValueError:  # a number with too many digits
         shown = type(item).__name__
+    if len(shown) > _MAX_ITEM_CHARS:
+        shown = shown[:_MAX_ITEM_CHARS] + "…"
     line, text, pickled = pickle.loads(raised)
     error = _task_error(line, f"Item {index} ({shown}) of {name} failed. {text}", pickled)
     vars(error)["item_index"] = index

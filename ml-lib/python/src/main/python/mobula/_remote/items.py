@@ -11,12 +11,17 @@ import types
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
+from mobula._errors import MobulaError
+from mobula._remote.actors import ActorClass
 from mobula._remote.code import Constant
+from mobula._remote.functions import RemoteFunction
 from mobula._remote.values import Inside, cannot_travel
+from mobula._remote.watch import VariableWatch
 from mobula._snapshot.by_value import Pickler
 
 _OBJECT_BYTES = 48
 _SHARED = (type, types.FunctionType, Constant, Inside)
+_WATCHED = (type, types.FunctionType, RemoteFunction, ActorClass)
 
 _shared: contextvars.ContextVar[list[Any]] = contextvars.ContextVar("shared")
 
@@ -51,6 +56,12 @@ def thaw(frozen: Any) -> Any:
         _shared.reset(token)
 
 
+def code_of(frozen: list[Any]) -> list[Any]:
+    """The distinct functions and classes that the frozen values share."""
+    parts = {id(part): part for one in frozen if type(one) is tuple for part in one[1]}
+    return [part for part in parts.values() if isinstance(part, _WATCHED)]
+
+
 class _SharingPickler(Pickler):
     """Leaves code and refs to the pickle of the whole batch, which has each of them once."""
 
@@ -75,9 +86,12 @@ class Items(NamedTuple):
     """The index in the whole input."""
     frozen: list[Any]
     size: int
+    watch: VariableWatch
+    """Has the code of these items that the watch of their source leaves out."""
 
     def slice(self, start: int, end: int) -> "Items":
-        return Items(self.first + start, self.frozen[start:end], self.size * (end - start) // len(self.frozen))
+        size = self.size * (end - start) // len(self.frozen)
+        return Items(self.first + start, self.frozen[start:end], size, self.watch)
 
 
 class Limit(NamedTuple):
@@ -100,6 +114,9 @@ class Source:
         self._first_added = 0.0
         self._has_ended = False
         self._failure: BaseException | None = None
+        self.watch = VariableWatch()
+        self._watch_of_batch = VariableWatch()
+        self._first_code_by_name: dict[str, Any] = {}
 
     def take(self, limit: Limit, on_change: Callable[[], None]) -> Items | None:
         """The next batch, if it is due. A later change of `seconds_until_due` is reported to `on_change`."""
@@ -109,7 +126,8 @@ class Source:
                 self._read(on_change)
             if self.seconds_until_due() > 0:
                 return None
-            items = Items(self._first, self._collected, self._size)
+            items = Items(self._first, self._collected, self._size, self._watch_of_batch)
+            self._watch_of_batch = VariableWatch()
             self._first, self._collected, self._size = self._first + len(self._collected), [], 0
             return items
 
@@ -127,6 +145,22 @@ class Source:
         if self._failure is not None:
             raise self._failure
         return True
+
+    def has_code(self) -> bool:
+        """Whether any item so far has had a function or class."""
+        return bool(self._first_code_by_name)
+
+    def check_code(self, items: Items) -> None:
+        """Call it after the items were pickled as a batch, because only that pickle copies their code."""
+        with self._lock:
+            changed = self.watch.changed() or items.watch.changed()
+        if changed:
+            raise MobulaError(
+                "CAPTURE_CHANGED",
+                f"The code of a map's items uses the variable '{changed}', which has changed during the map. The"
+                " results would depend on the batches. Store the value in each item, and create all items before"
+                " the map if that changes the variable",
+            )
 
     def stop(self) -> None:
         with self._lock:
@@ -146,12 +180,21 @@ class Source:
     def _add(self, item: Any) -> None:
         try:
             frozen, size = freeze(item)
+            if type(frozen) is tuple and frozen[1]:
+                self._watch_code(frozen[1])
         except TypeError as error:
             raise TypeError(f"Item {self._first + len(self._collected)} of a map: {error}") from None
         if not self._collected:
             self._first_added = time.monotonic()
         self._collected.append(frozen)
         self._size += size
+
+    def _watch_code(self, shared: list[Any]) -> None:
+        """An endless input may make a lambda for each item, so only the first of a name is kept for the whole map."""
+        for part in shared:
+            if isinstance(part, _WATCHED):
+                is_first = self._first_code_by_name.setdefault(part.__name__, part) is part
+                (self.watch if is_first else self._watch_of_batch).add(part)
 
     def _is_full(self) -> bool:
         return len(self._collected) >= self._limit.items or self._size >= self._limit.size

@@ -9,7 +9,7 @@ from mobula._remote.batches import BatchRunner
 from mobula._remote.code import FixedCode, name_of
 from mobula._remote.connection import current
 from mobula._remote.functions import DEFAULT_RETRIES, RemoteFunction
-from mobula._remote.items import Source, ThreadSource
+from mobula._remote.items import Source, ThreadSource, code_of
 from mobula._remote.parallel_map import ParallelMap
 
 T = TypeVar("T")
@@ -20,7 +20,7 @@ def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list
     """Applies a function to all items in parallel, and returns the results in the order of the items.
 
     The items run in batches, whose sizes follow their measured time. The function may be plain or remote, and must not
-    change the variables that it reads. The options are those of tasks, such as `num_cpus`.
+    change the variables that it uses. The options are those of tasks, such as `num_cpus`.
 
     The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
     """
@@ -50,7 +50,7 @@ def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:
     retried = options.retried(given.pop("retry_exceptions", None))
     runner = BatchRunner(name, retried, options.retries(given.get("max_retries", DEFAULT_RETRIES)))
 
-    def run_batch(items: list[Any], max_bytes: int) -> Any:
-        return runner.run(function, items, max_bytes)
+    def run_batch(items: list[Any], has_code: bool, max_bytes: int) -> Any:
+        return runner.run(function, items, code_of(items) if has_code else [], max_bytes)
 
     return RemoteFunction(FixedCode(run_batch, given.get("name", f"map of {name}"), current()), given)

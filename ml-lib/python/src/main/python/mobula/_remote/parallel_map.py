@@ -12,7 +12,8 @@ from mobula._remote import connection, context, failures, options, waiting
 from mobula._remote.batches import Answer, BatchSize
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.items import Items, Limit, Source, thaw
-from mobula._remote.refs import ObjectRef, get
+from mobula._remote.refs import ObjectRef, get, put
+from mobula._snapshot.by_value import keeping
 
 _TASKS_PER_SLOT = 2
 _MAX_SLOTS_PER_NODE = 1024
@@ -53,6 +54,12 @@ class ParallelMap:
         self._counted_at = -math.inf
 
     def results(self) -> Generator[Any, None, None]:
+        # In a worker, an answer would otherwise set the attributes of the watched classes again.
+        with keeping(self._source.watch.classes), contextlib.closing(self._answers()) as answers:
+            for answer in answers:
+                yield from map(thaw, answer.results)
+
+    def _answers(self) -> Generator[Answer, None, None]:
         try:
             while self._parts or not self._source.is_exhausted():
                 self._news.clear()
@@ -64,7 +71,7 @@ class ParallelMap:
                     raise first
                 if isinstance(first, Answer):
                     self._replace(0, [])
-                    yield from map(thaw, first.results)
+                    yield first
                 elif self._parts or not self._source.is_exhausted():
                     due = self._source.seconds_until_due() if lacks_items else math.inf
                     with self._connection.waiting():
@@ -140,7 +147,10 @@ class ParallelMap:
         left = len(unsent.items.frozen) - unsent.start
         count = min(unsent.max_each, left // max(1, left // self._size.items))  # leaves no tiny rest
         batch = unsent.items.slice(unsent.start, unsent.start + count)
-        sent = _Sent(batch, self._task.remote(batch.frozen, self._max_batch_bytes()), threading.Event())
+        stored = put(batch.frozen)  # the JVM warns of large arguments
+        self._source.check_code(batch)
+        ref = self._task.remote(stored, self._source.has_code(), self._max_batch_bytes())
+        sent = _Sent(batch, ref, threading.Event())
 
         def on_end() -> None:
             sent.ended.set()

@@ -37,7 +37,7 @@ def check_complete(kind: Any) -> None:
 
 def use_classes_of(kind: type) -> None:
     """Runs before the first constructor, which may put a lock or a model into a global."""
-    for part in code.sent_with(kind):
+    for part in code.sent_with(kind, kind.__name__):
         _sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
 
 

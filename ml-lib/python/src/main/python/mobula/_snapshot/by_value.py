@@ -1,11 +1,12 @@
 """Cloudpickle, with some corrections. Stored pickles name the functions of this module."""
 
+import contextlib
 import contextvars
 import functools
 import io
 import types
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Container, Iterator
 from typing import Any
 
 import cloudpickle
@@ -48,6 +49,18 @@ class CodeClasses:
 
 
 _loading: contextvars.ContextVar[CodeClasses | None] = contextvars.ContextVar("loading", default=None)
+_kept: dict[object, Container[type]] = {}
+
+
+@contextlib.contextmanager
+def keeping(classes: Container[type]) -> Iterator[None]:
+    """Keeps arriving values from setting the attributes of these classes again."""
+    key = object()
+    _kept[key] = classes
+    try:
+        yield
+    finally:
+        del _kept[key]
 
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
@@ -91,13 +104,18 @@ def _in_file(file: str, make: Callable[..., types.CodeType], arguments: tuple[An
     return make(*arguments).replace(co_filename=file)
 
 
+def _is_kept(kind: type) -> bool:
+    of_code = CodeClasses.in_use.fills if CodeClasses.in_use else {}
+    return any(kind in classes for classes in (of_code, *_kept.values()))
+
+
 def _fill_class(fill: Callable[[type, Any], object], kind: type, state: Any) -> None:
     """A class that comes back keeps its own methods. Their copies would read old copies of the globals."""
     if _is_defined_here.setdefault(kind, False):
         return
     if code := _loading.get():
         code.fills[kind] = functools.partial(fill, kind, state)
-    elif CodeClasses.in_use and kind in CodeClasses.in_use.fills:
+    elif _is_kept(kind):
         return
     fill(kind, state)
     _filled_by[kind] = code.token if code else None
