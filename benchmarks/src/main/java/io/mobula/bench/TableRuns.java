@@ -17,7 +17,7 @@ final class TableRuns {
     private static final int QUICK_DIVISOR = 100;
 
     /** A job is repeated only while its runs have taken less than this. */
-    private static final double REPEAT_SECONDS = 5;
+    private static final double REPEAT_SECONDS = 20;
 
     private static final List<String> MODULES = List.of("data", "onnx");
 

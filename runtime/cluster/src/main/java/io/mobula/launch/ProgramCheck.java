@@ -7,6 +7,7 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -28,7 +29,7 @@ public final class ProgramCheck {
             # The process, its terminal, its children and native code
             java/lang/Process java/lang/Runtime.exec java/lang/System.console java/lang/System.inheritedChannel
             java/io/FileDescriptor.in java/io/FileDescriptor.out java/io/FileDescriptor.err sun/misc/Signal
-            java/lang/System.load java/lang/Runtime.load java/lang/foreign/Linker java/awt/ javax/swing/ picocli/
+            java/lang/System.load java/lang/Runtime.load java/lang/foreign/Linker java/awt/ javax/swing/
             # The JVM's history and its end
             java/lang/management/ jdk/jfr/ java/lang/Runtime.addShutdownHook
             java/lang/Thread.activeCount java/lang/Thread.enumerate java/lang/Thread.getAllStackTraces java/lang/ThreadGroup
@@ -36,10 +37,11 @@ public final class ProgramCheck {
             java/lang/IO.readln
             # Settings that the JDK or a library may have read already, or would keep
             java/lang/System.setPropert java/lang/System.clearProperty java/lang/System.getProperties
-            java/security/Security.setProperty java/util/logging/LogManager ch/qos/logback/ com/typesafe/config/ io/netty/
+            java/security/Security.setProperty java/util/logging/LogManager
+            java/lang/System.setErr java/lang/System.setOut
             # The system class loader, which is also the default parent and the context class loader of shared threads
             java/lang/ClassLoader.getSystem java/lang/ClassLoader.<init> java/net/URLClassLoader
-            java/security/SecureClassLoader java/lang/Thread.getContextClassLoader javax/tools/
+            java/security/SecureClassLoader java/lang/Thread.getContextClassLoader javax/tools/ java/beans/
             # Parts of Mobula that start processes, or load the classes that a file names
             io/mobula/python/ io/mobula/workflow/Command io/mobula/workflow/file/ io/mobula/cli/
             io/mobula/serve/DeploymentFile io/mobula/serve/Server
@@ -47,6 +49,10 @@ public final class ProgramCheck {
             .filter(line -> !line.startsWith("#"))
             .flatMap(Pattern.compile(" ")::splitAsStream)
             .toList();
+
+    /** The libraries whose statics are known. Those of Mobula's other libraries would reach the next program. */
+    private static final Pattern SHARED_SAFELY =
+            Pattern.compile("(javax?|io/mobula|org/slf4j|com/fasterxml/jackson/annotation)/.*");
 
     private static final Pattern PATHS = Pattern.compile("/dev/(fd|std|tty)|/proc/(thread-)?self");
 
@@ -62,6 +68,7 @@ public final class ProgramCheck {
 
     private final Input input;
     private final Set<String> packages = new HashSet<>();
+    private final Set<String> types = new HashSet<>();
 
     ProgramCheck(Input input) {
         this.input = input;
@@ -106,7 +113,7 @@ public final class ProgramCheck {
         try {
             for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
                 if (entry instanceof StringEntry text) checkText(name, text.stringValue());
-                else if (entry instanceof ClassEntry type) checkUse(name, type.asInternalName());
+                else if (entry instanceof ClassEntry type) checkType(name, type.asInternalName());
                 else if (entry instanceof MemberRefEntry member)
                     checkUse(
                             name,
@@ -116,6 +123,15 @@ public final class ProgramCheck {
         } catch (IllegalArgumentException | IndexOutOfBoundsException unreadable) {
             throw new NeedsNewJvm(name + " cannot be read");
         }
+    }
+
+    private void checkType(String user, String type) throws NeedsNewJvm {
+        if (!types.add(type)) return;
+        checkUse(user, type);
+        if (SHARED_SAFELY.matcher(type).matches()) return;
+        URL found = ClassLoader.getSystemResource(type + ".class");
+        if (found != null && found.getProtocol().equals("jar"))
+            throw new NeedsNewJvm(user + " uses " + type.replace('/', '.') + " from Mobula's class path");
     }
 
     private void checkUse(String user, String used) throws NeedsNewJvm {

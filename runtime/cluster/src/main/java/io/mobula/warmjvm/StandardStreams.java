@@ -69,8 +69,8 @@ final class StandardStreams {
         } catch (IOException closed) {
             return false;
         }
-        out.print(""); // fails if the stream is closed
-        err.print("");
+        out.print(" "); // fails if the stream is closed, and ends half a surrogate pair
+        err.print(" ");
         return !out.checkError() && !err.checkError();
     }
 

@@ -209,12 +209,13 @@ class WarmJvmProcessIT {
             strings = {
                 "ClassLoader.getSystemClassLoader().loadClass(\"Own\")",
                 "ProcessHandle.current()",
+                "com.typesafe.config.ConfigFactory.invalidateCaches()",
                 "System.setProperty(\"javax.net.ssl.trustStore\", \"own\")"
             })
     void aProgramThatUsesItsProcessRunsOnceInANewJvm(String use) throws Exception {
         long jvm = warmJvm();
         String source = "public class Own { void main() throws Exception { IO.println(\"once\"); " + use + "; } }";
-        String jar = "own" + use.length() + ".jar";
+        String jar = "own" + use.hashCode() + ".jar";
         Jars.compile(folder.resolve(jar), Optional.of("Own"), Map.of("Own", source));
         assertEquals("once", shell("truncate -s 0 mobula-warm-*/*/log; \"${run[@]}\" " + jar));
         assertTrue(shell("cat mobula-warm-*/*/log").contains("gets a new JVM: Own.class uses"));

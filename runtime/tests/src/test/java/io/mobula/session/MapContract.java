@@ -1,6 +1,5 @@
 package io.mobula.session;
 
-import java.util.ArrayDeque;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +19,7 @@ import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.error.ValueException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -224,7 +224,8 @@ interface MapContract extends ContractBase {
     default void aFunctionThatReordersItsRefsIsStopped() {
         var turns = new ArrayDeque<>(List.of(mobula().put(0), mobula().put(1)));
 
-        var failure = assertThrows(TaskFailedException.class, () -> mobula().map(numbers(9), _ -> turns.add(turns.remove())));
+        var failure =
+                assertThrows(TaskFailedException.class, () -> mobula().map(numbers(9), _ -> turns.add(turns.remove())));
 
         assertInstanceOf(CaptureException.class, failure.getCause());
     }

@@ -26,10 +26,11 @@ final class LastingCalls {
             java/lang/ClassLoader <init> set clearAssertionStatus
             java/lang/ModuleLayer defineModules
             java/lang/Runtime load
-            java/lang/System load setProperties
             java/lang/foreign/Linker
             java/net/URLClassLoader <init> newInstance
             java/security/SecureClassLoader <init>
+            # Native code, and what the JDK keeps: its console logger stays with the first System.err that it sees
+            java/lang/System load setProperties setErr
             # Memory that no collection frees
             java/lang/foreign/Arena global
             sun/misc/Unsafe allocateMemory staticFieldBase

@@ -42,6 +42,7 @@ class JvmStateTest {
             new Case(Leftovers.Cookies.class, "CookieHandler"),
             new Case(Leftovers.SecurityProvider.class, "Security.removeProvider"),
             new Case(Leftovers.LogLevel.class, "Logger.setLevel"),
+            new Case(Leftovers.RestoredErrorStream.class, "System.setErr"),
             new Case(Leftovers.ManagedBean.class, "registerMBean"),
             new Case(Leftovers.JdbcSetting.class, "DriverManager"),
             new Case(Leftovers.DeletionAtExit.class, "deleteOnExit"),

@@ -162,6 +162,13 @@ public final class Leftovers {
         }
     }
 
+    public static final class RestoredErrorStream implements Program {
+        @Override
+        public void run(List<Object> cache, Path file) {
+            System.setErr(System.err);
+        }
+    }
+
     public static final class ManagedBean implements Program {
         @Override
         public void run(List<Object> cache, Path file) throws Exception {

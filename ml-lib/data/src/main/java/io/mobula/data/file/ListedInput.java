@@ -44,7 +44,8 @@ record ListedInput(FileSystem files, FileEntry entry) implements InputFile {
         if (entry.location().isUrl()) return Optional.of(version());
         if (entry.written().plus(CLOCK_STEP).isAfter(Instant.now())) return Optional.empty();
         try {
-            return Optional.of(Files.readAttributes(entry.location().path(), "unix:ctime,ino").toString());
+            return Optional.of(Files.readAttributes(entry.location().path(), "unix:ctime,ino")
+                    .toString());
         } catch (IOException | UnsupportedOperationException unknown) {
             return Optional.empty();
         }

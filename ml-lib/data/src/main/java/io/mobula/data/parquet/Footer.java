@@ -76,7 +76,8 @@ record Footer(InputFile file, FileColumns columns, List<RowGroup> groups, Set<St
         FileMetadata metadata = FileMetadata.read(path);
         List<Unit> units = ArrowDurations.of(metadata.properties().getOrDefault(ArrowDurations.KEY, ""));
         Fields fields = known.computeIfAbsent(
-                List.of(metadata.encodedSchema(), units, metadata.properties().getOrDefault(GEO, "")), _ -> Fields.of(session, file, path, units, withNanos));
+                List.of(metadata.encodedSchema(), units, metadata.properties().getOrDefault(GEO, "")),
+                _ -> Fields.of(session, file, path, units, withNanos));
         var times = new Int96Times(session, path, fields.int96());
         if (withNanos) times.requireNearYears(file.name());
         boolean isFromSpark = metadata.properties().keySet().stream().anyMatch(key -> key.startsWith(SPARK));

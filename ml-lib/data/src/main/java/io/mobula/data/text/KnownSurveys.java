@@ -1,6 +1,5 @@
 package io.mobula.data.text;
 
-import java.util.Optional;
 import io.mobula.data.Schema;
 import io.mobula.data.file.InputFile;
 import io.mobula.data.file.TableFiles;
@@ -10,6 +9,7 @@ import io.mobula.data.plan.Source;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 
@@ -35,7 +35,10 @@ public final class KnownSurveys {
         long shardBytes = job.limits().shardBytes();
         List<Optional<String>> stamps = files.stream().map(InputFile::stamp).toList();
         Known known = KNOWN.get(source);
-        if (known == null || known.shardBytes != shardBytes || !known.files.equals(files) || !known.stamps.equals(stamps)) {
+        if (known == null
+                || known.shardBytes != shardBytes
+                || !known.files.equals(files)
+                || !known.stamps.equals(stamps)) {
             known = new Known(files, stamps, shardBytes, survey.apply(listed));
             if (stamps.stream().allMatch(Optional::isPresent)) KNOWN.put(source, known);
         }

@@ -1,6 +1,5 @@
 package io.mobula.data.parquet;
 
-import io.mobula.data.sql.Session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import io.mobula.data.TableFixture;
 import io.mobula.data.plan.Job;
 import io.mobula.data.plan.Limits;
 import io.mobula.data.plan.Shard;
+import io.mobula.data.sql.Session;
 import io.mobula.data.sql.Sql;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,10 +54,12 @@ class FileMetadataTest extends TableFixture {
         String geo = """
                 {"version": "1.0.0", "primary_column": "place", "columns": {"place": {"encoding": "WKB", "geometry_types": []}}}""";
         try (Session session = Session.open(Limits.DEFAULT.memoryBytes())) {
-            session.execute("COPY (FROM %s) TO %s (KV_METADATA {geo: %s})".formatted(Sql.text(bytes), Sql.text(path("b.parquet")), Sql.text(geo)));
+            session.execute("COPY (FROM %s) TO %s (KV_METADATA {geo: %s})"
+                    .formatted(Sql.text(bytes), Sql.text(path("b.parquet")), Sql.text(geo)));
         }
 
-        var refusal = assertThrows(TableException.class, () -> DataTable.parquet(path("*.parquet")).schema(mobula));
+        var refusal = assertThrows(
+                TableException.class, () -> DataTable.parquet(path("*.parquet")).schema(mobula));
 
         assertTrue(refusal.getMessage().contains("GEOMETRY"), refusal.getMessage());
     }

@@ -115,8 +115,7 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, room, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
-            ended.accept(new Ending.Failed(Sigterm.loss()
-                    .or(() -> LostProcess.in(thrown))
+            ended.accept(new Ending.Failed(lostProcess(thrown)
                     .map(why -> Failure.ofLostChild(id.path(), why))
                     .orElseGet(() -> values.failure(id.path(), thrown))));
             if (thrown instanceof OutOfMemoryError) throw thrown;
@@ -126,6 +125,15 @@ final class HostedStep {
             Throwable printable = PrintableError.of(thrown);
             if (isCausedByOutOfMemory(printable)) throw new ExecutionException(printable.toString(), null);
             throw thrown;
+        }
+    }
+
+    /** Must not throw, or the step would never end. During an upgrade, the node's API may be older than this class. */
+    private static Optional<String> lostProcess(Throwable thrown) {
+        try {
+            return Sigterm.loss().or(() -> LostProcess.in(thrown));
+        } catch (LinkageError earlierRelease) {
+            return Optional.empty();
         }
     }
 

@@ -112,7 +112,9 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
                     age(run.started()) + " ago",
                     time(run),
                     oneLine(note(run))));
-        if (rows.isEmpty()) console.print("There are no " + what + " " + place() + ". Runs are workflows, sweeps and training; `mobula jobs` lists programs.");
+        if (rows.isEmpty())
+            console.print("There are no " + what + " " + place()
+                    + ". Runs are workflows, sweeps and training; `mobula jobs` lists programs.");
         else table(List.of("RUN", "KEY", "STATE", "STARTED", "TIME", "NOTE"), rows, form, Supplier::get);
     }
 
