@@ -5,6 +5,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Starts the server of one system, and times whole programs on it. */
 final class ProgramTimer {
@@ -39,16 +41,25 @@ final class ProgramTimer {
                 Server server = system.server().start(folder.path())) {
             if (programs.contains(WholeProgram.DEPLOYMENT)) HttpLoad.warmUp();
             var _ = run(system.warmUp(), server, folder.path());
-            // The programs take turns, so that all of them meet a warm server from the second round on.
-            for (int round = 0; round < timing.starts(); round++)
-                for (WholeProgram program : List.copyOf(programs))
-                    if (!measure(program, server, folder.path())) programs.remove(program);
+            // Each peer runs only one of these groups, so no system has other work between the rounds of a group.
+            Map<Boolean, List<WholeProgram>> groups =
+                    programs.stream().collect(Collectors.partitioningBy(WholeProgram.OF_LIBRARIES::contains));
+            takeTurns(groups.get(false), server, folder.path());
+            takeTurns(groups.get(true), server, folder.path());
         } catch (IOException e) {
             guard.check();
             results.failed("whole programs", e);
         }
         results.endLine();
         return results;
+    }
+
+    /** All programs meet a warm server from the second round on. */
+    private void takeTurns(List<WholeProgram> programs, Server server, Path folder) throws InterruptedException {
+        List<WholeProgram> repeated = new ArrayList<>(programs);
+        for (int round = 0; round < timing.starts(); round++)
+            for (WholeProgram program : List.copyOf(repeated))
+                if (!measure(program, server, folder)) repeated.remove(program);
     }
 
     /** Adds one repeat to the results. Returns whether the program should run again. */

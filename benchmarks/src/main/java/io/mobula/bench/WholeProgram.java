@@ -28,6 +28,9 @@ enum WholeProgram {
     /** The programs that stand in the table of {@link RealPrograms}. */
     static final List<WholeProgram> REAL = List.of(MONTE_CARLO, PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER);
 
+    /** The programs that use more than tasks and actors. */
+    static final List<WholeProgram> OF_LIBRARIES = List.of(SWEEP, MAP, CHAIN, DEPLOYMENT, COMMANDS, LIST_RUNS);
+
     /** The first word of each benchmark's name. */
     static final String PREFIX = "program";
 
