@@ -54,7 +54,7 @@ final class SpareExecutors {
     }
 
     synchronized Optional<ExecutorProcess> take(JobOwner owner) {
-        return pool.take(owner, System.nanoTime());
+        return pool.take(owner);
     }
 
     synchronized boolean hasOneFor(JobOwner owner) {
@@ -78,6 +78,7 @@ final class SpareExecutors {
         }
         pool.addKept(process, owner, System.nanoTime());
         adjust();
+        if (ending.contains(process)) return; // it has no place
         LOG.info("pid {} waits for the next job of its owner", process.pid());
         expiry.cancel(false);
         expiry = later(keep, this::adjust);
@@ -91,10 +92,9 @@ final class SpareExecutors {
 
     /** Ends the spares that are too many, and starts those that are missing. */
     synchronized void adjust() {
-        long nowNanos = System.nanoTime();
-        pool.removeSurplus(nowNanos).forEach(this::end);
+        pool.removeSurplus(System.nanoTime()).forEach(this::end);
         try {
-            while (!stopped && pool.lacksFresh(nowNanos))
+            while (!stopped && pool.lacksFresh())
                 pool.addFresh(ExecutorProcess.start(setup.command().forSpares(), setup.nextFolder(), onExit));
         } catch (IOException impossible) {
             LOG.warn("Could not start a spare executor: {}", impossible.toString());

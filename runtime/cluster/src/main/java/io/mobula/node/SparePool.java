@@ -5,14 +5,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Decides which executors wait for jobs on a node (ADR 136). A <em>fresh</em> one has run no job, and fits every owner.
  * A <em>kept</em> one fits only the owner of its last job.
  *
- * <p>While one owner uses the node, kept executors take the places of fresh ones. After a change of the owner, each
- * kind has its own places for the time {@code keep}. Pure, and not thread-safe.
+ * <p>Kept executors take the places of fresh ones, so an idle node has no more processes for them. If the last two jobs
+ * had different owners, all places are for fresh ones. Pure, and not thread-safe.
  *
  * @param <P> an executor's process
  */
@@ -26,7 +25,7 @@ final class SparePool<P> {
     private final ArrayDeque<Kept<P>> kept = new ArrayDeque<>();
 
     private Optional<JobOwner> lastOwner = Optional.empty();
-    private OptionalLong ownerChangedNanos = OptionalLong.empty();
+    private boolean ownerChanged;
 
     SparePool(int places, Duration keep) {
         this.places = places;
@@ -42,8 +41,8 @@ final class SparePool<P> {
     }
 
     /** Removes the executor that the owner has used last, or else a fresh one. */
-    Optional<P> take(JobOwner owner, long nowNanos) {
-        if (lastOwner.isPresent() && !lastOwner.get().equals(owner)) ownerChangedNanos = OptionalLong.of(nowNanos);
+    Optional<P> take(JobOwner owner) {
+        ownerChanged = lastOwner.isPresent() && !lastOwner.get().equals(owner);
         lastOwner = Optional.of(owner);
         Optional<P> found = kept.reversed().stream()
                 .filter(one -> one.owner.equals(owner))
@@ -62,19 +61,15 @@ final class SparePool<P> {
     /** Removes the executors that have waited too long, or have no place. */
     List<P> removeSurplus(long nowNanos) {
         var surplus = new ArrayList<P>();
-        while (kept.size() > places || (!kept.isEmpty() && nowNanos - kept.getFirst().sinceNanos >= keepNanos))
+        int keptPlaces = ownerChanged ? 0 : places;
+        while (kept.size() > keptPlaces || (!kept.isEmpty() && nowNanos - kept.getFirst().sinceNanos >= keepNanos))
             surplus.add(kept.remove().process);
-        while (fresh.size() > freshPlaces(nowNanos)) surplus.add(fresh.removeLast());
+        while (fresh.size() + kept.size() > places) surplus.add(fresh.removeLast());
         return surplus;
     }
 
-    boolean lacksFresh(long nowNanos) {
-        return fresh.size() < freshPlaces(nowNanos);
-    }
-
-    private int freshPlaces(long nowNanos) {
-        boolean severalOwners = ownerChangedNanos.isPresent() && nowNanos - ownerChangedNanos.getAsLong() < keepNanos;
-        return severalOwners ? places : places - kept.size();
+    boolean lacksFresh() {
+        return fresh.size() + kept.size() < places;
     }
 
     List<P> removeAll() {

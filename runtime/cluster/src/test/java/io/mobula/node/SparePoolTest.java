@@ -27,10 +27,10 @@ class SparePoolTest {
     void aKeptExecutorFitsNoOtherProjectKeyOrToken() {
         pool.addKept("kept", ANN, 0);
         for (JobOwner other : List.of(BOB, owner("ads", "key", "ann"), owner("sales", "new key", "ann")))
-            assertEquals(Optional.empty(), pool.take(other, 0));
+            assertEquals(Optional.empty(), pool.take(other));
         pool.addFresh("fresh");
-        assertEquals(Optional.of("kept"), pool.take(ANN, 0));
-        assertEquals(Optional.of("fresh"), pool.take(ANN, 0));
+        assertEquals(Optional.of("kept"), pool.take(ANN));
+        assertEquals(Optional.of("fresh"), pool.take(ANN));
         assertTrue(pool.isEmpty());
     }
 
@@ -40,7 +40,7 @@ class SparePoolTest {
         keepsNone.addFresh("fresh");
         keepsNone.addKept("used", ANN, 0);
         assertEquals(List.of("used"), keepsNone.removeSurplus(0));
-        assertEquals(Optional.of("fresh"), keepsNone.take(ANN, 0));
+        assertEquals(Optional.of("fresh"), keepsNone.take(ANN));
     }
 
     @Test
@@ -48,20 +48,23 @@ class SparePoolTest {
         pool.addFresh("fresh");
         pool.addKept("kept", ANN, 0);
         assertEquals(List.of("fresh"), pool.removeSurplus(KEEP_NANOS - 1));
-        assertFalse(pool.lacksFresh(KEEP_NANOS - 1));
+        assertFalse(pool.lacksFresh());
         assertEquals(List.of("kept"), pool.removeSurplus(KEEP_NANOS));
-        assertTrue(pool.lacksFresh(KEEP_NANOS));
+        assertTrue(pool.lacksFresh());
     }
 
     @Test
-    void aNodeWithSeveralOwnersAlsoHasAFreshExecutorForAWhile() {
-        var _ = pool.take(ANN, 0);
+    void anotherOwnerMakesThePlacesFreshUntilOneOwnerComesTwice() {
+        var _ = pool.take(ANN);
         pool.addKept("ann's", ANN, 0);
-        var _ = pool.take(BOB, 0);
-        assertTrue(pool.lacksFresh(0));
-        pool.addFresh("fresh");
-        pool.addKept("bob's", BOB, 1);
-        assertEquals(List.of("ann's"), pool.removeSurplus(1));
-        assertEquals(List.of("fresh"), pool.removeSurplus(KEEP_NANOS));
+        var _ = pool.take(BOB);
+        pool.addKept("bob's first", BOB, 1);
+        assertEquals(List.of("ann's", "bob's first"), pool.removeSurplus(1));
+        assertTrue(pool.lacksFresh());
+
+        var _ = pool.take(BOB);
+        pool.addKept("bob's second", BOB, 2);
+        assertEquals(List.of(), pool.removeSurplus(2));
+        assertFalse(pool.lacksFresh());
     }
 }
