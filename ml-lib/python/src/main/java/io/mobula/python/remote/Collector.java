@@ -24,6 +24,9 @@ final class Collector {
     /** Dropped places may take this part of all bytes that were ever reserved. */
     private static final int DROPPED_SHARE_DIVISOR = 8;
 
+    /** The garbage for one value takes about a millisecond at most, however large the heap is. */
+    private static final long MAX_GARBAGE_BYTES = 8 << 20;
+
     private static final AtomicLong EVER_RESERVED_BYTES = new AtomicLong();
     private static final AtomicLong RESERVED_BYTES = new AtomicLong();
     private static final long MAX_REPEAT_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -45,9 +48,11 @@ final class Collector {
 
     /**
      * A loop of large values should reuse the places that it has dropped, because new pages are much slower. A page is new
-     * only once, so a short loop collects often, and a long one ever more rarely.
+     * only once, so a short loop collects often, and a long one ever more rarely. A collection of the young objects
+     * counts too, and is tried first.
      */
     static void beforeReserving(long sizeBytes) {
+        if (IS_DUE.get() && YoungGarbage.add(Math.min(sizeBytes / 2, MAX_GARBAGE_BYTES))) RESERVED_BYTES.set(0);
         long durationNanos = pauseNanos / PAUSE_PER_DURATION;
         long shareBytes = EVER_RESERVED_BYTES.addAndGet(sizeBytes) / DROPPED_SHARE_DIVISOR;
         long limitBytes =
