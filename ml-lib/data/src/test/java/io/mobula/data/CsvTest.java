@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.resource.Bytes;
+import io.mobula.api.spi.FileStamp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -185,9 +186,10 @@ class CsvTest extends FormatFixture {
     }
 
     @Test
-    void onlyChangedAndNewFilesAreSurveyedAgain() throws IOException {
+    void onlyChangedAndNewFilesAreSurveyedAgain() throws Exception {
         Path file = Path.of(save("in/1.csv", "a,b\nx,1\n"));
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        while (FileStamp.of(file).isEmpty()) Thread.sleep(50);
         DataTable table = DataTable.csv(path("in"));
         Schema first = table.schema(mobula);
         assertSame(first, table.schema(mobula));

@@ -1,7 +1,7 @@
 package io.mobula.launch;
 
+import io.mobula.api.spi.FileStamp;
 import io.mobula.code.ClassPathScan;
-import io.mobula.code.FileStamp;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;

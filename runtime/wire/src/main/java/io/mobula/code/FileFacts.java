@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.api.spi.FileStamp;
 import io.mobula.api.spi.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.mobula.api.spi.FileStamp;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.mobula.data.file;
 
+import io.mobula.api.spi.FileStamp;
 import io.mobula.data.TableException;
 import io.mobula.data.TableException.Code;
 import io.mobula.data.sql.Session;
@@ -12,16 +13,11 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /** A file from a listing. One on a disk has the same path on the driver and on all nodes. */
 record ListedInput(FileSystem files, FileEntry entry) implements InputFile {
     private static final int BUFFER_BYTES = 1 << 16;
-
-    /** Some disks give the same time to all changes within this span. */
-    private static final Duration CLOCK_STEP = Duration.ofSeconds(2);
 
     @Override
     public String name() {
@@ -42,11 +38,9 @@ record ListedInput(FileSystem files, FileEntry entry) implements InputFile {
     @Override
     public Optional<String> stamp() {
         if (entry.location().isUrl()) return Optional.of(version());
-        if (entry.written().plus(CLOCK_STEP).isAfter(Instant.now())) return Optional.empty();
         try {
-            return Optional.of(Files.readAttributes(entry.location().path(), "unix:ctime,ino")
-                    .toString());
-        } catch (IOException | UnsupportedOperationException unknown) {
+            return FileStamp.of(entry.location().path());
+        } catch (IOException unknown) {
             return Optional.empty();
         }
     }

@@ -1,4 +1,4 @@
-package io.mobula.code;
+package io.mobula.api.spi;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class FileStamp {
     /**
-     * The age at which a file's stamp is reliable. Systems record times in steps of some milliseconds, so a younger
+     * The age at which a file's stamp is reliable. Systems record times in steps of up to this length, so a younger
      * file could change again within the same step.
      */
-    private static final long SETTLED_MILLIS = 1_000;
+    private static final long SETTLED_MILLIS = 2_000;
 
     private FileStamp() {}
 
