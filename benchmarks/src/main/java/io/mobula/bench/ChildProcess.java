@@ -23,7 +23,7 @@ final class ChildProcess implements AutoCloseable {
     /** Flags for a heap of fixed size. A heap that grows during the measurement makes the results vary. */
     private static final List<String> MEASURED_FLAGS = List.of("-Xms3g", "-Xmx3g", "-Xmn700m", "-XX:+UseSerialGC");
 
-    private static final List<String> COMMAND_FLAGS = List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    private static final List<String> COMMAND_FLAGS = JvmCommand.small().flags();
 
     /** Time that a whole program may take. */
     private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
@@ -89,7 +89,7 @@ final class ChildProcess implements AutoCloseable {
                 + String.join("\n", output.subList(Math.max(0, output.size() - 5), output.size())));
     }
 
-    /** Starts the {@code mobula} command as its launcher does. */
+    /** Starts the {@code mobula} command with the flags that {@code cluster up} gives its supervisor. */
     static ChildProcess command(Map<String, String> environment, String... arguments) throws IOException {
         String classPath = productClassPath();
         Optional<Path> cache = JvmCommand.Cache.COMMAND.beside(classPath);

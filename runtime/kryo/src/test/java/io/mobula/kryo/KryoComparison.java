@@ -25,7 +25,7 @@ import org.objenesis.strategy.StdInstantiatorStrategy;
  * <pre>./mvnw -pl runtime/kryo test-compile exec:java -Dexec.classpathScope=test -Dexec.mainClass=io.mobula.kryo.KryoComparison</pre>
  */
 final class KryoComparison {
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = 121;
     private static final long ROUND_NANOS = 10_000_000;
 
     private record Point(int x, String name, double y) {}
@@ -124,19 +124,23 @@ final class KryoComparison {
         return (now - start) / 1e3 / calls;
     }
 
+    private static double median(double[] times) {
+        return Arrays.stream(times).sorted().toArray()[times.length / 2];
+    }
+
     static void main() {
         List<Codec> codecs = List.of(new Mobula(), new ByKryo());
         System.out.println("| value | bytes | µs to write | µs to read |");
         values().forEach((name, value) -> {
-            // Mobula's and Kryo's turns alternate, and the best of each counts: what else the machine does hits both.
-            double[][] best = new double[codecs.size()][2];
-            for (double[] times : best) Arrays.fill(times, Double.MAX_VALUE);
+            // The turns alternate, so a change in the machine's speed hits both.
+            double[][] writes = new double[codecs.size()][ROUNDS];
+            double[][] reads = new double[codecs.size()][ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
-                for (int i = 0; i < best.length; i++) {
+                for (int i = 0; i < codecs.size(); i++) {
                     Codec codec = codecs.get(i);
                     byte[] bytes = codec.write(value);
-                    best[i][0] = Math.min(best[i][0], micros(() -> codec.write(value)));
-                    best[i][1] = Math.min(best[i][1], micros(() -> codec.read(bytes)));
+                    writes[i][round] = micros(() -> codec.write(value));
+                    reads[i][round] = micros(() -> codec.read(bytes));
                 }
             }
             System.out.printf(
@@ -144,10 +148,10 @@ final class KryoComparison {
                     name,
                     codecs.get(0).write(value).length,
                     codecs.get(1).write(value).length,
-                    best[0][0],
-                    best[1][0],
-                    best[0][1],
-                    best[1][1]);
+                    median(writes[0]),
+                    median(writes[1]),
+                    median(reads[0]),
+                    median(reads[1]));
         });
     }
 }
