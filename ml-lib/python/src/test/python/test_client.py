@@ -97,6 +97,12 @@ def test_a_preview_refuses_other_changes(server, flows, monkeypatch):
     assert server.to("/definitions") == []
 
 
+def test_a_model_outside_the_uploaded_folder_is_refused(server, flows):
+    with pytest.raises(ValueError, match="only that folder is uploaded"):
+        mobula.connect().deploy("m", flows.Model, model="./../models/v1.joblib")
+    assert server.to("/definitions") == []
+
+
 def test_wrong_arguments_of_a_workflow_upload_nothing(server, flows):
     with pytest.raises(TypeError, match="missing a required argument: 'words'"):
         mobula.connect().start(flows.letters, scale=2)

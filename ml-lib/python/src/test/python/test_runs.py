@@ -46,6 +46,15 @@ def test_a_wait_takes_its_place_in_the_feed_before_it_looks_at_the_run(server, r
     assert [(wait["after"], wait["workflow"]) for wait in waits] == [("4", "nightly"), ("9", "nightly")]
 
 
+@pytest.mark.parametrize("wait", [mobula.Run.result, mobula.Run.watch])
+def test_a_wait_that_loses_the_cluster_says_how_to_wait_again(server, run, monkeypatch, wait):
+    monkeypatch.setattr(time, "sleep", lambda _: None)
+    server.answers |= dict.fromkeys(["/run-events", "/runs/a/logs"], Raw(503, b""))
+    with pytest.raises(mobula.MobulaError, match=r"The run is saved.*client\.run\('a'\)\.watch\(\)") as raised:
+        wait(run)
+    assert raised.value.code == "UNAVAILABLE"
+
+
 def test_a_timeout_limits_the_last_wait_and_leaves_the_run_alone(server, run, monkeypatch):
     def waited_millis():
         return sum(int(request.query.get("waitMillis", 0)) for request in server.requests)

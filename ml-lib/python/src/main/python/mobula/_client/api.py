@@ -16,6 +16,9 @@ from mobula._errors import MobulaError
 WAIT_MILLIS = 20_000
 """The longest wait of one request for a change."""
 
+SERVER_IS_AWAY = ("CONNECTION_REFUSED", "UNAVAILABLE")
+"""The codes of failures that may pass."""
+
 _TIMEOUT_SECONDS = 150  # above the server's limit for an operation
 _READ_PAUSES_SECONDS = (0.5, 1, 2, 4, 8, 15)  # together longer than the restart of a node
 
@@ -63,7 +66,7 @@ class Api:
             try:
                 return self.request("GET", path, query)
             except MobulaError as error:
-                if error.code not in ("CONNECTION_REFUSED", "UNAVAILABLE"):
+                if error.code not in SERVER_IS_AWAY:
                     raise
                 time.sleep(pause)
         return self.request("GET", path, query)

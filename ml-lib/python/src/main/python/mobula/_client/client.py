@@ -5,6 +5,7 @@ import sys
 import time
 from collections.abc import Mapping
 from os import PathLike
+from os.path import normpath
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
@@ -282,6 +283,11 @@ def _id_of(run: str | Run[Any] | None) -> str | None:
 
 def _model_key(model: object, upload: Upload) -> object:
     """The value of the key `model`. An object becomes a file of the upload, and a checkpoint stays on the cluster."""
+    if isinstance(model, str | PathLike) and Path(normpath(model)).parts[:1] == ("..",):
+        raise ValueError(
+            f"The model {model} is outside {upload.folder}, and only that folder is uploaded. Move the model there,"
+            " or deploy a YAML file with `mobula serve deploy`"
+        )
     if model is None or isinstance(model, str | PathLike):
         return model
     if isinstance(model, Run):

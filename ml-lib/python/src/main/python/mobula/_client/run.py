@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
 from mobula._client import jupyter
-from mobula._client.api import WAIT_MILLIS, Api, path_of
+from mobula._client.api import SERVER_IS_AWAY, WAIT_MILLIS, Api, path_of
 from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
@@ -64,9 +64,22 @@ class Run(SweepCalls, Generic[R]):
 
     def result(self, timeout: float | None = None) -> R:
         """Waits for the end. Raises RunFailed, or TimeoutError after this many seconds; the run then continues."""
-        self._await_success(timeout)
+        with self._waiting():
+            self._await_success(timeout)
         result: R = read_result(self._api, self.id, None, self._allow_pickle)
         return result
+
+    @contextlib.contextmanager
+    def _waiting(self) -> Iterator[None]:
+        """Says how to wait again, because a second start of the program would repeat the work."""
+        try:
+            yield
+        except MobulaError as error:
+            if error.code not in SERVER_IS_AWAY:
+                raise
+            again = f"client.run({self.id!r}{', allow_pickle=True' if self._allow_pickle else ''}).watch()"
+            remedy = f"The run is saved. When the cluster is back, wait for it with {again}"
+            raise MobulaError(error.code, f"{error}\n{remedy}") from None
 
     def _await_success(self, timeout: float | None) -> None:
         began = time.monotonic()
@@ -153,7 +166,8 @@ class Run(SweepCalls, Generic[R]):
 
     def _log_parts(self, step: str | None, wait_millis: int, offset: int = 0) -> Iterator[list[LogEntry]]:
         while True:
-            part = self._api.get(f"{self._path}/logs", step=step, offset=offset, waitMillis=wait_millis)
+            with self._waiting():
+                part = self._api.get(f"{self._path}/logs", step=step, offset=offset, waitMillis=wait_millis)
             yield [LogEntry(entry["step"], entry["kind"], entry["text"]) for entry in part["entries"]]
             if part["ended"] or not (wait_millis or part["more"]):
                 return
@@ -161,7 +175,8 @@ class Run(SweepCalls, Generic[R]):
 
     def _show_progress(self, shown: set[str], output: Callable[[str, str], None] | None) -> set[str]:
         """Replaces the output in a notebook, or else prints the lines that have changed. Returns all lines."""
-        parts = self._progress()
+        with self._waiting():
+            parts = self._progress()
         lines = [f"{part.name}: {part.text}" for part in parts]
         if output:
             output(self._html(parts), "\n".join(lines))

@@ -156,14 +156,27 @@ public record RunNotes(RunClient client) {
     /** Names the steps whose results a retry has kept, although their code has changed. */
     public Optional<String> changedSteps(String id) {
         if (client.store().commands(id).restarts().isEmpty()) return Optional.empty();
-        List<String> steps = Replay.changedSteps(client.store().stepsInOrder(id));
+        List<StepHistory> history = client.store().stepsInOrder(id);
+        List<String> steps = Replay.changedSteps(history);
         if (steps.isEmpty()) return Optional.empty();
+        String options = steps.stream()
+                .map(step -> "--from " + repeatable(step, history))
+                .distinct()
+                .collect(Collectors.joining(" or "));
         return Optional.of(
                 steps.size() == 1
-                        ? "Step %s has changed, and keeps the result of its earlier version. To run it again, retry with --from %1$s"
-                                .formatted(steps.getFirst())
-                        : "These steps have changed, and keep the results of their earlier versions: %s. To run one again, retry with --from STEP"
-                                .formatted(String.join(", ", steps)));
+                        ? "Step %s has changed, and keeps the result of its earlier version. To run it again, retry with %s"
+                                .formatted(steps.getFirst(), options)
+                        : "These steps have changed, and keep the results of their earlier versions: %s. To run one again, retry with %s"
+                                .formatted(String.join(", ", steps), options));
+    }
+
+    /** The step itself, or the map or loop around it: {@code --from} takes no path whose numbers are left out. */
+    private static String repeatable(String label, List<StepHistory> history) {
+        return StepPaths.withOuterSteps(label).reversed().stream()
+                .filter(outer -> history.stream().anyMatch(step -> StepPaths.isWithin(step.path(), outer)))
+                .findFirst()
+                .orElse(label);
     }
 
     /** Like {@link #changedSteps}, directly after a retry: it waits until the decider has checked the code. */
@@ -197,7 +210,7 @@ public record RunNotes(RunClient client) {
                         printed.text().lines().forEach(line -> lastLines.put(loop, line));
         });
         return lastLines.entrySet().stream()
-                .map(last -> "The last look of step " + last.getKey() + ": " + last.getValue())
+                .map(last -> "At its last check, step " + last.getKey() + " found: " + last.getValue())
                 .toList();
     }
 
@@ -240,10 +253,12 @@ public record RunNotes(RunClient client) {
         return summary(id)
                 .filter(run -> AttachedRuns.isAttached(run) || SavedName.isShared(run.identity()))
                 .filter(run -> run.identity().workflow().startsWith(prefix) && !UnsavedRuns.isUnsaved(run))
-                .map(run -> "This is a saved sweep. A program reads its trials with tuner.find(mobula, \"%s\"%s)."
-                        .formatted(
-                                run.identity().workflow().substring(prefix.length()),
-                                AttachedRuns.parent(run).isPresent() ? ", run" : ""));
+                .map(run ->
+                        "This is a saved sweep. Read its trials with tuner.find(mobula, \"%s\"%s) in Java, or client.run(\"%s\").trials() in Python."
+                                .formatted(
+                                        run.identity().workflow().substring(prefix.length()),
+                                        AttachedRuns.parent(run).isPresent() ? ", run" : "",
+                                        id));
     }
 
     private String failedSteps(String id) {

@@ -121,7 +121,9 @@ public record ServeActions(Console console, ServeAccess access) {
         if (!percent.get().matches("100|[1-9][0-9]?"))
             throw new IllegalArgumentException(
                     "--percent is " + percent.get() + ": it must be a whole number from 1 to 100");
-        return change(name, (serve, _) -> serve.promote(name, Integer.parseInt(percent.get())), Verb.PROMOTE);
+        int share = Integer.parseInt(percent.get());
+        var verb = new Verb(Verb.PROMOTE.operation, "Gave " + share + " % of the requests to the new version of");
+        return change(name, (serve, _) -> serve.promote(name, share), verb);
     }
 
     @Command(name = "rollback", description = "End a canary or a shadow, or else return to the previous version.")

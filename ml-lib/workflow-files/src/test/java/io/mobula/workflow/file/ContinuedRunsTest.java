@@ -116,6 +116,24 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
+    void theAdviceForAChangedStepOfAMapNamesTheMap() {
+        String text = """
+                name: job
+                vars: {rate: %d}
+                steps:
+                  m: {for-each: [1], steps: {a: {command: [echo, "${{ vars.rate }}"]}}}
+                  b: {assert: "${{ vars.rate == 20 }}", after: m}
+                """;
+        write("w.yaml", text.formatted(10));
+        run(1);
+        write("w.yaml", text.formatted(20));
+        String advice = run(0, "--retry", "job-1").err();
+        assertContains("Step m/a has changed", advice);
+        assertContains("retry with --from m.", advice);
+        assertFalse(run(0, "--retry", "job-1", "--from", "m").err().contains("has changed, and keeps"));
+    }
+
+    @Test
     void anInterruptedRunContinuesByItsIdAndMarksEarlierLines() throws Exception {
         interruptRun();
         String command = "`mobula runs retry job-1 --file w.yaml --unless-ended --local`";

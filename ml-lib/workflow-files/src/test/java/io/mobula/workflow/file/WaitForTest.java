@@ -32,7 +32,7 @@ class WaitForTest extends RunningFileTests {
     @Test
     void aWaitShowsItsLastLookAlsoWhenItWasStopped() throws InterruptedException {
         Run<Object> run = start("{name: job, steps: {w: {wait-for: {workflow: extract, every: 1h}}}}", Map.of());
-        String look = "The last look of step w: Workflow extract is not registered";
+        String look = "At its last check, step w found: Workflow extract is not registered";
         await("show", run, look);
         run.cancel();
         var _ = failure(run);

@@ -52,14 +52,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         for (Path path : paths)
             exitCode |= withFiles(List.of(path), environment, files -> {
                 var workflow = files.getFirst().workflow();
-                int steps = workflow.graph().nodes().size();
-                console.print("%s is valid: workflow %s, %d step%s, hash %s"
-                        .formatted(
-                                path,
-                                workflow.name(),
-                                steps,
-                                steps == 1 ? "" : "s",
-                                Registrar.brief(workflow.fingerprint())));
+                console.print("%s is valid: workflow %s, hash %s"
+                        .formatted(path, workflow.name(), Registrar.brief(workflow.fingerprint())));
                 return 0;
             });
         return exitCode;
