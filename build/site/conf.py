@@ -68,8 +68,17 @@ def drop_field_numbers(_app: Any, _kind: str, _name: str, _member: object, _opti
     lines[:] = [line for line in lines if not line.startswith("Alias for field number")]
 
 
-def mend_signature(_app: Any, _kind: str, _name: str, *rest: Any) -> tuple[str | None, str | None]:
+_MADE_BY_MOBULA = re.compile(
+    r".*\.(Actor(Class|Handle|Method|sByKey)|AskedTrial|Client|Deployment(Handle)?|KeyHandle|ObjectRef(Generator)?"
+    r"|PlacementGroup|Run|StartedStep|Steps|TestKit|TestRun|Trial|Worker)"
+)
+"""The classes whose constructors are internal."""
+
+
+def mend_signature(_app: Any, _kind: str, name: str, *rest: Any) -> tuple[str | None, str | None]:
     """Autodoc writes a `ParamSpec` as `~P`, which Sphinx then cannot parse."""
+    if _MADE_BY_MOBULA.fullmatch(name):
+        return "", None
     *_, signature, result = rest
     if signature:
         signature = re.sub(r"(\w*args): ~typing\.~P\b", r"\1: P.\1", signature).replace("~P", "P")

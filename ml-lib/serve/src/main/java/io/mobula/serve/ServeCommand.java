@@ -16,7 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The command {@code mobula serve}, which shows and changes the deployments of a cluster. */
+/**
+ * The command {@code mobula serve}, which shows and changes the deployments of a cluster.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class ServeCommand implements CommandProvider {
     @Override
     public String name() {

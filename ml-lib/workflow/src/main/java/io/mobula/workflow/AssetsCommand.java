@@ -6,7 +6,12 @@ import io.mobula.workflow.cli.AssetsActions;
 import java.util.List;
 import java.util.Optional;
 
-/** The command {@code mobula assets}, which shows assets and records data from outside. */
+/**
+ * The command {@code mobula assets}, which shows assets and records data from outside.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class AssetsCommand implements CommandProvider {
     @Override
     public String name() {

@@ -9,7 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A {@link Command} that writes a version of a {@linkplain Models model}. {@link Command#model} makes it. */
+/**
+ * A {@link Command} that writes a version of a {@linkplain Models model}. {@link Command#model} makes it.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public record ModelCommand(
         Command command, Map<String, String> secrets, String model, String folder, ArtifactStore store)
         implements Task<Command.Result> {

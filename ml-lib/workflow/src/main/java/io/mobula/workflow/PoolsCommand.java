@@ -6,7 +6,12 @@ import io.mobula.workflow.cli.PoolsActions;
 import java.util.List;
 import java.util.Optional;
 
-/** The command {@code mobula pools}, which shows the steps that hold the slots of pools and those that wait. */
+/**
+ * The command {@code mobula pools}, which shows the steps that hold the slots of pools and those that wait.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class PoolsCommand implements CommandProvider {
     @Override
     public String name() {

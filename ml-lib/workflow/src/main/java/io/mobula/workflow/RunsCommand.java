@@ -9,7 +9,12 @@ import io.mobula.workflow.cli.RunsActions;
 import java.util.List;
 import java.util.Optional;
 
-/** The command {@code mobula runs}, which shows and steers runs. It needs none of their classes. */
+/**
+ * The command {@code mobula runs}, which shows and steers runs. It needs none of their classes.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class RunsCommand implements CommandProvider {
     @Override
     public String name() {

@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the Kryo serializers that a program names. */
+/**
+ * Finds the Kryo serializers that a program names.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class KryoFinder implements ObjectSerializer.Finder {
     @Override
     @SuppressWarnings("rawtypes") // ServiceLoader returns the raw type

@@ -14,7 +14,12 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 
-/** Decodes an inference request. It consists of JSON, followed by the bytes of the binary tensors in the order in which the JSON names them. Each instance decodes one request. */
+/**
+ * Decodes an inference request. It consists of JSON, followed by the bytes of the binary tensors in the order in which the JSON names them. Each instance decodes one request.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class InferDecoder {
     /** Removes Jackson's limit on the length of strings: the size of the body limits them already. */
     static final JsonFactory JSON = JsonFactory.builder()

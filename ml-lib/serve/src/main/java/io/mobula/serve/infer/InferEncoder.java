@@ -10,7 +10,12 @@ import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/** Encodes an inference response as JSON, followed by the bytes of the binary tensors. */
+/**
+ * Encodes an inference response as JSON, followed by the bytes of the binary tensors.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class InferEncoder {
     /**
      * The body of a response.

@@ -3,7 +3,12 @@ package io.mobula.serve.infer;
 import io.mobula.json.JsonErrors;
 import tools.jackson.core.JacksonException;
 
-/** Describes errors in JSON for the client that sent it, with their position. */
+/**
+ * Describes errors in JSON for the client that sent it, with their position.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class JsonPlace {
     private JsonPlace() {}
 

@@ -64,7 +64,7 @@ public final class CollectiveException extends CodedException {
         return new CollectiveException(reason, rank, message, null);
     }
 
-    /** The exception for {@link Membership#abort}, which ends the group from outside. */
+    /** The exception that ends the group from outside. */
     public static CollectiveException aborted(String why) {
         return of(Reason.ABORTED, why);
     }

@@ -11,7 +11,9 @@ import java.util.Optional;
  * @param file the Unix socket, for ranks on the same machine; empty if there is none
  * @param host the address of the TCP socket
  * @param port the port of the TCP socket
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public record Endpoint(String name, String process, String machine, Optional<String> file, String host, int port) {
     /** The TCP socket as {@code host:port}. */
     String address() {

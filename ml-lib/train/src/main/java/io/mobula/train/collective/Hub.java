@@ -37,7 +37,10 @@ import org.slf4j.LoggerFactory;
  * HMAC over new random numbers; the token itself is not sent. TCP connections use the TLS of the {@link NodeSockets}.
  *
  * <p>Thread safety: one thread.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class Hub implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
     /** The largest number of connections that wait to be accepted. */

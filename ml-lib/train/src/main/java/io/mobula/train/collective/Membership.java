@@ -5,7 +5,10 @@ package io.mobula.train.collective;
  *
  * <p>Thread safety: any thread may call {@link #abort} and {@link #position}. Only the thread that makes the collective
  * calls may call {@link #end} and {@link #leave}, after its last call.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class Membership {
     private final Mesh mesh;
     private final MeshCollective collective;

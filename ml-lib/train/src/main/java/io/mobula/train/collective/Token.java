@@ -9,7 +9,9 @@ import java.util.HexFormat;
  * belongs to the group, without sending it over the group's own connections.
  *
  * @param hex the bits as hexadecimal digits
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public record Token(String hex) {
     private static final int BYTES = 32;
 

@@ -12,7 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The command {@code mobula workflow}, which checks and runs workflow files. */
+/**
+ * The command {@code mobula workflow}, which checks and runs workflow files.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
 public final class WorkflowCommand implements CommandProvider {
     @Override
     public String name() {
