@@ -77,7 +77,7 @@ public interface ActorHandle<A> {
      */
     ActorHandle<A> withGroup(String concurrencyGroup);
 
-    /** This handle with retries for calls whose method throws an exception. */
+    /** This handle with retries for calls whose method throws an exception. Later calls may run before a retry. */
     ActorHandle<A> withRetry(Retry policy);
 
     /**

@@ -1,14 +1,16 @@
 package io.mobula.api.spi;
 
-import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** A body's read access to an environment variable or a system property. */
 record SettingUse(Kind kind, String name, int line) {
@@ -29,41 +31,87 @@ record SettingUse(Kind kind, String name, int line) {
             "java/lang/Long.getLong",
             "java/lang/Boolean.getBoolean");
 
-    /** Searches the body, and the methods of its class that it calls. */
+    /** Searches the body, the methods of its class that it calls, and the initialisers of the static fields that they read. */
     static List<SettingUse> read(Class<?> owner, BodyCode code) {
-        Optional<ClassModel> file = new ClassFiles(owner.getClassLoader()).find(code.owner());
-        if (file.isEmpty()) return List.of();
-        var scan = new Scan();
-        new InstructionWalker(file.get(), (instruction, line, _) -> scan.visit(instruction, line))
-                .method(code.name(), code.descriptor());
-        return scan.uses;
+        var search = new Search(new ClassFiles(owner.getClassLoader()), new HashMap<>());
+        var scan = new Scan(search);
+        search.walk(code.owner(), code.name(), code.descriptor(), scan);
+        return List.copyOf(scan.uses);
     }
 
-    private static final class Scan {
-        private final List<SettingUse> uses = new ArrayList<>();
-        private @Nullable String text;
-        private @Nullable String textBefore;
+    /** @param initialisers by the name of their class */
+    private record Search(ClassFiles files, Map<String, Scan> initialisers) {
+        void walk(String owner, String method, String descriptor, Scan scan) {
+            files.find(owner).ifPresent(file -> new InstructionWalker(file, scan).method(method, descriptor));
+        }
 
-        void visit(Instruction instruction, int line) {
-            if (instruction instanceof ConstantInstruction constant
-                    && constant.constantValue() instanceof String value) {
-                textBefore = text;
-                text = value;
-            } else if (instruction instanceof InvokeInstruction call) {
-                boolean hasDefault =
-                        call.type().equalsString("(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;");
-                String name = hasDefault ? textBefore : text;
-                Optional<Kind> kind = kind(call);
-                if (name != null && kind.isPresent()) uses.add(new SettingUse(kind.get(), name, line));
-                text = null;
-                textBefore = null;
+        List<SettingUse> behind(FieldInstruction field) {
+            String owner = field.owner().asInternalName();
+            Scan scan = initialisers.get(owner);
+            if (scan == null) {
+                scan = new Scan(this);
+                initialisers.put(owner, scan); // first, because an initialiser may read its own fields
+                walk(owner, "<clinit>", "()V", scan);
+            }
+            return scan.byField.getOrDefault(field.name().stringValue(), List.of());
+        }
+    }
+
+    private static final class Scan implements InstructionWalker.Visitor {
+        private final Search search;
+        private final Set<SettingUse> uses = new LinkedHashSet<>();
+
+        /** A static field depends on the uses since the assignment before its own. */
+        private final Map<String, List<SettingUse>> byField = new HashMap<>();
+
+        private final Set<SettingUse> unassigned = new LinkedHashSet<>();
+
+        /** The constants since the last call. */
+        private final List<String> texts = new ArrayList<>();
+
+        private boolean followsAllVariables;
+
+        Scan(Search search) {
+            this.search = search;
+        }
+
+        @Override
+        public void instruction(Instruction instruction, int line, boolean onThis) {
+            switch (instruction) {
+                case ConstantInstruction constant
+                when constant.constantValue() instanceof String text -> texts.add(text);
+                case InvokeInstruction call -> call(call, line);
+                case FieldInstruction field
+                when field.opcode() == Opcode.GETSTATIC ->
+                    search.behind(field).forEach(use -> add(new SettingUse(use.kind, use.name, line)));
+                case FieldInstruction field
+                when field.opcode() == Opcode.PUTSTATIC -> {
+                    byField.put(field.name().stringValue(), List.copyOf(unassigned));
+                    unassigned.clear();
+                }
+                default -> {}
             }
         }
 
-        private static Optional<Kind> kind(InvokeInstruction call) {
+        private void call(InvokeInstruction call, int line) {
             String method = call.owner().asInternalName() + "." + call.name().stringValue();
-            if (method.equals("java/lang/System.getenv")) return Optional.of(Kind.VARIABLE);
-            return PROPERTY_READERS.contains(method) ? Optional.of(Kind.PROPERTY) : Optional.empty();
+            boolean isGetenv = method.equals("java/lang/System.getenv");
+            boolean getsAllVariables = isGetenv && call.typeSymbol().parameterCount() == 0;
+            boolean hasDefault = call.type().equalsString("(Ljava/lang/String;Ljava/lang/String;)Ljava/lang/String;");
+            int name = texts.size() - (hasDefault ? 2 : 1);
+            if (name >= 0) {
+                if (isGetenv && !getsAllVariables) add(new SettingUse(Kind.VARIABLE, texts.get(name), line));
+                if (PROPERTY_READERS.contains(method)) add(new SettingUse(Kind.PROPERTY, texts.get(name), line));
+                if (followsAllVariables && method.startsWith("java/util/Map."))
+                    add(new SettingUse(Kind.VARIABLE, texts.getFirst(), line));
+            }
+            followsAllVariables = getsAllVariables;
+            texts.clear();
+        }
+
+        private void add(SettingUse use) {
+            uses.add(use);
+            unassigned.add(use);
         }
     }
 

@@ -27,6 +27,21 @@ class SettingUseTest {
         assertEquals(List.of(), uses(() -> "DATA_DIR".length()));
     }
 
+    private static final class Constants {
+        static final int SIZE = Integer.getInteger("size", 1);
+        static final List<String> FIXED = List.of("a");
+        static final int TWICE = 2 * SIZE;
+        static final String RATE = System.getenv().getOrDefault("RATE", "1");
+    }
+
+    @Test
+    void findsTheSettingsBehindConstants() {
+        assertEquals(List.of("PROPERTY size"), uses(() -> Constants.SIZE));
+        assertEquals(List.of("PROPERTY size"), uses(() -> Constants.TWICE));
+        assertEquals(List.of("VARIABLE RATE"), uses(() -> Constants.RATE));
+        assertEquals(List.of(), uses(() -> Constants.FIXED));
+    }
+
     private static String model() {
         return System.getenv("MODEL");
     }
