@@ -32,7 +32,7 @@ final class ObjectCases {
 
     private static void buffer(Mobula mobula) {
         ByteBuffer bytes = ByteBuffer.allocate(1_000_000).putFloat(0, 0.5f);
-        ObjectRef<ByteBuffer> weights = mobula.put(bytes.asReadOnlyBuffer());
+        ObjectRef<ByteBuffer> weights = mobula.put(bytes.asReadOnlyBuffer().order(bytes.order()));
         ObjectRef<Float> first = mobula.submit(() -> weights.get().getFloat(0));
         IO.println("the first weight is " + first.get());
     }
