@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
 import { barParts, formatExecution, formatRunDate, formatStep, outcomeOf } from '../src/pages/runs/run';
 import { describeItems, describeSource, nextTrigger } from '../src/pages/triggers/schedule';
-import { endedByTime, slowestFirst, stepNames } from '../src/pages/workflows/grid';
+import { endedByTime, hoursOf, slowestFirst, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
 import { indentJson } from '../src/text/json';
 
@@ -18,6 +18,11 @@ test('a form keeps all digits of numbers and all characters of texts', () => {
   assert.equal(submit({ type: 'integer' }, ' 9007199254740993 '), '{"a": 9007199254740993}');
   assert.equal(submit({ type: 'list' }, '[0.10000000000000000001]'), '{"a": [0.10000000000000000001]}');
   assert.deepEqual(JSON.parse(submit({ type: 'text' }, ' <b>", "b": 007 ')), { a: ' <b>", "b": 007 ' });
+});
+
+test('the grid names hours only if a day has several', () => {
+  assert.deepEqual(hoursOf(['2026-03-01', '2026-03-01 01:30 UTC+1']), ['2026-03-01 00', '2026-03-01 01']);
+  assert.equal(hoursOf(['2026-03-01 02:00', '2026-03-01 02:00', '2026-03-02 03:00']), undefined);
 });
 
 test('a form refuses what it would have to guess', () => {

@@ -14,7 +14,7 @@ import {
   stepsLink,
   type Run,
 } from '../runs/run';
-import { activeMillis, cellOf, spans, type GridColumn } from './grid';
+import { activeMillis, cellOf, hoursOf, spans, type GridColumn } from './grid';
 
 /** Signs tell the states apart without their colours. */
 const SIGNS: Record<Schemas['StepState'] | 'rejected' | 'marked', IconName> = {
@@ -83,6 +83,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
   const x = focused ? columns.indexOf(focused) : columns.length - 1;
   const y = names.indexOf(focus?.name ?? '') + 1;
   const longest = Math.max(1, ...columns.map((column) => activeMillis(column) ?? 0));
+  const hours = hoursOf(columns.map(({ run }) => dateOf(run)));
   useLayoutEffect(() => void box.current?.scrollTo({ left: box.current.scrollWidth }), []);
 
   function move(event: KeyboardEvent) {
@@ -109,6 +110,7 @@ export function RunGrid({ columns, names }: { columns: GridColumn[]; names: stri
               labels={columns.map(({ run }) => dateOf(run).slice(0, 10))}
               format={(day) => String(Number(day.slice(8)))}
             />
+            {hours && <Headings title="Hour" labels={hours} format={(hour) => hour.slice(-2)} />}
           </thead>
           <tbody onKeyDown={move}>
             <tr>

@@ -50,6 +50,13 @@ export function slowestFirst(names: readonly string[], columns: readonly Pick<Gr
 
 export const median = (values: readonly number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 
+/** The day and hour of each date, such as `2026-03-01 14`. Undefined unless a day has runs in different hours. */
+export function hoursOf(dates: readonly string[]): string[] | undefined {
+  const hours = dates.map((date) => (date.includes(' ') ? date.slice(0, 13) : `${date} 00`));
+  const days = dates.map((date) => date.slice(0, 10));
+  return new Set(hours).size > new Set(days).size ? hours : undefined;
+}
+
 /** Groups neighbours with the same label, for headings that span columns. */
 export function spans(labels: readonly string[]): { label: string; count: number }[] {
   const groups: { label: string; count: number }[] = [];
