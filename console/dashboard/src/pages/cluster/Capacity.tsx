@@ -1,4 +1,5 @@
 import type { Schemas } from '../../api/client';
+import { useGet } from '../../api/useGet';
 import { Notice, Stat, Stats, UsageBar } from '../../components';
 import { formatBytes, formatCount, plural } from '../../text/format';
 import { formatOfResource, isWorthShowing, resourceLabel } from './resources';
@@ -12,6 +13,12 @@ const isNode = (name: string) => !/^driver-\d+$/.test(name);
 export function Capacity({ cluster }: { cluster: Summary }) {
   const { storeUsedBytes, storeTotalBytes, storeSpilledBytes, silent } = cluster;
   const silentNodes = silent.filter(isNode);
+  // The summary also counts Mobula's own actors, which the list of actors hides.
+  const actors = useGet(
+    '/api/v1/actors',
+    { query: { state: 'ALIVE', internal: false, limit: 1 } },
+    { enabled: !cluster.embedded, everyMillis: 5000 },
+  ).data;
   return (
     <Stats>
       <Stat label="Nodes" value={formatCount(cluster.nodes)} to="/nodes">
@@ -22,9 +29,14 @@ export function Capacity({ cluster }: { cluster: Summary }) {
         )}
       </Stat>
       <Stat label="Jobs" value={formatCount(cluster.jobsRunning)} unit="running" to="/jobs">
-        {plural(cluster.actorsAlive, 'actor')}
+        {actors && plural(actors.total, 'actor')}
       </Stat>
-      <Stat label="Tasks" value={formatCount(cluster.tasksRunning)} unit="running" to="/tasks">
+      <Stat
+        label="Tasks, with Mobula's own"
+        value={formatCount(cluster.tasksRunning)}
+        unit="running"
+        to="/tasks?task-internal=shown"
+      >
         {silent.length > 0 && 'At least '}
         {formatCount(cluster.tasksWaiting)} waiting
       </Stat>
