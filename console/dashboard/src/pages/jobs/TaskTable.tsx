@@ -24,6 +24,8 @@ const MEANINGS: Record<State, string> = {
 const STATES = Object.keys(MEANINGS) as State[];
 const WAITING_STATES: State[] = ['FETCHING', 'WAITING', 'QUEUED', 'BLOCKED', 'DELAYED'];
 const MAX_NAMES = 200;
+/** The Java class that carries a Python exception. Its name would fill the line. */
+const PYTHON_WRAPPER = /^io\.mobula\.python\.[\w.]+: /;
 
 export function TaskTable({ scope }: { scope: Scope }) {
   const [internal, setInternal] = useQueryParam('task-internal');
@@ -86,7 +88,7 @@ function nameAndError({ name, error }: Schemas['Task']) {
     <>
       {formatStep(name)}
       <div className="muted truncate" title={error}>
-        {error}
+        {error.replace(PYTHON_WRAPPER, '')}
       </div>
     </>
   );

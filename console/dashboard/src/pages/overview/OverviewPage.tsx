@@ -95,7 +95,7 @@ function OverviewPage() {
         </Section>
       </div>
       <div className="columns">
-        <Section title="Failed last" of={either(failedRuns, failedJobs)} flush>
+        <Section title="Latest failures" of={either(failedRuns, failedJobs)} flush>
           {() => (
             <Feed
               items={failuresOf(failedRuns.data?.items ?? [], failedJobs.data?.items ?? [])}

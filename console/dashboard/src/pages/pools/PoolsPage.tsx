@@ -6,7 +6,7 @@ export function PoolsPage() {
   return (
     <Page
       title="Pools"
-      subtitle="Limits that the steps of all runs share. A pool that no applied file names is listed only while it is in use."
+      subtitle="Limits that the steps of all runs share. An idle pool is listed only if an applied workflow file names it."
     >
       <PagedTable
         label="Pools"

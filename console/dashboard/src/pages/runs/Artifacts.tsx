@@ -38,7 +38,9 @@ export function Artifacts({ run }: { run: Run }) {
         onRowClick={setOpen}
         everyMillis={5000}
         empty={
-          <Empty title="No artifacts">Executed notebooks and the files of an ArtifactStore are listed here.</Empty>
+          <Empty title="No artifacts">
+            Executed notebooks and the files that steps save as artifacts are listed here.
+          </Empty>
         }
       />
       {open && <Lineage id={run.id} artifact={open} onClose={() => setOpen(undefined)} />}

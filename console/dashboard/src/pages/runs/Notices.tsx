@@ -14,6 +14,7 @@ type Failure = Schemas['RunFailure'];
 type Wait = Schemas['RunWait'];
 
 const MOST_WAITS = 4;
+const MAX_LINE_LENGTH = 200;
 
 /** The failure of the run, and what it waits for. */
 export function Notices({ details, progress }: { details: RunDetails; progress?: Schemas['RunProgress'] }) {
@@ -96,13 +97,14 @@ function FailureNotice({ failure, failed, earlier, children }: FailureNoticeProp
 export function FailureText({ failure }: { failure: Pick<Failure, 'message'> & Partial<Failure> }) {
   const message = (failure.plainMessage ?? failure.message).replace(TERMINAL_CODES, '');
   const lastLine = failure.lastLine?.replace(TERMINAL_CODES, '') ?? message;
+  const hasSummary = lastLine !== message && (message.trimEnd().includes('\n') || message.length > MAX_LINE_LENGTH);
   const stack = failure.plainMessage === undefined ? failure.stack : undefined;
   const trace = stack && withoutEngineFrames(stack).trimEnd();
   const cause = stack?.match(/^Caused by: .*/gm)?.at(-1);
   return (
     <>
-      <p className="wrap">{lastLine}</p>
-      {lastLine !== message && <Code text={message} maxHeight={160} isError />}
+      <p className="wrap">{hasSummary ? lastLine : message}</p>
+      {hasSummary && <Code text={message} maxHeight={160} isError />}
       {cause && !message.includes(cause.slice('Caused by: '.length)) && <p className="wrap">{cause}</p>}
       {trace && trace !== message.trimEnd() && (
         <details>

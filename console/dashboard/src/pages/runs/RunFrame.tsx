@@ -91,7 +91,7 @@ function Summary({ details: { run, retries, replayOf }, isJournal }: { details: 
           {isJournal ? (
             <Link to={runLink(run)}>{run.kind === 'sweep' ? 'Trials and curves' : 'Metrics and checkpoints'}</Link>
           ) : (
-            <Link to={path`/runs/${run.id}`}>Records of the run</Link>
+            <Link to={path`/runs/${run.id}`}>History of the run</Link>
           )}
         </span>
       )}

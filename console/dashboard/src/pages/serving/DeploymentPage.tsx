@@ -49,7 +49,9 @@ export function DeploymentPage({ name }: { name: string }) {
       parents={[{ label: 'Serving', to: '/serving' }]}
       badge={deployment && <DeploymentBadge deployment={deployment} />}
       subtitle={
-        deployment && <span className="wrap">{`Version ${formatVersion(deployment)} · ${deployment.type}`}</span>
+        deployment && (
+          <span className="wrap">{`Version ${formatVersion(deployment)} · ${deployment.type.startsWith('io.mobula.python.') ? 'Python' : deployment.type}`}</span>
+        )
       }
       actions={
         deployment && (

@@ -46,7 +46,7 @@ function Details({ trigger }: { trigger: Trigger }) {
             Workflow: <Link to={workflowLink(trigger.workflow)}>{trigger.workflow}</Link>,
             Input: trigger.input,
             Options: trigger.options,
-            'Queued causes': trigger.waiting,
+            Queued: trigger.waiting,
           }}
         />
       </Card>

@@ -93,10 +93,7 @@ function Durations({ columns, names }: { columns: GridColumn[]; names: string[] 
     .map((name) => line(formatStep(name), (column) => cellOf(column, name)?.durationMillis));
   const whole = { ...line('Whole run', activeMillis), color: 'var(--idle-fill)', fill: true };
   return (
-    <Card
-      title="Durations"
-      hint="The run without the time until its retries, and the steps with the longest median time"
-    >
+    <Card title="Durations" hint="Each run and the slowest steps. The time until a run was retried is left out.">
       <LineChart
         label="Durations"
         x="time"

@@ -51,7 +51,7 @@ export function WorkflowPage({ name }: { name: string }) {
         <Card>
           <Facts
             facts={{
-              'Starts on': sources(triggers?.filter((trigger) => !trigger.paused)),
+              Starts: sources(triggers?.filter((trigger) => !trigger.paused)),
               Paused: sources(triggers?.filter((trigger) => trigger.paused)),
               'Last run': last && <LastRun run={last} />,
               'Next run': triggers && <NextRun triggers={triggers} />,
