@@ -21,7 +21,10 @@ export function ObjectTable({ scope }: { scope: Scope }) {
         { header: 'Readers', numeric: true, wideOnly: true, cell: (object) => object.readers },
       ]}
       empty={
-        <Empty title="No stored objects">Values above 100 KiB appear here. Smaller ones travel inside messages.</Empty>
+        <Empty title="No stored objects">
+          Values above 100 KiB appear here while a node has them. A value that a program has put stays in that program
+          until a task reads it.
+        </Empty>
       }
     />
   );

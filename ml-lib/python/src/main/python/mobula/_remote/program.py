@@ -213,6 +213,7 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
         settings["environment"] = {name: base64.b64encode(file).decode() for name, file in environment.files().items()}
         main = sys.modules["__main__"]
         script = getattr(main, "__file__", None) if main.__spec__ is None else None
+        settings["name"] = Path(script or "python").name
         return settings | {"address": address, "folder": os.path.abspath(folder or Path(script or "cell").parent)}
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
     paths = [*filter(None, [settings["variables"].get("PYTHONPATH")]), *map(os.path.abspath, sys.path)]

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: any thread.
  */
 public final class ThisProgram {
+    /** A system property: the name in listings, if this JVM works for a program in another language. */
+    public static final String NAME = "io.mobula.program.name";
+
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
 
     private static volatile @Nullable WarmRun current;

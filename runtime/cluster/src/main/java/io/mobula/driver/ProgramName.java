@@ -1,5 +1,6 @@
 package io.mobula.driver;
 
+import io.mobula.api.spi.ThisProgram;
 import java.util.Properties;
 
 /**
@@ -15,8 +16,8 @@ final class ProgramName {
 
     /** @param jvm the system properties of the program's JVM */
     static String of(Properties jvm) {
-        String submittedAs = jvm.getProperty("mobula.job.name", "");
-        if (!submittedAs.isEmpty()) return submittedAs;
+        String given = jvm.getProperty("mobula.job.name", jvm.getProperty(ThisProgram.NAME, ""));
+        if (!given.isEmpty()) return given;
         String source = jvm.getProperty("jdk.launcher.sourcefile", "");
         if (!source.isEmpty()) {
             String file = afterLast(source.replace('\\', '/'), '/');

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Turns events of the control log into events for users. Events from before this process joined are remembered but not
@@ -32,6 +33,10 @@ import java.util.function.Function;
  * <p>Pure; confined to the thread of control events.
  */
 public final class ClusterNews {
+    /** The actors of libraries whose names say what they are, such as {@code replica rents#1}. */
+    private static final Pattern NAMED_BY_KIND =
+            Pattern.compile("io\\.mobula\\.(serve|train)\\.(Replica|Ingress|Controller|WorkerActor)");
+
     /**
      * The subject of an event whose text is the driver of a control API's server. Only that driver's home knows what it
      * is, while all nodes report its end, so readers use this event to leave the end out.
@@ -176,6 +181,7 @@ public final class ClusterNews {
 
     private static String title(ActorSpec spec) {
         if (spec.type().equals(ShardRequest.Shard.class.getName())) return "key shard " + spec.name();
+        if (NAMED_BY_KIND.matcher(spec.type()).matches()) return "actor " + spec.name();
         String type = spec.type()
                 .substring(Math.max(spec.type().lastIndexOf('.'), spec.type().lastIndexOf('$')) + 1);
         return "actor " + type + (spec.name().isEmpty() ? "" : " " + spec.name());

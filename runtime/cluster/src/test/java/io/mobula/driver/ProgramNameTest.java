@@ -18,6 +18,7 @@ class ProgramNameTest {
         "sun.java.command, '', driver",
         "jdk.launcher.sourcefile, /home/ann/work/First.java, First",
         "jdk.launcher.sourcefile, tools/train, train",
+        "io.mobula.program.name, words.py, words.py",
         "mobula.job.name, nightly, nightly"
     })
     void aProgramIsCalledWhatItsAuthorCallsIt(String property, String value, String name) {

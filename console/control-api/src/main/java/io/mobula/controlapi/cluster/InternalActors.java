@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class InternalActors {
     /** A type and, for those that have one, the name. Both are compared, because a program may use the same type name. */
     private static final Pattern TYPE_AND_NAME = Pattern.compile(
-            "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |TrialHost trials-.+|Starter starter .+|UploadHost upload-host|key shard .+");
+            "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |(StepRelay\\$)?RelayedLines "
+                    + "|Mailbox train .+ mailbox|TrialHost trials-.+|Starter starter .+|UploadHost upload-host|key shard .+");
 
     private InternalActors() {}
 

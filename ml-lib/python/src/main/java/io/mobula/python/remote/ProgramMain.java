@@ -6,6 +6,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramEnvironment;
 import java.io.IOException;
@@ -73,6 +74,7 @@ public final class ProgramMain {
 
     private void connect(JsonNode settings) {
         Optional<String> address = settings.optional("address").map(JsonNode::asString);
+        settings.optional("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name.asString()));
         String folder = settings.path("folder").asString();
         var program = new Program(
                 settings.path("id").asString(),

@@ -18,7 +18,7 @@ final class RelayedOutput extends OutputStream {
     /** The limit for one interval, which is what the log of a step keeps. */
     private static final int MAX_BYTES = 64 << 10;
 
-    private final ActorHandle<StepRelay.Lines> relay;
+    private final ActorHandle<StepRelay.RelayedLines> relay;
     private final String label;
 
     /** Keeps the messages in their order. */
@@ -30,7 +30,7 @@ final class RelayedOutput extends OutputStream {
     private boolean isDue;
     private boolean hasOutput;
 
-    RelayedOutput(ActorHandle<StepRelay.Lines> relay, String label) {
+    RelayedOutput(ActorHandle<StepRelay.RelayedLines> relay, String label) {
         this.relay = relay;
         this.label = label;
     }

@@ -49,10 +49,10 @@ public final class StepRelay implements AutoCloseable {
         return ArtifactTracker.find()
                 .filter(step -> step.values().storage().hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL))
                 .map(step -> {
-                    ActorHandle<Lines> lines = mobula.actor()
+                    ActorHandle<RelayedLines> lines = mobula.actor()
                             .resources(Resources.none())
                             .onNode(TaskContext.current().node())
-                            .start(Lines::new);
+                            .start(RelayedLines::new);
                     return new StepRelay(new Sender(lines, run.get().runKey()), step.output());
                 });
     }
@@ -80,8 +80,9 @@ public final class StepRelay implements AutoCloseable {
         var budget = new RelayBudget();
         try {
             while (true) {
-                Optional<String> text =
-                        sender.lines.<Optional<String>>callAsync(Lines::take).get();
+                Optional<String> text = sender.lines
+                        .<Optional<String>>callAsync(RelayedLines::take)
+                        .get();
                 if (text.isEmpty()) return;
                 log.write(budget.admit(text.get()).getBytes(UTF_8));
             }
@@ -94,7 +95,7 @@ public final class StepRelay implements AutoCloseable {
     @Override
     public void close() {
         try {
-            sender.lines.send(Lines::end);
+            sender.lines.send(RelayedLines::end);
             try {
                 var _ = copying.join(PATIENCE);
             } catch (InterruptedException cancelled) {
@@ -107,7 +108,7 @@ public final class StepRelay implements AutoCloseable {
     }
 
     /** The actor that keeps the lines until the step takes them. One call at a time. */
-    static final class Lines {
+    static final class RelayedLines {
         private final StringBuilder waiting = new StringBuilder();
         private @Nullable CompletableFuture<Optional<String>> taker;
         private boolean hasEnded;
@@ -139,7 +140,7 @@ public final class StepRelay implements AutoCloseable {
 
     /** The end of the relay that travels with a task or a call. */
     @SuppressWarnings("serial") // Mobula's codec encodes handles
-    public record Sender(ActorHandle<Lines> lines, String runKey) implements CurrentRun, Serializable {
+    public record Sender(ActorHandle<RelayedLines> lines, String runKey) implements CurrentRun, Serializable {
         /** Calls the work as a part of the step's run. Each line that it prints on this thread gets the label. */
         @CanIgnoreReturnValue
         public <T extends @Nullable Object> T call(String label, Callable<T> work) throws Exception {

@@ -25,7 +25,7 @@ class WaitForTest extends RunningFileTests {
         Run<Object> run = start("{name: job, steps: {w: {wait-for: {workflow: extract, every: 50ms}}}}", Map.of());
         await("logs", run, "extract is not registered in this project");
         Workflows.on(mobula()).register(load("{name: extract, steps: {a: {value: 1}}}"));
-        await("logs", run, "extract has no run of all steps");
+        await("logs", run, "extract has not yet run as a whole");
         run.kill();
     }
 
@@ -72,7 +72,7 @@ class WaitForTest extends RunningFileTests {
         Run<Object> morning = run(twice, "2026-03-01T09:00Z");
         Run<Object> daily = run(load(waits.formatted("daily")), "2026-03-01T06:00Z");
         await("logs", morning, "0 of 2 runs are done");
-        await("logs", daily, "1 of 3 runs are done. Workflow up has no run of all steps for 2026-03-01T00:00Z");
+        await("logs", daily, "1 of 3 runs are done. Workflow up has not yet run as a whole for 2026-03-01T00:00Z");
         var _ = run(up, "2026-03-01T00:00Z").result(LIMIT);
         await("logs", daily, "2 of 3 runs are done");
         var _ = run(up, "2026-03-01T08:00Z");

@@ -154,7 +154,7 @@ public record OtherRunRecipe(
         String time = slots.size() == 1
                 ? wanted
                 : slots.get(open[0]).time().toOffsetDateTime().toString();
-        return count + "Workflow " + workflow + " has no run of all steps for " + time + " yet";
+        return count + "Workflow " + workflow + " has not yet run as a whole for " + time;
     }
 
     private String describe(Candidate one) {
