@@ -17,18 +17,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * The TCP address and Unix socket of a node or an executor. They are chosen before it joins, because the join request includes them.
  *
- * @param bound the sockets, if they were bound when the addresses were chosen
+ * @param bound the sockets that were bound when the addresses were chosen
  */
 record ListenAddresses(String name, String host, int port, Optional<Path> unix, Optional<BoundSockets> bound) {
     private static final AtomicInteger EXECUTORS = new AtomicInteger();
 
-    /** Picks a free port if none is configured. Fails early if the configured port is in use. */
+    /**
+     * Fails early if the configured port is in use. If none is configured, takes a free port and holds it, because the
+     * system could otherwise give it to another socket while the node joins.
+     */
     static ListenAddresses find(NodeConfig config) {
+        requireFree(config);
+        Optional<BoundSockets> held = config.port() == 0 ? Optional.of(bindTcp(config.host(), 0)) : Optional.empty();
+        int port = held.map(sockets -> sockets.address().port()).orElse(config.port());
+        return new ListenAddresses(config.name(), config.host(), port, config.unixSocket(), held);
+    }
+
+    private static void requireFree(NodeConfig config) {
         try (var probe = new ServerSocket()) {
             probe.setReuseAddress(true);
             probe.bind(new InetSocketAddress(config.host(), config.port()));
-            return new ListenAddresses(
-                    config.name(), config.host(), probe.getLocalPort(), config.unixSocket(), Optional.empty());
         } catch (IOException e) {
             throw new StartException(
                     ErrorCode.PORT_IN_USE,
@@ -58,9 +66,8 @@ record ListenAddresses(String name, String host, int port, Optional<Path> unix, 
         return earlier == 0 ? usual : usual.resolveSibling(earlier % 10_000 + ".sock");
     }
 
-    private static BoundSockets bind(String host, int port, Optional<Path> unix) {
-        return BoundSockets.bind(
-                new Listener.Places(new InetSocketAddress(host, port), unix.map(Path::toAbsolutePath)));
+    private static BoundSockets bindTcp(String host, int port) {
+        return BoundSockets.bind(new Listener.Places(new InetSocketAddress(host, port), Optional.empty()));
     }
 
     String address() {
@@ -77,8 +84,8 @@ record ListenAddresses(String name, String host, int port, Optional<Path> unix, 
                 .orElseGet(() -> new Address.Tcp(host, port));
     }
 
-    /** The sockets to accept on. Binds them unless that was done before. */
+    /** The sockets to accept on. Binds those that are not bound yet. */
     BoundSockets sockets() {
-        return bound.orElseGet(() -> bind(host, port, unix));
+        return bound.orElseGet(() -> bindTcp(host, port)).withUnix(unix.map(Path::toAbsolutePath));
     }
 }

@@ -103,7 +103,7 @@ public final class NodeDaemon implements AutoCloseable {
         NodeSetup.setLibraryProperties(config);
         gpus.problem().ifPresent(LOG::warn);
         NodeSetup setup = NodeSetup.ofNode(Capacity.withGpus(config, gpus));
-        return new NodeDaemon(setup, new NodeRole(setup), output, Optional.of(new GpuWatch(gpus)));
+        return start(setup, new NodeRole(setup), output, Optional.of(new GpuWatch(gpus)));
     }
 
     /**
@@ -115,8 +115,17 @@ public final class NodeDaemon implements AutoCloseable {
     static NodeDaemon executor(MobulaConfig config, Optional<Demand> bundle, Supplier<Assignment> assignments) {
         NodeSetup setup = NodeSetup.ofExecutor(config, bundle);
         CapacityMode capacityMode = bundle.isPresent() ? CapacityMode.OWN : CapacityMode.SHARED;
-        return new NodeDaemon(
-                setup, new ExecutorRole(setup, capacityMode, assignments), Optional.empty(), Optional.empty());
+        return start(setup, new ExecutorRole(setup, capacityMode, assignments), Optional.empty(), Optional.empty());
+    }
+
+    private static NodeDaemon start(
+            NodeSetup setup, ProcessRole role, Optional<OutputLog> output, Optional<GpuWatch> gpus) {
+        try {
+            return new NodeDaemon(setup, role, output, gpus);
+        } catch (RuntimeException failed) {
+            setup.place().bound().ifPresent(BoundSockets::close);
+            throw failed;
+        }
     }
 
     private NodeDaemon(NodeSetup setup, ProcessRole role, Optional<OutputLog> output, Optional<GpuWatch> gpus) {
@@ -198,7 +207,6 @@ public final class NodeDaemon implements AutoCloseable {
             return role.join(setup.description(), this::declaredDead);
         } catch (RuntimeException refused) {
             store.close();
-            setup.place().bound().ifPresent(BoundSockets::close);
             throw refused;
         }
     }

@@ -50,12 +50,26 @@ public final class BoundSockets implements AutoCloseable {
         try {
             return new BoundSockets(bindTcp(places.tcp()), places.unix());
         } catch (IOException e) {
-            throw new ConnectionException(
-                    ErrorCode.CONNECTION_REFUSED,
-                    "Listener on " + places.tcp() + " cannot be opened: " + e.getMessage()
-                            + ". Check the bind address and the directory of the Unix socket.",
-                    e);
+            throw unusable(places.tcp().toString(), e);
         }
+    }
+
+    /** Adds the Unix socket, unless one is bound already. A failure frees the port. */
+    public BoundSockets withUnix(Optional<Path> path) {
+        if (unix.isPresent() || path.isEmpty()) return this;
+        try {
+            return new BoundSockets(tcp, path);
+        } catch (IOException e) {
+            throw unusable(path.get().toString(), e);
+        }
+    }
+
+    private static ConnectionException unusable(String address, IOException cause) {
+        return new ConnectionException(
+                ErrorCode.CONNECTION_REFUSED,
+                "Listener on " + address + " cannot be opened: " + cause.getMessage()
+                        + ". Check the bind address and the directory of the Unix socket.",
+                cause);
     }
 
     /** Binds a free port of the node's range and the Unix socket, or neither. */
