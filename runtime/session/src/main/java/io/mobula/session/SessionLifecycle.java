@@ -84,7 +84,8 @@ public final class SessionLifecycle {
     static String warning(long unended, String cluster) {
         return Counts.of(unended, "task") + " had not ended when the session (" + cluster
                 + ") was closed, and " + (unended == 1 ? "is" : "are")
-                + " cancelled. Unless the program has failed, call get() or await() for what you need before close()";
+                + " cancelled. Unless the program has failed, call get() or await() for what you need before close()."
+                + " An actor's send(…) returns nothing to wait for: make the last call with run(…).get()";
     }
 
     void close() {
