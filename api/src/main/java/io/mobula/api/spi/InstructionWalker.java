@@ -1,5 +1,7 @@
 package io.mobula.api.spi;
 
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
@@ -15,7 +17,8 @@ import java.util.Set;
 
 /**
  * Visits the instructions of a body: those of its own method, and those of every method and lambda of the same class
- * that it can reach.
+ * that it can reach. It visits a method again for each static field that is assigned, because several fields may get
+ * their values from one method.
  */
 final class InstructionWalker {
     /** Receives each instruction. */
@@ -33,6 +36,7 @@ final class InstructionWalker {
     private final String self;
     private final Visitor visitor;
     private final Set<String> done = new HashSet<>();
+    private final Set<String> assigned = new HashSet<>();
 
     InstructionWalker(ClassModel model, Visitor visitor) {
         this.model = model;
@@ -73,6 +77,10 @@ final class InstructionWalker {
                         method(handle.methodName(), handle.lookupDescriptor());
                     }
                 }
+            }
+            case FieldInstruction field
+            when field.opcode() == Opcode.PUTSTATIC -> {
+                if (assigned.add(field.name().stringValue())) done.clear();
             }
             default -> {}
         }

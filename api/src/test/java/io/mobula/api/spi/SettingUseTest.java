@@ -32,6 +32,12 @@ class SettingUseTest {
         static final List<String> FIXED = List.of("a");
         static final int TWICE = 2 * SIZE;
         static final String RATE = System.getenv().getOrDefault("RATE", "1");
+        static final String TRAIN = root() + "/train";
+        static final String TEST = root() + "/test";
+
+        private static String root() {
+            return System.getenv("ROOT");
+        }
     }
 
     @Test
@@ -39,6 +45,8 @@ class SettingUseTest {
         assertEquals(List.of("PROPERTY size"), uses(() -> Constants.SIZE));
         assertEquals(List.of("PROPERTY size"), uses(() -> Constants.TWICE));
         assertEquals(List.of("VARIABLE RATE"), uses(() -> Constants.RATE));
+        assertEquals(List.of("VARIABLE ROOT"), uses(() -> Constants.TRAIN));
+        assertEquals(List.of("VARIABLE ROOT"), uses(() -> Constants.TEST));
         assertEquals(List.of(), uses(() -> Constants.FIXED));
     }
 
