@@ -100,7 +100,7 @@ final class ClassInitialiser {
     }
 
     /** Whether the site creates a lambda like that of {@code forEach}, which probably runs at once. A body does not. */
-    private static boolean isForTheJdk(InvokeDynamicInstruction site) {
+    static boolean isForTheJdk(InvokeDynamicInstruction site) {
         return site.typeSymbol().returnType().packageName().equals("java.util.function");
     }
 

@@ -1,7 +1,5 @@
 package io.mobula.bytecode;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * One instruction of a method that reads or changes a static field.
  *
@@ -15,15 +13,20 @@ record StaticAccess(String holder, String field, Kind kind, String method, int l
         ASSIGNS,
         /** Changes the object or the array that the static holds. */
         CHANGES,
+        /** Passes that object or array to a method of the program that changes it. */
+        CHANGES_BY_CALL,
         /** Takes the next number of a random generator. */
         DRAWS
     }
 
-    /** The static field that a value on the operand stack was read from. */
-    record Origin(String holder, String field) {}
+    /** The place that a value on the operand stack was read from. */
+    sealed interface Origin {}
 
-    static StaticAccess of(@Nullable Origin origin, Kind kind, String method, int line) {
-        if (origin == null) throw new IllegalArgumentException("no static");
-        return new StaticAccess(origin.holder, origin.field, kind, method, line);
+    record Field(String holder, String name) implements Origin {}
+
+    record Parameter(String method, int slot) implements Origin {}
+
+    static StaticAccess of(Field field, Kind kind, String method, int line) {
+        return new StaticAccess(field.holder, field.name, kind, method, line);
     }
 }

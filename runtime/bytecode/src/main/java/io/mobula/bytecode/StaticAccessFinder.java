@@ -1,5 +1,11 @@
 package io.mobula.bytecode;
 
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.ConstantDesc;
+import io.mobula.bytecode.StaticAccess.Parameter;
+import io.mobula.bytecode.StaticAccess.Field;
+import io.mobula.bytecode.PassedStatics.Argument;
+import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.bytecode.StaticAccess.Kind;
 import io.mobula.bytecode.StaticAccess.Origin;
@@ -47,8 +53,8 @@ import org.jspecify.annotations.Nullable;
  * field, for example {@code MAP.put(key, value)}.
  *
  * <p>To do so it simulates the operand stack and the local variables, and remembers which values came from a static
- * field. It reads the code once, from start to end. Where several branches meet, it uses the values of the branch that
- * came first.
+ * field or a parameter. It reads the code once, from start to end. Where several branches meet, it uses the values of
+ * the branch that came first.
  */
 final class StaticAccessFinder {
     /** Decides whether a method changes the object that it is called on. */
@@ -60,7 +66,7 @@ final class StaticAccessFinder {
     /**
      * A value on the simulated stack.
      *
-     * @param origin the static field that it came from, if any
+     * @param origin the static field or the parameter that it came from, if any
      * @param wide whether it is a long or a double, which takes two slots
      */
     private record Value(@Nullable Origin origin, boolean wide) {
@@ -74,16 +80,18 @@ final class StaticAccessFinder {
     private final String method;
     private final Mutators mutators;
     private final Consumer<StaticAccess> found;
+    private final PassedStatics passed;
     private final Map<Label, List<Value>> atLabels = new HashMap<>();
     private final Map<Integer, Value> locals = new HashMap<>();
     private List<Value> stack = new ArrayList<>();
     private boolean reachable = true;
     private int line;
 
-    StaticAccessFinder(String method, Mutators mutators, Consumer<StaticAccess> found) {
+    StaticAccessFinder(String method, Mutators mutators, Consumer<StaticAccess> found, PassedStatics passed) {
         this.method = method;
         this.mutators = mutators;
         this.found = found;
+        this.passed = passed;
     }
 
     void read(Iterable<CodeElement> code) {
@@ -107,7 +115,7 @@ final class StaticAccessFinder {
         switch (instruction) {
             case FieldInstruction field -> field(field);
             case InvokeInstruction call -> call(call);
-            case InvokeDynamicInstruction site -> called(site.typeSymbol());
+            case InvokeDynamicInstruction site -> dynamic(site);
             case ArrayStoreInstruction _ -> {
                 pop(2);
                 tell(pop(), Kind.CHANGES);
@@ -116,7 +124,7 @@ final class StaticAccessFinder {
                 pop();
                 push(new Value(pop().origin, load.typeKind().slotSize() == 2));
             }
-            case LoadInstruction load -> push(locals.getOrDefault(load.slot(), Value.of(load.typeKind())));
+            case LoadInstruction load -> push(local(load));
             case StoreInstruction store -> locals.put(store.slot(), pop());
             case ConstantInstruction constant -> push(Value.of(constant.typeKind()));
             case ConvertInstruction convert -> {
@@ -150,9 +158,15 @@ final class StaticAccessFinder {
         }
     }
 
+    /** A variable that has not been assigned is a parameter. */
+    private Value local(LoadInstruction load) {
+        if (load.typeKind() != TypeKind.REFERENCE) return Value.of(load.typeKind());
+        return locals.computeIfAbsent(load.slot(), slot -> new Value(new Parameter(method, slot), false));
+    }
+
     private void field(FieldInstruction field) {
         TypeKind kind = TypeKind.from(field.typeSymbol());
-        var origin = new Origin(field.owner().asInternalName(), field.name().stringValue());
+        var origin = new Field(field.owner().asInternalName(), field.name().stringValue());
         switch (field.opcode()) {
             case GETSTATIC -> {
                 var value = new Value(origin, kind.slotSize() == 2);
@@ -173,6 +187,9 @@ final class StaticAccessFinder {
 
     private void call(InvokeInstruction call) {
         MethodTypeDesc type = call.typeSymbol();
+        boolean isOfTheJdk = ClassFiles.ofTheJdk(call.owner().asInternalName());
+        if (!isOfTheJdk)
+            pass(type, ProgramCode.key(call), call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
         OptionalInt changed = ChangedArguments.indexIn(call);
         for (int index = type.parameterCount() - 1; index >= 0; index--) {
             Value argument = pop();
@@ -181,15 +198,35 @@ final class StaticAccessFinder {
         Origin of = null;
         if (call.opcode() != Opcode.INVOKESTATIC) {
             Value receiver = pop();
+            // In sum(a, b), a.add(b) may return a new object.
+            boolean mayOnlyCompute = receiver.origin instanceof Parameter
+                    && !isOfTheJdk
+                    && !type.returnType().equals(ConstantDescs.CD_void);
             if (RandomCalls.draws(call)) tell(receiver, Kind.DRAWS);
-            else if (mutators.changes(call)) tell(receiver, Kind.CHANGES);
+            else if (!mayOnlyCompute && mutators.changes(call)) tell(receiver, Kind.CHANGES);
             // MAP.get(key).add(value) changes what MAP holds.
             if (call.name().equalsString("get")) of = receiver.origin;
         }
         answer(type, of);
     }
 
-    private void called(MethodTypeDesc type) {
+    /** Notes the arguments on top of the stack, which become the parameters of the callee from this slot on. */
+    private void pass(MethodTypeDesc type, String callee, int firstSlot) {
+        int slot = firstSlot;
+        for (int index = 0; index < type.parameterCount(); index++) {
+            int at = stack.size() - type.parameterCount() + index;
+            Origin origin = at < 0 ? null : stack.get(at).origin;
+            if (origin != null) passed.add(new Argument(origin, new Parameter(callee, slot), method, line));
+            slot += TypeKind.from(type.parameterType(index)).slotSize();
+        }
+    }
+
+    private void dynamic(InvokeDynamicInstruction site) {
+        MethodTypeDesc type = site.typeSymbol();
+        if (ClassInitialiser.isForTheJdk(site))
+            for (ConstantDesc argument : site.bootstrapArgs())
+                if (argument instanceof DirectMethodHandleDesc lambda && lambda.methodName().startsWith("lambda$"))
+                    pass(type, ProgramCode.key(lambda), 0);
         pop(type.parameterCount());
         answer(type, null);
     }
@@ -271,6 +308,7 @@ final class StaticAccessFinder {
     }
 
     private void tell(Value value, Kind kind) {
-        if (value.origin != null) found.accept(StaticAccess.of(value.origin, kind, method, line));
+        if (value.origin instanceof Field field) found.accept(StaticAccess.of(field, kind, method, line));
+        if (value.origin instanceof Parameter parameter && kind == Kind.CHANGES) passed.addChanged(parameter);
     }
 }
