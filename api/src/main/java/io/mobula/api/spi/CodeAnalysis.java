@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Follows the code of a body through the class files of its program. The module {@code mobula-bytecode} implements it.
- * Callers use {@link CodeHash}, {@link SetUse}, {@link StaticState} and {@link UsedCode}, which cache its results.
+ * Callers use {@link CodeHash}, {@link FileUse}, {@link SetUse}, {@link StaticState} and {@link UsedCode}.
  *
  * <p>Thread safety: any thread.
  */
@@ -15,6 +15,8 @@ public interface CodeAnalysis {
 
     /** See {@link CodeHash#ofOverrides}. The classes have their internal names, and are sorted. */
     long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses);
+
+    FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses);
 
     SetUse setUse(Class<?> owner, BodyCode code);
 

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.List;
 import java.io.Serializable;
 import java.util.Set;
 
@@ -31,11 +32,14 @@ public final class CodeHash {
      */
     public static long ofOverrides(Body body, Set<Class<?>> objectClasses) {
         if (objectClasses.isEmpty()) return 0;
-        return body.resolved()
-                .overridesHash(objectClasses.stream()
+        return body.resolved().overridesHash(sortedNames(objectClasses));
+    }
+
+    static List<String> sortedNames(Set<Class<?>> classes) {
+        return classes.stream()
                         .map(type -> type.getName().replace('.', '/'))
                         .sorted()
-                        .toList());
+                        .toList();
     }
 
     public static long of(Body body) {

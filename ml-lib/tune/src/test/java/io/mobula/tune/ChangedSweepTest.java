@@ -37,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Saved sweeps that start again after an edit. A sweep from nothing is the reference. */
 class ChangedSweepTest {
+    private static final Path NAMED = Path.of("target", "named-in-code");
+
     @TempDir
     private Path folder;
 
@@ -166,6 +168,27 @@ class ChangedSweepTest {
         assertEquals(
                 List.of("trial-00, trial-01: the file " + data + " has changed"),
                 grid(1, 2).changes(mobula, "s", code));
+    }
+
+    @Test
+    void aFileThatTheCodeNamesCountsUnlessTheCodeWritesIt() throws IOException {
+        Files.createDirectories(NAMED);
+        Path data = Files.writeString(NAMED.resolve("data"), "1");
+        Files.writeString(NAMED.resolve("log"), "earlier");
+        Files.writeString(NAMED.resolve("count"), "|");
+        Trainable<Config, Epoch> code = (_, trial) -> {
+            Files.writeString(NAMED.resolve("log"), trial.id(), StandardOpenOption.APPEND);
+            Path count = NAMED.resolve("count");
+            Files.writeString(count, Files.readString(count) + "|");
+            trial.report(new Epoch(0, Double.parseDouble(Files.readString(NAMED.resolve("data")))));
+        };
+        grid(1).resume().fit(mobula, "s", code);
+        grid(1).resume().fit(mobula, "other", code);
+        assertEquals(2, grid(1, 2).resume().fit(mobula, "s", code).all().size());
+
+        Files.writeString(data, "2");
+        String message = refusal(grid(1, 2), code);
+        assertTrue(message.contains("trial-00, trial-01: the file " + data + " has changed"), message);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mobula.bytecode;
 
+import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
 import io.mobula.api.spi.SetUse;
@@ -17,6 +18,11 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     @Override
     public long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.hashOverrides(owner, code, objectClasses);
+    }
+
+    @Override
+    public FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
+        return FileUseFinder.read(owner, code, objectClasses);
     }
 
     @Override

@@ -70,6 +70,9 @@ final class ReachedCode {
 
     /** Is told what the hash covers, and may add to it. */
     interface Observer {
+        /** The hash covers this part of a method. */
+        default void entered(Instructions code, Range range) {}
+
         /** @param jumpTargets the indexes of the instructions that a jump leads to */
         default void hashed(List<Instruction> code, Set<Integer> jumpTargets) {}
 
@@ -108,15 +111,19 @@ final class ReachedCode {
         var reached = new ReachedCode(ProgramClasses.around(owner), NONE);
         reached.start(code);
         long without = reached.finish();
-        for (String name : objectClasses)
-            if (!reached.receivers.containsKey(name))
-                reached.dispatchTo(name, supertypes(reached.classes.withSupertypes(name)));
+        reached.captured(objectClasses);
         long with = reached.finish();
         return with == without ? 0 : with;
     }
 
     void start(BodyCode code) {
         handle(new Call(code.owner(), code.name(), code.descriptor()), code.kind());
+    }
+
+    /** Lets the virtual calls reach the methods of objects that the code gets, but does not create. */
+    void captured(List<String> objectClasses) {
+        for (String name : objectClasses)
+            if (!receivers.containsKey(name)) dispatchTo(name, supertypes(classes.withSupertypes(name)));
     }
 
     /** Hashes all that is reached so far. */
@@ -146,6 +153,7 @@ final class ReachedCode {
     }
 
     void code(Instructions code, Range range) {
+        observer.entered(code, range);
         add(range.to() - range.from());
         int next = range.from();
         var jumpTargets = new HashSet<Integer>();

@@ -1,11 +1,12 @@
 /**
- * Follows the code of a body through the class files of its program, to answer four questions.
+ * Follows the code of a body through the class files of its program, to answer these questions.
  *
  * <ul>
  *   <li>{@link io.mobula.bytecode.ReachedCode}: has the code of a stored run changed?
  *   <li>{@link io.mobula.bytecode.UsedCodeFinder}: may a cached result be used again?
  *   <li>{@link io.mobula.bytecode.StaticUseFinder}: does the body use a static field that differs between processes?
  *   <li>{@link io.mobula.bytecode.SetUseFinder}: may the order of a set or a map matter to it?
+ *   <li>{@link io.mobula.bytecode.FileUseFinder}: which files does its code name?
  * </ul>
  *
  * <p>May depend on: {@code api}. Concurrency: each analysis is confined to the thread that asks for it.

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The fingerprint of a trainable or a training loop: its code, its captured values and their files.
+ * The fingerprint of a trainable or a training loop: its code, its captured values, and the files that both name.
  */
 public final class WorkFacts {
     /** The text of a captured path without contents. The work may write that file itself, so it never counts. */
@@ -79,7 +79,7 @@ public final class WorkFacts {
 
     /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. */
     public List<String> differencesFrom(StoredFingerprint earlier) {
-        // A path that comes or goes has changed a captured value too.
+        // A path that comes or goes has changed the code or a captured value too.
         Set<String> both = names(earlier);
         both.retainAll(names(fingerprint));
         Predicate<Fact> counts = fact -> !fact.name().startsWith(PATH) || both.contains(fact.name());

@@ -1,5 +1,6 @@
 package io.mobula.workflow.library;
 
+import io.mobula.api.spi.FileUse;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
@@ -50,6 +51,9 @@ final class WorkReader {
     /** A text such as {@code data/train.csv}. */
     private static final Pattern FILE_NAME = Pattern.compile("[^\\n:\\x00]*\\.[A-Za-z][A-Za-z0-9]{0,9}");
 
+    /** The files of the kernel change all the time. */
+    private static final Pattern SYSTEM_FILE = Pattern.compile("/(proc|sys)(/.*)?");
+
     private final Mobula mobula;
     private final ContentDigests digests;
     private final Method function;
@@ -84,6 +88,7 @@ final class WorkReader {
             // Many such texts are data, such as addresses. Named parts are for Python, which has its own working
             // folder.
             if (paths.size() + fileNames.size() <= MAX_NAMED_FILES) paths.addAll(fileNames);
+            addPathsInCode();
         }
         addFiles();
         addPaths();
@@ -162,6 +167,16 @@ final class WorkReader {
                 bodies.stream()
                         .map(body -> CodeHash.ofOwnCode(body) + " " + CodeHash.ofOverrides(body, classes))
                         .collect(Collectors.joining(" ")));
+    }
+
+    /** A file that the code names is data if the code reads it and does not write it. */
+    private void addPathsInCode() {
+        var data = new TreeSet<File>();
+        List<FileUse> uses = bodies.stream().map(body -> FileUse.of(body, classes)).toList();
+        for (FileUse use : uses) for (String path : use.read()) data.add(new File(path));
+        for (FileUse use : uses) for (String path : use.written()) data.remove(new File(path));
+        for (File file : data)
+            if (paths.size() < MAX_NAMED_FILES && !SYSTEM_FILE.matcher(file.getPath()).matches()) paths.add(file);
     }
 
     private Body functionOf(Class<?> type) {
