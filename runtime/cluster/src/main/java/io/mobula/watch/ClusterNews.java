@@ -13,7 +13,6 @@ import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.report.Counts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,6 +36,11 @@ public final class ClusterNews {
     private static final Pattern NAMED_BY_KIND =
             Pattern.compile("io\\.mobula\\.(serve|train)\\.(Replica|Ingress|Controller|WorkerActor)");
 
+    /** The types of the actors that libraries start for themselves, and end with {@code kill()}. */
+    private static final Pattern LIBRARY_ACTOR = Pattern.compile("io\\.mobula\\.(data|run|serve|train|tune|workflow)\\..+");
+
+    private static final String PROGRAM_ENDED = "its program has ended";
+
     /**
      * The subject of an event whose text is the driver of a control API's server. Only that driver's home knows what it
      * is, while all nodes report its end, so readers use this event to leave the end out.
@@ -57,6 +61,10 @@ public final class ClusterNews {
     private final Map<ActorId, String> actors = new HashMap<>();
 
     private final Map<GroupId, String> groups = new HashMap<>();
+
+    /** The drivers that have ended normally in this batch. A batch has the deaths before their effects on the directory. */
+    private final Set<ProcessId> endedPrograms = new HashSet<>();
+
     private Optional<ProcessId> self = Optional.empty();
 
     private boolean listed;
@@ -77,6 +85,7 @@ public final class ClusterNews {
      */
     public void batchEnded() {
         live |= listed;
+        endedPrograms.clear();
     }
 
     public List<Notice> heard(ControlEvent event) {
@@ -122,6 +131,7 @@ public final class ClusterNews {
             return;
         }
         names.remove(process);
+        if (inOrder && !process.isNode()) endedPrograms.add(process);
         String who = name.equals(process.toString()) ? name : name + " (" + process + ")";
         String text = process.isNode()
                 ? who + (inOrder ? " left the cluster" : " died: " + died.detail())
@@ -158,6 +168,8 @@ public final class ClusterNews {
                         subject,
                         title + (again ? " restarted" : " started") + " on " + nameOf(at)
                                 + (again ? " (restart " + (actor.epoch() - 1) + ")" : "")));
+            case ActorRecord.Dead dead when hasEndedWithProgram(actor.spec(), dead) ->
+                news.add(new Notice(key, Severity.INFO, subject, title + " ended: " + PROGRAM_ENDED));
             case ActorRecord.Dead dead -> {
                 Severity severity = severity(dead);
                 String how = severity == Severity.INFO ? " ended: " : " died: ";
@@ -166,10 +178,15 @@ public final class ClusterNews {
         }
     }
 
-    /** The actors that run workflows end with {@code kill()} when they have no more work. */
+    private boolean hasEndedWithProgram(ActorSpec spec, ActorRecord.Dead dead) {
+        return endedPrograms.contains(spec.job())
+                && (dead.cause() == ActorEnd.OWNER_ENDED || dead.cause() == ActorEnd.GROUP_REMOVED);
+    }
+
+    /** A library's plain {@code kill()} is no fault. A kill that gives a reason keeps it. */
     private static String why(ActorSpec spec, ActorRecord.Dead dead) {
-        boolean isDone = dead.cause() == ActorEnd.KILLED && InternalCalls.isWorkflowActor(spec.name());
-        return isDone ? "it is no longer needed" : dead.why();
+        boolean isPlainKill = dead.cause() == ActorEnd.KILLED && dead.detail().startsWith("it was killed by");
+        return isPlainKill && LIBRARY_ACTOR.matcher(spec.type()).matches() ? "Mobula has stopped it" : dead.why();
     }
 
     private static Severity severity(ActorRecord.Dead dead) {
@@ -214,8 +231,10 @@ public final class ClusterNews {
                                                         .distinct()
                                                         .count(),
                                                 "node"))));
-            case GroupRecord.Removed removed ->
-                news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + removed.why()));
+            case GroupRecord.Removed removed -> {
+                String why = endedPrograms.contains(group.spec().job()) ? PROGRAM_ENDED : removed.why();
+                news.add(new Notice(key, Severity.INFO, subject, title + " was removed: " + why));
+            }
         }
     }
 }

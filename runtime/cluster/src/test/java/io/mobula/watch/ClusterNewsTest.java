@@ -67,27 +67,41 @@ class ClusterNewsTest {
                 new DirectoryChange(1, List.of(new ActorRecord(SPEC, 1, epoch, state)), List.of())));
     }
 
+    private List<String> killed(String type, String why) {
+        var spec = new ActorSpec(SPEC.id(), DRIVER, DRIVER, Optional.empty(), "", "", type, Demand.NONE, Optional.empty(), SPEC.lanes(), SPEC.policy());
+        var dead = new ActorRecord(spec, 1, 1, new ActorRecord.Dead(ActorEnd.KILLED, why, Opaque.EMPTY));
+        return heard(new ControlEvent.Directed(new DirectoryChange(1, List.of(dead), List.of())));
+    }
+
     @Test
-    void aDeciderThatHasNoMoreWorkIsNotReportedAsKilled() {
+    void anActorThatItsLibraryEndsIsNotReportedAsKilled() {
         begin();
-        var killed = new ActorRecord.Dead(ActorEnd.KILLED, "it was killed by node-1.1/6", Opaque.EMPTY);
-        var decider = new ActorSpec(
-                new ActorId(3, 4),
-                DRIVER,
-                DRIVER,
-                Optional.empty(),
-                "",
-                "decider-39ba1e3b159a5bed",
-                "Decider",
-                Demand.NONE,
-                Optional.empty(),
-                List.of(new ActorSpec.Lane("", 1)),
-                SPEC.policy());
+        String plain = "it was killed by node-1.1/6";
+        for (String library : List.of("run", "serve", "train", "tune"))
+            assertEquals(List.of("INFO actor A ended: Mobula has stopped it"), killed("io.mobula." + library + ".A", plain));
+        for (String ofUser : List.of("acme.A", "io.mobula.python.remote.RemoteActor:main.A"))
+            assertEquals(List.of("INFO actor A ended: " + plain), killed(ofUser, plain));
+        String reason = "its project ads was removed";
+        assertEquals(List.of("INFO actor A ended: " + reason), killed("io.mobula.run.A", reason));
+    }
+
+    @Test
+    void onlyTheLossOfAProgramIsReportedAsTheDeathOfItsActorsAndGroups() {
+        begin();
+        String why = "driver-7 died: gone";
+        var inGroup = new ActorRecord.Dead(ActorEnd.GROUP_REMOVED, why, Opaque.EMPTY);
+        heard(new ControlEvent.Died(1, DRIVER, Cause.LEFT, "gone"));
+        for (var end : List.of(inGroup, new ActorRecord.Dead(ActorEnd.OWNER_ENDED, why, Opaque.EMPTY)))
+            assertEquals(List.of("INFO actor Counter hits ended: its program has ended"), actor(1, end));
+        var spec = new GroupSpec(new GroupId(3, 4), DRIVER, DRIVER, "", GroupSpec.Strategy.SPREAD, List.of(Demand.NONE));
+        var removed = new GroupRecord(spec, 1, 1, new GroupRecord.Removed(why));
         assertEquals(
-                List.of("INFO actor Decider decider-39ba1e3b159a5bed ended: it is no longer needed"),
-                heard(new ControlEvent.Directed(
-                        new DirectoryChange(1, List.of(new ActorRecord(decider, 1, 1, killed)), List.of()))));
-        assertEquals(List.of("INFO actor Counter hits ended: it was killed by node-1.1/6"), actor(1, killed));
+                List.of("INFO a placement group was removed: its program has ended"),
+                heard(new ControlEvent.Directed(new DirectoryChange(1, List.of(), List.of(removed)))));
+
+        news.batchEnded();
+        heard(new ControlEvent.Died(2, DRIVER, Cause.SESSION_LOST, "gone"));
+        assertEquals(List.of("ERROR actor Counter hits died: " + why), actor(1, inGroup));
     }
 
     @Test

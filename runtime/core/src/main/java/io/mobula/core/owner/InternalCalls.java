@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 public final class InternalCalls {
     private static final String WORKFLOW_ACTOR =
             "(?:steps-\\p{XDigit}{8,}-\\d+-\\d+|decider-\\p{XDigit}{8,}|run-holder-[-\\p{XDigit}]{36}(?:@[-\\w]+)?)";
-    private static final Pattern WORKFLOW_ACTORS = Pattern.compile(WORKFLOW_ACTOR);
     private static final Pattern CALLS = Pattern.compile("(?:" + WORKFLOW_ACTOR
             + "|ingress \\S+:\\d+|starter .+ [-\\p{XDigit}]{36}|ReportInbox|train .+ attempt \\d+ mailbox)\\..+"
             // Only the regular calls, because a program may also have an actor with this name.
@@ -37,10 +36,5 @@ public final class InternalCalls {
         for (String beginning : BEGINNINGS)
             if (name.startsWith(beginning)) return CALLS.matcher(name).matches();
         return false;
-    }
-
-    /** Whether an actor with this name is one of those that run workflows. */
-    public static boolean isWorkflowActor(String name) {
-        return WORKFLOW_ACTORS.matcher(name).matches();
     }
 }
