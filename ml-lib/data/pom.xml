@@ -35,6 +35,13 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
+      <artifactId>mobula-wire</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
       <artifactId>mobula-runs</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.FileStamp;
+import io.mobula.cluster.Until;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
@@ -189,7 +191,7 @@ class CsvTest extends FormatFixture {
     void onlyChangedAndNewFilesAreSurveyedAgain() throws Exception {
         Path file = Path.of(save("in/1.csv", "a,b\nx,1\n"));
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-        while (FileStamp.of(file).isEmpty()) Thread.sleep(50);
+        Until.holds("the file has settled", Duration.ofMinutes(1), () -> FileStamp.of(file).isPresent());
         DataTable table = DataTable.csv(path("in"));
         Schema first = table.schema(mobula);
         assertSame(first, table.schema(mobula));

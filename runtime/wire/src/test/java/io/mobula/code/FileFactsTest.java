@@ -2,18 +2,18 @@ package io.mobula.code;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.mobula.api.spi.FileStamp;
+import io.mobula.cluster.Until;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,11 +43,7 @@ class FileFactsTest {
     }
 
     private static void awaitSettled(Path file) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (FileStamp.of(file).isEmpty()) {
-            assertTrue(System.nanoTime() < deadline, "the file has changed all the time");
-            Thread.sleep(50);
-        }
+        Until.holds("the file has settled", Duration.ofMinutes(1), () -> FileStamp.of(file).isPresent());
     }
 
     @Test
