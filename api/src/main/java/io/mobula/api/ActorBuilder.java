@@ -75,6 +75,9 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
      */
     <A> ActorHandle<A> start(ActorFactory<? extends A> factory);
 
-    /** Returns the living actor with this name, or starts one if there is none. */
+    /**
+     * Returns the living actor with this name, or starts one if there is none. A detached actor keeps the code with which
+     * it started; a warning is logged if this program has other code for its class.
+     */
     <A> ActorHandle<A> getOrStart(Class<A> type, ActorFactory<? extends A> factory);
 }

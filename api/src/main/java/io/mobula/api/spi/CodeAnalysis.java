@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.OptionalLong;
 import java.util.Collection;
 import java.util.List;
 
@@ -15,6 +16,9 @@ public interface CodeAnalysis {
 
     /** See {@link CodeHash#ofOverrides}. The classes have their internal names, and are sorted. */
     long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses);
+
+    /** See {@link CodeHash#ofActor}. The type is the declared result of the factory. */
+    OptionalLong hashActor(Class<?> owner, BodyCode factory, Class<?> type);
 
     FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses);
 

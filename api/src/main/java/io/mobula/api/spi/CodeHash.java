@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.OptionalLong;
 import java.util.List;
 import java.io.Serializable;
 import java.util.Set;
@@ -40,6 +41,19 @@ public final class CodeHash {
                         .map(type -> type.getName().replace('.', '/'))
                         .sorted()
                         .toList();
+    }
+
+    /**
+     * The hash of the constructors and instance methods of the actor that a factory creates, and of the code that they
+     * reach. The factory's own code does not count.
+     *
+     * <p>Empty if the factory's declared result is no type of the program. Also empty for Mobula's own actors, which get
+     * new code with their nodes, and for those of jshell, which get it with their calls.
+     */
+    public static OptionalLong ofActor(Body factory) {
+        String owner = factory.code().owner();
+        if (owner.startsWith("io/mobula/") || ClassFiles.ofJShell(owner)) return OptionalLong.empty();
+        return factory.resolved().actorHash(factory.answerType());
     }
 
     public static long of(Body body) {

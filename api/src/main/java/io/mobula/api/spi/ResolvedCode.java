@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.OptionalLong;
 import io.mobula.api.Ref;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
@@ -43,6 +44,7 @@ final class ResolvedCode {
     private volatile @Nullable SetUse setUse;
     private volatile @Nullable List<String> statics;
     private final Map<List<String>, Long> overridesHashes = new ConcurrentHashMap<>(0);
+    private final Map<Class<?>, OptionalLong> actorHashes = new ConcurrentHashMap<>(0);
     private final AtomicBoolean staticsReported = new AtomicBoolean();
 
     private ResolvedCode(BodyCode code, Class<?> owner) throws ReflectiveOperationException {
@@ -130,6 +132,10 @@ final class ResolvedCode {
         if (ClassFiles.ofJShell(code.owner())) return InstalledAnalysis.get().hashOverrides(owner, code, objectClasses);
         return overridesHashes.computeIfAbsent(
                 objectClasses, names -> InstalledAnalysis.get().hashOverrides(owner, code, names));
+    }
+
+    OptionalLong actorHash(Class<?> type) {
+        return actorHashes.computeIfAbsent(type, _ -> InstalledAnalysis.get().hashActor(owner, code, type));
     }
 
     SetUse setUse() {

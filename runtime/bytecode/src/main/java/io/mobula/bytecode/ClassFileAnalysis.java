@@ -1,5 +1,6 @@
 package io.mobula.bytecode;
 
+import java.util.OptionalLong;
 import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
@@ -18,6 +19,11 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     @Override
     public long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.hashOverrides(owner, code, objectClasses);
+    }
+
+    @Override
+    public OptionalLong hashActor(Class<?> owner, BodyCode factory, Class<?> type) {
+        return ActorCode.hash(owner, factory, type);
     }
 
     @Override

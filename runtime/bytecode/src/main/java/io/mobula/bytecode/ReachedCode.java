@@ -80,7 +80,7 @@ final class ReachedCode {
         default void created(List<ClassModel> withSupertypes) {}
     }
 
-    private static final Observer NONE = new Observer() {};
+    static final Observer NONE = new Observer() {};
 
     private final ProgramClasses classes;
     private final Observer observer;

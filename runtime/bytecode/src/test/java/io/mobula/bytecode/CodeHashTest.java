@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.function.ToLongFunction;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import java.io.IOException;
@@ -103,8 +104,36 @@ class CodeHashTest {
         assertNotEquals(before, overridesHash("7", "a"));
     }
 
+    private long actorHash(String type, String factory, int step) throws Exception {
+        Path source = write(_ -> "");
+        Files.writeString(source, """
+                public class Program {
+                    interface Counting { int next(); }
+                    static class Counter implements Counting {
+                        int count;
+                        Counter() {}
+                        Counter(int start) { count = start; }
+                        public int next() { return count += step(); }
+                    }
+                    static int step() { return %d; }
+                    public static io.mobula.api.ActorFactory<%s> body() { return %s; }
+                }
+                """.formatted(step, type, factory));
+        return compiled(source, "-g", body -> CodeHash.ofActor(body).orElseThrow());
+    }
+
+    @Test
+    void anActorCountsWithItsMethodsButWithoutItsFactory() throws Exception {
+        long before = actorHash("Counter", "Counter::new", 1);
+        assertEquals(before, actorHash("Counting", "() -> new Counter(7)", 1));
+        assertNotEquals(before, actorHash("Counting", "() -> new Counter(7)", 2));
+    }
+
     private long hash(String debug, UnaryOperator<String> edit) throws Exception {
-        Path source = write(edit);
+        return compiled(write(edit), debug, CodeHash::of);
+    }
+
+    private static long compiled(Path source, String debug, ToLongFunction<Body> hash) throws Exception {
         String[] arguments = {
             debug,
             "-proc:none",
@@ -117,7 +146,7 @@ class CodeHashTest {
         assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, arguments));
         try (var loader =
                 new URLClassLoader(new URL[] {source.getParent().toUri().toURL()}, Body.class.getClassLoader())) {
-            return CodeHash.of(Body.of(
+            return hash.applyAsLong(Body.of(
                     (Serializable) loader.loadClass("Program").getMethod("body").invoke(null)));
         }
     }

@@ -12,6 +12,10 @@ import java.util.Optional;
 /** Finds actors by name. */
 public record ActorLookup(MobulaSession session) {
     <A> Optional<ActorHandle<A>> find(Class<A> type, String name) {
+        return record(name).map(found -> handle(type, found));
+    }
+
+    Optional<ActorRecord> record(String name) {
         session.checkOpen();
         DirectoryAccess directory = session.runtime().process().directory();
         String what = "Finding actor '" + name + "'";
@@ -19,7 +23,7 @@ public record ActorLookup(MobulaSession session) {
                 directory.ask(new DirectoryRequest.FindActor(session.storedNamespace(), name)), what, Long.MAX_VALUE);
         if (!(reply instanceof DirectoryReply.Found(ActorRecord found))) return Optional.empty();
         directory.learn(found);
-        return Optional.of(handle(type, found));
+        return Optional.of(found);
     }
 
     <A> ActorHandle<A> handle(Class<A> type, ActorRecord found) {

@@ -1,5 +1,7 @@
 package io.mobula.session;
 
+import io.mobula.api.spi.CodeHash;
+import java.util.OptionalLong;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.error.ActorNameTakenException;
 import io.mobula.api.error.ErrorCode;
@@ -68,13 +70,28 @@ final class ActorStart {
     }
 
     <A> ActorHandle<A> getOrStart(Class<A> type) {
-        var finding = new ActorLookup(session);
-        Optional<ActorHandle<A>> found = finding.find(type, settings.name());
-        if (found.isPresent()) return found.get();
+        Optional<ActorRecord> found = new ActorLookup(session).record(settings.name());
+        if (found.isPresent()) return existing(type, found.get());
         Entry entry = entry(type);
         return answered(entry.register(), entry.spec) instanceof DirectoryReply.NameTaken(ActorRecord by)
-                ? finding.handle(type, by) // another process has registered the name meanwhile
+                ? existing(type, by) // another process has registered the name meanwhile
                 : entry.started();
+    }
+
+    private <A> ActorHandle<A> existing(Class<A> type, ActorRecord found) {
+        ActorHandle<A> handle = new ActorLookup(session).handle(type, found);
+        if (!found.spec().job().equals(session.job())) runtime.warnings().checkActorCode(found.spec(), factory);
+        return handle;
+    }
+
+    /** Only a detached actor on a cluster outlives the build that has started it. */
+    private OptionalLong codeHash() {
+        if (!settings.policy().detached() || runtime.isEmbedded()) return OptionalLong.empty();
+        OptionalLong hash = CodeHash.ofActor(factory);
+        if (hash.isEmpty()) return hash;
+        // The hash serves only a warning, so the start must not fail for it.
+        var isKept = runtime.process().directory().hasProtocol(ActorSpec.CODE_HASH_SINCE_PROTOCOL).exceptionally(_ -> false);
+        return BlockingWaits.forFuture(isKept, "Asking for the cluster's protocol version") ? hash : OptionalLong.empty();
     }
 
     private DirectoryReply answered(CompletableFuture<DirectoryReply> answer, ActorSpec spec) {
@@ -99,6 +116,7 @@ final class ActorStart {
 
     private Entry entry(Class<?> javaClass) {
         String type = ActorNames.storedType(javaClass, factory);
+        OptionalLong codeHash = codeHash();
         TaskId drawn = session.nextLife(factory.code().codeHash());
         var id = new ActorId(drawn.high(), drawn.low());
         Payloads.Creation creation = settings.policy().detached()
@@ -123,7 +141,7 @@ final class ActorStart {
                 place.bundle().map(ReservedGroup.Part::id),
                 settings.lanes(),
                 settings.policy().startedBy(session.inherited().lifetime()));
-        return new Entry(spec.with(creation.values()), creation, cell, place);
+        return new Entry(spec.with(creation.values()).withCodeHash(codeHash), creation, cell, place);
     }
 
     /** An actor's entry in the directory, ready to be registered. */

@@ -1,5 +1,11 @@
 package io.mobula.session;
 
+import io.mobula.session.error.ActorNames;
+import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.id.ActorId;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.CodeHash;
+import java.util.OptionalLong;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
@@ -19,6 +25,7 @@ import org.slf4j.Logger;
 
 /**
  * Warns of bodies that behave differently on a cluster: they use statics or settings of this JVM, or share a random generator. Once for each place in the code.
+ * Also warns of a running actor whose code differs from that of its factory.
  *
  * <p>Thread safety: any thread. Class files are read on threads of the common pool.
  */
@@ -45,6 +52,9 @@ final class BodyWarnings {
 
     /** Bodies that share a random generator and were reported. */
     private final Set<BodyCode> sharing = ConcurrentHashMap.newKeySet();
+
+    /** Actors of other programs whose code was compared. */
+    private final Set<ActorId> compared = ConcurrentHashMap.newKeySet();
 
     /** Checks under way or done. They do not refer to bodies: those would keep the values of captured refs alive. */
     private final Queue<CompletableFuture<Void>> checks = new ConcurrentLinkedQueue<>();
@@ -95,6 +105,21 @@ final class BodyWarnings {
         checks.add(StaticState.warnSoon(body, LOG::warn));
         if (onCluster)
             checks.add(CompletableFuture.runAsync(() -> StaticState.warnOfSettings(body, this::warnOfSetting)));
+    }
+
+    /** Warns once if the running actor has other code than the actor that this factory would create (ADR 142). */
+    void checkActorCode(ActorSpec running, Body factory) {
+        if (running.codeHash().isEmpty() || !compared.add(running.id())) return;
+        checks.add(CompletableFuture.runAsync(() -> {
+            OptionalLong own = CodeHash.ofActor(factory);
+            if (own.isEmpty() || own.equals(running.codeHash())) return;
+            LOG.warn(
+                    "{} was started with other code for {} than this program has, and your calls run that other code."
+                            + " To use this program's code, stop() the actor and start it again. Its state is then lost [{}]",
+                    ActorNames.full(running),
+                    ActorNames.userClass(running.type()),
+                    ErrorCode.CODE_MISMATCH);
+        }));
     }
 
     private void warnOfSetting(String text) {

@@ -148,13 +148,12 @@ class DetachedProcessIT {
 
         public class Tally {
             static class Counter {
-                private int count;
+                private int count = START;
             }
 
             public static void main(String[] arguments) throws Exception {
                 try (Mobula mobula = Mobula.connect(ConnectOptions.to(arguments[0]).withDirectory(Path.of(arguments[1])))) {
-                    ActorHandle<Counter> counter = mobula.find(Counter.class, "tally")
-                            .orElseGet(() -> mobula.actor().name("tally").detached().start(Counter::new));
+                    ActorHandle<Counter> counter = mobula.actor().name("tally").detached().getOrStart(Counter.class, Counter::new);
                     int times = 2;
                     System.out.println(counter.call(c -> c.count += STEP).get());
                     System.out.println(counter.call(c -> c.count += STEP * times).get());
@@ -230,17 +229,20 @@ class DetachedProcessIT {
     }
 
     @Test
-    void callsFromANewBuildOfTheProgramRunTheNewCode(LocalCluster cluster) throws Exception {
-        assertEquals(List.of("1", "3"), tally(cluster, 1));
-        assertEquals(List.of("13", "33"), tally(cluster, 10, "stop"));
+    void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorCausesAWarning(LocalCluster cluster) throws Exception {
+        assertEquals(List.of("1", "3"), tally(cluster, 1, 0));
+        assertEquals(List.of("13", "33"), tally(cluster, 10, 0));
+        List<String> lines = tally(cluster, 100, 5, "stop");
+        assertTrue(lines.containsAll(List.of("133", "333")), lines::toString);
+        assertTrue(lines.toString().contains("was started with other code for Tally$Counter"), lines::toString);
     }
 
-    private static List<String> tally(LocalCluster cluster, int step, String... more) throws Exception {
+    private static List<String> tally(LocalCluster cluster, int step, int start, String... more) throws Exception {
         String name = "tally-" + step;
         Path jar = Jars.compile(
                 folder.resolve(name + ".jar"),
                 Optional.empty(),
-                Map.of("Tally", TALLY.replace("STEP", String.valueOf(step))));
+                Map.of("Tally", TALLY.replace("STEP", String.valueOf(step)).replace("START", String.valueOf(start))));
         var arguments =
                 new ArrayList<>(List.of(cluster.addresses(), cluster.dir().toString()));
         arguments.addAll(List.of(more));

@@ -1,5 +1,6 @@
 package io.mobula.control.codec;
 
+import java.util.OptionalLong;
 import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
 import io.mobula.control.proto.BundleIdProto;
@@ -126,6 +127,7 @@ public final class DirectoryRecordCodec {
                 .setStartedDetached(spec.policy().starter() == Lifetime.DETACHED)
                 .setSnapshotNanos(spec.policy().snapshotNanos());
         spec.handle().ifPresent(handle -> proto.setHandle(CommonProtos.ref(handle)));
+        spec.codeHash().ifPresent(proto::setCodeHash);
         spec.bundle().ifPresent(bundle -> proto.setBundle(id(bundle)));
         for (ActorSpec.Lane lane : spec.lanes())
             proto.addLanes(LaneProto.newBuilder().setName(lane.name()).setLimit(lane.limit()));
@@ -154,7 +156,8 @@ public final class DirectoryRecordCodec {
                         proto.getDetached(),
                         proto.getSnapshotNanos(),
                         proto.getStartedDetached() ? Lifetime.DETACHED : Lifetime.JOB),
-                DurableValueCodec.decode(proto.getValuesList()));
+                DurableValueCodec.decode(proto.getValuesList()),
+ proto.hasCodeHash() ? OptionalLong.of(proto.getCodeHash()) : OptionalLong.empty());
     }
 
     static GroupSpecProto spec(GroupSpec spec) {

@@ -2,6 +2,7 @@ package io.mobula.control.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.OptionalLong;
 import io.mobula.api.ObjectId;
 import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
@@ -210,7 +211,7 @@ class DirectoryCodecTest {
     @Test
     void decodesDurableValuesOfActorsAndOldEntriesWithoutThem() throws Exception {
         var values = List.of(new DurableValue("ab".repeat(32), 1L << 40), new DurableValue("cd".repeat(32), 1));
-        ActorSpec spec = other(5, "model", true).with(values);
+        ActorSpec spec = other(5, "model", true).with(values).withCodeHash(OptionalLong.of(-7));
         var bytes = DirectoryRecordCodec.spec(spec).toByteArray();
         assertEquals(spec, DirectoryRecordCodec.spec(ActorSpecProto.parseFrom(bytes)));
         var old = DirectoryRecordCodec.spec(other(5, "model", true)).toByteArray();

@@ -1,5 +1,6 @@
 package io.mobula.core.directory;
 
+import java.util.OptionalLong;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param bundle the placement-group bundle that provides these resources, if any
  * @param lanes its concurrency groups; the first is the default group and has an empty name
  * @param values durable values that its factory needs; kept while it lives; empty if the spec was read from a handle
+ * @param codeHash the version of a detached actor's class (ADR 142); empty if it is unknown, or the spec was read from a handle
  */
 public record ActorSpec(
         ActorId id,
@@ -35,7 +37,9 @@ public record ActorSpec(
         Optional<BundleId> bundle,
         List<Lane> lanes,
         Policy policy,
-        List<DurableValue> values) {
+        List<DurableValue> values,
+        OptionalLong codeHash) {
+    public static final int CODE_HASH_SINCE_PROTOCOL = 6;
 
     /** A concurrency group, with the maximum number of calls that run at once. */
     public record Lane(String name, int limit) {
@@ -92,7 +96,7 @@ public record ActorSpec(
             Optional<BundleId> bundle,
             List<Lane> lanes,
             Policy policy) {
-        this(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, List.of());
+        this(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, List.of(), OptionalLong.empty());
     }
 
     public ActorSpec {
@@ -104,16 +108,20 @@ public record ActorSpec(
     }
 
     public ActorSpec with(List<DurableValue> needed) {
-        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, needed);
+        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, needed, codeHash);
+    }
+
+    public ActorSpec withCodeHash(OptionalLong hash) {
+        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, values, hash);
     }
 
     /** The same properties for a route to this actor (CALL-8). */
     public ActorSpec as(ActorId route, String shown) {
-        return new ActorSpec(route, job, owner, handle, namespace, shown, type, demand, bundle, lanes, policy, values);
+        return new ActorSpec(route, job, owner, handle, namespace, shown, type, demand, bundle, lanes, policy, values, codeHash);
     }
 
     ActorSpec with(Policy other) {
-        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, other, values);
+        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, other, values, codeHash);
     }
 
     public boolean detached() {
