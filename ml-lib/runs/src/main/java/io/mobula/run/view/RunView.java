@@ -53,7 +53,7 @@ public record RunView(RunSummary summary, boolean isOrphaned) {
 
     private static Optional<String> fileCommand(RunSummary orphaned, RunClient client) {
         var hints = new RunHints(client, orphaned.id());
-        return hints.file().map(hints::continueWith);
+        return hints.fileToFillIn().map(hints::continueWith);
     }
 
     private static String continuingCall(RunSummary orphaned) {

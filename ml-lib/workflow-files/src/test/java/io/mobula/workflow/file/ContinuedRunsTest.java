@@ -134,9 +134,9 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
-    void anInterruptedRunContinuesByItsIdAndMarksEarlierLines() throws Exception {
+    void anInterruptedRunContinuesByItsIdAndSaysWhatItWaitedFor() throws Exception {
         interruptRun();
-        String command = "`mobula runs retry job-1 --file w.yaml --unless-ended --local`";
+        String command = "`mobula runs retry job-1 --file PATH/TO/w.yaml --unless-ended --local`";
         assertContains(command, runs());
         assertRefused("has not ended", () -> run(2, "--retry", "job-1"));
         assertRefused(command, () -> runs("upgrade", "job-1"));
@@ -148,7 +148,8 @@ class ContinuedRunsTest extends FileTests {
         assertContains(command, runs("signal", "job-1", "approve", "true"));
         Printed printed = run(0, "--continue", "job-1");
         assertEquals("monday v1", printed.out().strip());
-        assertContains("  (earlier) main/lock started", printed.err());
+        assertContains("  (earlier) main/approve waits for", printed.err());
+        assertFalse(printed.err().contains("main/lock"), printed.err());
         assertContains("\n  main/approve succeeded", printed.err());
         assertFalse(printed.err().contains("has changed"), printed.err());
     }
@@ -180,8 +181,8 @@ class ContinuedRunsTest extends FileTests {
         assertContains(
                 "runs retry job-1 --file " + file + " --local`",
                 run(1, "--key", "k").err());
-        assertContains("`mobula runs logs job-1 --local`", runs("show", "job-1"));
-        assertRefused("runs retry job-1 --file w.yaml --local`", () -> runs("retry", "job-1", "--latest"));
+        assertContains("`mobula runs logs job-1 a --local`", runs("show", "job-1"));
+        assertRefused("runs retry job-1 --file PATH/TO/w.yaml --local`", () -> runs("retry", "job-1", "--latest"));
         write("w.yaml", "name: job\nsteps: {a: {shell: echo fixed}}");
         String old = run(1, "--key", "k").err();
         assertContains("Nothing has run: run job-1 had already failed at", old);
@@ -197,6 +198,35 @@ class ContinuedRunsTest extends FileTests {
         assertContains("with another version of the file", repeated.err());
         assertRefused("`--from STEP`", () -> run(2, "--retry", "job-1"));
         assertEquals("again", run(0, "--retry", "job-1", "--from", "a").out().strip());
+    }
+
+    @Test
+    void theHintsAfterAFailureWorkAsPrintedAndNothingIsShownTwice() {
+        write("mobula.yaml", "{source: shop, environments: {dev: {}}}");
+        String text = """
+                name: job
+                steps:
+                  first: {shell: echo old output}
+                  m:
+                    after: first
+                    for-each: [1]
+                    steps:
+                      a: {command: [sh, -c, "%s"], retry: 0}
+                """;
+        write("w.yaml", text.formatted("(echo 'Traceback (most recent call last):'; echo KeyError) >&2; exit 3"));
+        String failed = run(1, "--env", "dev").err();
+        assertContains("m[0]/a failed: sh ended with exit code 3.\n", failed);
+        assertContains("\n  | KeyError", failed);
+        assertContains("`mobula runs logs job-1 'm[0]/a' --local`", failed);
+        assertContains("runs retry job-1 --file " + file + " --env dev --local`", failed);
+        String log = runs("logs", "job-1", "m[0]/a");
+        assertEquals(1, log.lines().filter(line -> line.contains("KeyError")).count(), log);
+        assertEquals("(m[0]/a) sh ended with exit code 3.", log.lines().toList().getLast());
+
+        write("w.yaml", text.formatted("echo new output"));
+        String retried = runs("retry", "job-1", "--file", file.toString(), "--env", "dev");
+        assertContains("m[0]/a | new output", retried);
+        assertFalse(retried.contains("| old output") || retried.contains("KeyError"), retried);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.view.CommandExits;
 import io.mobula.run.view.RunHints;
 import io.mobula.run.view.RunNotes;
 import io.mobula.run.view.RunProgress;
@@ -211,8 +212,8 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
                         + (!hasProgram
                                 ? " stores a retry for the next program that takes the run up."
                                 : " continues the run with its own code.");
-        Optional<String> file = hints.file();
-        if (file.isEmpty()) return List.of(hints.runs("logs") + " has the details; " + retry);
+        Optional<RunHints.FileOptions> file = hints.fileToFillIn();
+        if (file.isEmpty()) return List.of(hints.failureLog() + " has the details; " + retry);
         var lines = new ArrayList<>(hints.afterFailure(file.get()));
         if (hasProgram || hasNewerCode) lines.add(retry);
         return lines;
@@ -222,7 +223,7 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
     void checkFileIsRegistered(Run<?> run) {
         RunStatus status = run.status();
         RunHints hints = hints(run);
-        Optional<String> file = hints.file();
+        Optional<RunHints.FileOptions> file = hints.fileToFillIn();
         var registered = new RegisteredWorkflows(client);
         if (file.isEmpty()
                 || registered
@@ -244,11 +245,13 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
         List<RunCommand.Define> codes = commands.ofType(RunCommand.Define.class);
         boolean hasSeveralVersions =
                 codes.stream().map(RunCommand.Define::version).distinct().count() > 1;
+        var exits = new CommandExits();
         client.store().events(run.id(), 0, event -> {
             if (!StepLog.isSelected(event.path(), step)) return;
             found.set(true);
+            Optional<String> exit = exits.read(event);
             StepLog.of(event)
-                    .ifPresent(entry -> printLines(entry.step().isEmpty() ? run.id() : entry.step(), entry.text()));
+                    .ifPresent(entry -> printLines(entry.step().isEmpty() ? run.id() : entry.step(), exit.orElse(entry.text())));
             if (hasSeveralVersions
                     && event instanceof RunEvent.Began began
                     && began.step().kind().runsOnHost()) {

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detaches whether it prints only the id, as soon as the run is on disk
  */
-record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrinter printer, boolean detaches) {
+record FileRun(Console console, LoadedFile file, Optional<String> environment, RunRequest request, ResultPrinter printer, boolean detaches) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Returns the exit code. */
@@ -60,7 +60,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                 && request.ifChanged().isEmpty();
         try (var _ = new HiddenStepOutput()) {
             return isPlain && client().isOrphaned(summary(id))
-                    ? new FileRun(console, file, RunRequest.toContinue(id), printer, detaches).takeUp(id)
+                    ? new FileRun(console, file, environment, RunRequest.toContinue(id), printer, detaches).takeUp(id)
                     : takeUp(id);
         }
     }
@@ -94,7 +94,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
             if (refusal.code() != WorkflowException.Code.RUN_KEY_TAKEN) throw refusal;
             console.warn(
                     "Run %s has this key and another input or slice. Use another key for a new run. %s takes up that run with its own input. [RUN_KEY_TAKEN]"
-                            .formatted(known.get(), hints(known.get()).continueWith(path())));
+                            .formatted(known.get(), hints(known.get()).continueWith(fileOptions())));
             console.terminal().outcome().addCodeOf(refusal);
             return 1;
         }
@@ -166,7 +166,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         if (request.retried().isPresent() && !before.state().hasEnded())
             throw new IllegalArgumentException(
                     PrintableText.of("Run %s cannot be retried, because it has not ended. Use %s"
-                            .formatted(id, hints(id).continueWith(path()))));
+                            .formatted(id, hints(id).continueWith(fileOptions()))));
         if (request.retried().isPresent()
                 && before.state() == RunSummary.State.SUCCEEDED
                 && request.from().isEmpty())
@@ -198,7 +198,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                                                 + (console.isLocal() ? " --local" : "")))));
     }
 
-    /** Follows a run that existed before this command, and marks all that had happened by then as earlier. */
+    /** Follows a run that existed before this command, without repeating its earlier output. */
     private int rejoin(RunSummary before, Function<Workflow<Object, Object>, Run<Object>> takeUp) {
         String id = before.id();
         boolean isTaken = request.retried().isPresent() || client().isOrphaned(before);
@@ -210,7 +210,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
                 own.filter(_ -> request.retried().isEmpty()
                         && client().store().commands(id).stop().isPresent());
         var progress = new RunProgress(hints(id));
-        List<String> earlier = progress.newLines();
+        List<String> underWay = progress.skipToNow();
         Run<Object> run = takeUp.apply(kept.orElse(file.workflow()));
         if (DryStart.isOn())
             throw DryStart.end(List.of("Nothing would run: run %s has %s."
@@ -226,7 +226,8 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         if (hasChanged)
             console.warn("The file has changed. The run "
                     + (isTaken && kept.isEmpty() ? "uses the new version." : "keeps its own version."));
-        earlier.forEach(line -> console.warn("  (earlier) " + line));
+        console.warn(hints(id).runs("logs") + " has its earlier output.");
+        if (!before.state().hasEnded()) underWay.forEach(line -> console.warn("  (earlier) " + line));
         return await(run, progress);
     }
 
@@ -258,7 +259,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
             return 1;
         }
         console.warn("The result is the earlier one. Start a new run, or add `--from STEP` to "
-                + hints(run.id()).retryWith(path()) + " to run a step again.");
+                + hints(run.id()).retryWith(fileOptions()) + " to run a step again.");
         return printer.print(run.result());
     }
 
@@ -297,7 +298,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     }
 
     private String interruption(RunHints hints) {
-        String takeUp = hints.continueWith(path());
+        String takeUp = hints.continueWith(fileOptions());
         return console.isLocal()
                 ? "Run %s has not ended. %s continues it. To cancel it and run its finally steps, call %s before that."
                         .formatted(hints.id(), takeUp, hints.runs("cancel"))
@@ -306,8 +307,8 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
     }
 
     private void tellRemedy(String id, boolean isCancelled) {
-        if (isCancelled) console.warn("  " + hints(id).retryWith(path()) + " continues it.");
-        else hints(id).afterFailure(path()).forEach(line -> console.warn("  " + line));
+        if (isCancelled) console.warn("  " + hints(id).retryWith(fileOptions()) + " continues it.");
+        else hints(id).afterFailure(fileOptions()).forEach(line -> console.warn("  " + line));
     }
 
     private static String cause(Run<?> run) {
@@ -316,7 +317,7 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
 
     /** Other line breaks are escaped, because they may come from data. */
     private void warnWithTraceback(String text) {
-        String[] parts = text.split("\n(?=Traceback \\(most recent)", 2);
+        String[] parts = text.split("\\s(?=Traceback \\(most recent)", 2);
         console.warn(parts[0]);
         if (parts.length > 1) parts[1].lines().forEach(line -> console.warn("  | " + line));
     }
@@ -325,8 +326,8 @@ record FileRun(Console console, LoadedFile file, RunRequest request, ResultPrint
         return console.isLocal() ? "in this process." : "on the cluster, also if you end this command.";
     }
 
-    private String path() {
-        return file.path().toString();
+    private RunHints.FileOptions fileOptions() {
+        return new RunHints.FileOptions(file.path().toString(), environment);
     }
 
     private Mobula mobula() {

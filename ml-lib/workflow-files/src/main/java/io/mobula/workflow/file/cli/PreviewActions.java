@@ -137,7 +137,7 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
                     if (isYaml && as.isEmpty()) {
                         var _ = onlyKind(name, true);
                     }
-                    return answers.ofFile(loaded.getFirst());
+                    return answers.ofFile(loaded.getFirst(), environment);
                 });
         };
     }

@@ -69,8 +69,8 @@ record PreviewAnswers(
         return 0;
     }
 
-    int ofFile(LoadedFile file) {
-        var run = new FileRun(console, file, start, new ResultPrinter(console.terminal(), false), false);
+    int ofFile(LoadedFile file, Optional<String> environment) {
+        var run = new FileRun(console, file, environment, start, new ResultPrinter(console.terminal(), false), false);
         if (isNewRun || file.workflow().assets().isEmpty()) {
             given.allowOnly(
                     "A new run of " + file.path(),

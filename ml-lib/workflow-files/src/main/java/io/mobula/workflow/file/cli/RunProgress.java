@@ -3,14 +3,17 @@ package io.mobula.workflow.file.cli;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.view.CommandExits;
 import io.mobula.run.view.RunHints;
 import io.mobula.run.view.StepView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Turns the new events of a run into lines for a person who waits for it. */
 final class RunProgress {
@@ -20,6 +23,7 @@ final class RunProgress {
     /** When each step that is under way has begun. Conditions and the engine's own entries are left out. */
     private final Map<String, Long> beganMillis = new HashMap<>();
 
+    private final CommandExits exits = new CommandExits();
     private long next;
 
     RunProgress(RunHints run) {
@@ -33,7 +37,24 @@ final class RunProgress {
         return List.copyOf(lines);
     }
 
+    /** Skips the events so far. Returns only the state of each step that has not ended, such as its wait for a signal. */
+    List<String> skipToNow() {
+        var open = new LinkedHashMap<String, String>();
+        next = run.client().store().events(run.id(), next, event -> {
+            lines.clear();
+            show(event);
+            switch (event) {
+                case RunEvent.Printed _ -> {}
+                case RunEvent.Succeeded _ -> open.remove(event.path());
+                case RunEvent.Failed failed when failed.retryAtMillis().isEmpty() -> open.remove(event.path());
+                default -> lines.forEach(line -> open.put(event.path(), line));
+            }
+        });
+        return List.copyOf(open.values());
+    }
+
     private void show(RunEvent event) {
+        Optional<String> exit = exits.read(event);
         switch (event) {
             case RunEvent.Began began -> began(began);
             case RunEvent.Printed printed -> printed.text().lines().forEach(line -> say(event, "| " + line));
@@ -52,10 +73,8 @@ final class RunProgress {
                 String again = failed.retryAtMillis().isPresent()
                         ? " (next attempt in " + seconds(failed.retryAtMillis().getAsLong() - failed.atMillis()) + ")"
                         : "";
-                say(
-                        event,
-                        "failed: "
-                                + failed.failure().message().lines().findFirst().orElse("") + again);
+                String why = exit.orElse(failed.failure().message());
+                say(event, "failed: " + why.lines().findFirst().orElse("") + again);
             }
             default -> {}
         }

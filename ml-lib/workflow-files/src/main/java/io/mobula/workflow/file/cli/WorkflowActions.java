@@ -164,7 +164,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         Console place = place(new Console(console.terminal(), local), detach);
         return withFiles(List.of(path), environment, files -> {
-            var run = new FileRun(place, files.getFirst(), request, printer, detach);
+            var run = new FileRun(place, files.getFirst(), environment, request, printer, detach);
             if (isDryRun) return place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
             int exitCode = run.execute();
             if (leavesHost) UploadHost.leaveBehind(place.terminal().mobula());
@@ -180,7 +180,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         return withFiles(
                 List.of(retry.file()),
                 retry.environment(),
-                files -> new FileRun(place, files.getFirst(), request, printer, retry.detaches()).retryOrContinue());
+                files -> new FileRun(place, files.getFirst(), retry.environment(), request, printer, retry.detaches()).retryOrContinue());
     }
 
     private static Console place(Console asked, boolean detaches) {
