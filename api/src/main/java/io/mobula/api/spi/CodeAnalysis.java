@@ -1,8 +1,8 @@
 package io.mobula.api.spi;
 
-import java.util.OptionalLong;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Follows the code of a body through the class files of its program. The module {@code mobula-bytecode} implements it.

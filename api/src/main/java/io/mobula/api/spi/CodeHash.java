@@ -1,8 +1,8 @@
 package io.mobula.api.spi;
 
-import java.util.OptionalLong;
-import java.util.List;
 import java.io.Serializable;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -38,9 +38,9 @@ public final class CodeHash {
 
     static List<String> sortedNames(Set<Class<?>> classes) {
         return classes.stream()
-                        .map(type -> type.getName().replace('.', '/'))
-                        .sorted()
-                        .toList();
+                .map(type -> type.getName().replace('.', '/'))
+                .sorted()
+                .toList();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.mobula.api.spi;
 
-import java.util.OptionalLong;
 import io.mobula.api.Ref;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
@@ -13,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;

@@ -191,7 +191,10 @@ class CsvTest extends FormatFixture {
     void onlyChangedAndNewFilesAreSurveyedAgain() throws Exception {
         Path file = Path.of(save("in/1.csv", "a,b\nx,1\n"));
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
-        Until.holds("the file has settled", Duration.ofMinutes(1), () -> FileStamp.of(file).isPresent());
+        Until.holds(
+                "the file has settled",
+                Duration.ofMinutes(1),
+                () -> FileStamp.of(file).isPresent());
         DataTable table = DataTable.csv(path("in"));
         Schema first = table.schema(mobula);
         assertSame(first, table.schema(mobula));

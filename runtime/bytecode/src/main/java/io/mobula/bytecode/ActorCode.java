@@ -21,13 +21,16 @@ final class ActorCode {
         SortedSet<String> actors = createdSubtypes(owner, factory, name);
         actors.add(name);
         for (String actor : List.copyOf(actors))
-            for (ClassModel each : classes.withSupertypes(actor)) actors.add(each.thisClass().asInternalName());
+            for (ClassModel each : classes.withSupertypes(actor))
+                actors.add(each.thisClass().asInternalName());
         var reached = new ReachedCode(classes, ReachedCode.NONE);
         for (String actor : actors)
-            classes.find(actor).stream().flatMap(each -> each.methods().stream())
-                        .filter(method -> ClassOutline.isMember(method) && !method.flags().has(AccessFlag.STATIC))
-                        .sorted(Comparator.comparing(method -> method.methodName().stringValue() + method.methodType()))
-                        .forEach(reached::reach);
+            classes.find(actor).stream()
+                    .flatMap(each -> each.methods().stream())
+                    .filter(method ->
+                            ClassOutline.isMember(method) && !method.flags().has(AccessFlag.STATIC))
+                    .sorted(Comparator.comparing(method -> method.methodName().stringValue() + method.methodType()))
+                    .forEach(reached::reach);
         return OptionalLong.of(reached.finish());
     }
 
@@ -37,7 +40,8 @@ final class ActorCode {
         var reached = new ReachedCode(ProgramClasses.around(owner), new ReachedCode.Observer() {
             @Override
             public void created(List<ClassModel> withSupertypes) {
-                if (withSupertypes.stream().anyMatch(each -> each.thisClass().name().equalsString(type)))
+                if (withSupertypes.stream()
+                        .anyMatch(each -> each.thisClass().name().equalsString(type)))
                     found.add(withSupertypes.getFirst().thisClass().asInternalName());
             }
         });

@@ -1,13 +1,13 @@
 package io.mobula.bytecode;
 
-import java.util.OptionalLong;
-import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
+import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.SetUse;
 import io.mobula.api.spi.UsedCode;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The entry to this module, which the API finds as a service. */
 public final class ClassFileAnalysis implements CodeAnalysis {

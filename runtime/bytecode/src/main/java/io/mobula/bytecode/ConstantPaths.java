@@ -51,7 +51,8 @@ final class ConstantPaths {
             case FieldInstruction field
             when field.opcode() == Opcode.PUTSTATIC || field.opcode() == Opcode.PUTFIELD -> add(name(field), at, 0);
             case ReturnInstruction exit when exit.opcode() == Opcode.ARETURN -> add(at.method(), at, 0);
-            case InvokeInstruction call when isOwn(call) ->
+            case InvokeInstruction call
+            when isOwn(call) ->
                 addArguments(at, name(call), call.typeSymbol(), call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
             case InvokeDynamicInstruction site -> {
                 for (ConstantDesc argument : site.bootstrapArgs())
@@ -109,9 +110,11 @@ final class ConstantPaths {
             case ConstantInstruction constant when constant.constantValue() instanceof String text -> List.of(text);
             case FieldInstruction field -> in(name(field));
             case LoadInstruction load ->
-                limited(Stream.concat(of(at.assignedTo(load.slot())).stream(), in(parameter(at.method(), load.slot())).stream()));
+                limited(Stream.concat(
+                        of(at.assignedTo(load.slot())).stream(), in(parameter(at.method(), load.slot())).stream()));
             case InvokeInstruction call -> isOwn(call) ? in(name(call)) : result(at, call);
-            case InvokeDynamicInstruction site when site.name().equalsString("makeConcatWithConstants") -> concatenation(at, site);
+            case InvokeDynamicInstruction site
+            when site.name().equalsString("makeConcatWithConstants") -> concatenation(at, site);
             // The array with the further arguments of Path.of counts as their joined path.
             case NewReferenceArrayInstruction _ -> List.of("");
             case ArrayStoreInstruction _ -> pairs(of(at.operand(3)), of(at.operand(0)), ConstantPaths::join);
@@ -123,14 +126,29 @@ final class ConstantPaths {
         int count = call.typeSymbol().parameterCount();
         String owner = call.owner().asInternalName();
         return switch (owner.substring(owner.lastIndexOf('/') + 1) + "." + call.name() + "/" + count) {
-            case "Path.of/2", "Paths.get/2", "File.<init>/2" -> pairs(of(at.operand(1)), of(at.operand(0)), ConstantPaths::join);
+            case "Path.of/2", "Paths.get/2", "File.<init>/2" ->
+                pairs(of(at.operand(1)), of(at.operand(0)), ConstantPaths::join);
             case "Path.resolve/1" ->
-                pairs(of(at.operand(1)), of(at.operand(0)), (folder, name) -> name.startsWith("/") ? name : join(folder, name));
-            case "File.<init>/1", "File.toPath/0", "File.getPath/0", "Path.toFile/0", "Path.toString/0", "Path.toAbsolutePath/0", "Path.normalize/0", "String.valueOf/1" -> of(at.operand(0));
+                pairs(
+                        of(at.operand(1)),
+                        of(at.operand(0)),
+                        (folder, name) -> name.startsWith("/") ? name : join(folder, name));
+            case "File.<init>/1",
+                    "File.toPath/0",
+                    "File.getPath/0",
+                    "Path.toFile/0",
+                    "Path.toString/0",
+                    "Path.toAbsolutePath/0",
+                    "Path.normalize/0",
+                    "String.valueOf/1" -> of(at.operand(0));
             case "System.getProperty/1" ->
-                limited(of(at.operand(0)).stream().map(System.getProperties()::getProperty).filter(Objects::nonNull));
-            case "System.getProperty/2" -> pairs(of(at.operand(1)), of(at.operand(0)), System.getProperties()::getProperty);
-            case "System.getenv/1" -> limited(of(at.operand(0)).stream().map(System::getenv).filter(Objects::nonNull));
+                limited(of(at.operand(0)).stream()
+                        .map(System.getProperties()::getProperty)
+                        .filter(Objects::nonNull));
+            case "System.getProperty/2" ->
+                pairs(of(at.operand(1)), of(at.operand(0)), System.getProperties()::getProperty);
+            case "System.getenv/1" ->
+                limited(of(at.operand(0)).stream().map(System::getenv).filter(Objects::nonNull));
             default -> List.of();
         };
     }

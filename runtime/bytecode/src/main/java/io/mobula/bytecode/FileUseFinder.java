@@ -27,7 +27,8 @@ final class FileUseFinder implements ReachedCode.Observer {
                     + "|java/nio/file/Files\\.(copy|move) 1|javax/imageio/ImageIO\\.write 2");
 
     private static final Pattern LIBRARY_READS = Pattern.compile("(read|load).*");
-    private static final Set<String> PATH_TYPES = Set.of("Ljava/lang/String;", "Ljava/nio/file/Path;", "Ljava/io/File;");
+    private static final Set<String> PATH_TYPES =
+            Set.of("Ljava/lang/String;", "Ljava/nio/file/Path;", "Ljava/io/File;");
 
     private final List<Expression> reached = new ArrayList<>();
     private final Set<String> read = new HashSet<>();
@@ -44,7 +45,8 @@ final class FileUseFinder implements ReachedCode.Observer {
         code.finish();
         var paths = new ConstantPaths(classes, finder.reached);
         for (Expression each : finder.reached)
-            if (each.instruction() instanceof InvokeInstruction call && !paths.isOwn(call)) finder.add(each, call, paths);
+            if (each.instruction() instanceof InvokeInstruction call && !paths.isOwn(call))
+                finder.add(each, call, paths);
         return new FileUse(Set.copyOf(finder.read), Set.copyOf(finder.written));
     }
 
@@ -62,7 +64,9 @@ final class FileUseFinder implements ReachedCode.Observer {
         for (int i = 0; i < type.parameterCount(); i++) {
             if (!PATH_TYPES.contains(type.parameterType(i).descriptorString())) continue;
             String use = owner + "." + call.name() + " " + i;
-            boolean reads = isOfTheJdk ? JDK_READS.matcher(use).matches() : LIBRARY_READS.matcher(call.name()).matches();
+            boolean reads = isOfTheJdk
+                    ? JDK_READS.matcher(use).matches()
+                    : LIBRARY_READS.matcher(call.name()).matches();
             if (reads) read.addAll(paths.of(at.argument(type, i)));
             else if (!isOfTheJdk || JDK_WRITES.matcher(use).matches()) written.addAll(paths.of(at.argument(type, i)));
         }

@@ -109,7 +109,9 @@ final class ProgramCode {
         }
         for (StaticAccess change : code.passed.changes(code::target))
             if (!code.onlyInitialises(change.method(), new HashSet<>()))
-                Objects.requireNonNull(code.methods.get(change.method())).accesses.add(change);
+                Objects.requireNonNull(code.methods.get(change.method()))
+                        .accesses
+                        .add(change);
         return code;
     }
 
@@ -178,7 +180,10 @@ final class ProgramCode {
     }
 
     static String key(InvokeInstruction call) {
-        return key(call.owner().asInternalName(), call.name().stringValue(), call.type().stringValue());
+        return key(
+                call.owner().asInternalName(),
+                call.name().stringValue(),
+                call.type().stringValue());
     }
 
     static String key(DirectMethodHandleDesc handle) {

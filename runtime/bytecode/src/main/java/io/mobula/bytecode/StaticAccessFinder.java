@@ -1,14 +1,12 @@
 package io.mobula.bytecode;
 
-import java.lang.constant.DirectMethodHandleDesc;
-import java.lang.constant.ConstantDesc;
-import io.mobula.bytecode.StaticAccess.Parameter;
-import io.mobula.bytecode.StaticAccess.Field;
-import io.mobula.bytecode.PassedStatics.Argument;
-import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.ClassFiles;
+import io.mobula.bytecode.PassedStatics.Argument;
+import io.mobula.bytecode.StaticAccess.Field;
 import io.mobula.bytecode.StaticAccess.Kind;
 import io.mobula.bytecode.StaticAccess.Origin;
+import io.mobula.bytecode.StaticAccess.Parameter;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
@@ -38,7 +36,9 @@ import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,8 +188,7 @@ final class StaticAccessFinder {
     private void call(InvokeInstruction call) {
         MethodTypeDesc type = call.typeSymbol();
         boolean isOfTheJdk = ClassFiles.ofTheJdk(call.owner().asInternalName());
-        if (!isOfTheJdk)
-            pass(type, ProgramCode.key(call), call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
+        if (!isOfTheJdk) pass(type, ProgramCode.key(call), call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
         OptionalInt changed = ChangedArguments.indexIn(call);
         for (int index = type.parameterCount() - 1; index >= 0; index--) {
             Value argument = pop();
@@ -225,8 +224,8 @@ final class StaticAccessFinder {
         MethodTypeDesc type = site.typeSymbol();
         if (ClassInitialiser.isForTheJdk(site))
             for (ConstantDesc argument : site.bootstrapArgs())
-                if (argument instanceof DirectMethodHandleDesc lambda && lambda.methodName().startsWith("lambda$"))
-                    pass(type, ProgramCode.key(lambda), 0);
+                if (argument instanceof DirectMethodHandleDesc lambda
+                        && lambda.methodName().startsWith("lambda$")) pass(type, ProgramCode.key(lambda), 0);
         pop(type.parameterCount());
         answer(type, null);
     }

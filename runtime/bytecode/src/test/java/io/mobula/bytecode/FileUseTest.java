@@ -68,7 +68,9 @@ class FileUseTest {
     void followsTheMethodsOfCapturedObjects() {
         Loader loader = new FromDisk();
         Task<String> body = () -> loader.load();
-        assertEquals(Set.of("/data/train.csv"), FileUse.of(Body.of(body), Set.of(FromDisk.class)).read());
+        assertEquals(
+                Set.of("/data/train.csv"),
+                FileUse.of(Body.of(body), Set.of(FromDisk.class)).read());
     }
 
     @Test
@@ -79,7 +81,8 @@ class FileUseTest {
 
     @Test
     void tellsWritingFromReading() {
-        assertEquals(new FileUse(Set.of("/data/train.csv"), Set.of("copy")), use(() -> Files.copy(TRAIN, Path.of("copy"))));
+        assertEquals(
+                new FileUse(Set.of("/data/train.csv"), Set.of("copy")), use(() -> Files.copy(TRAIN, Path.of("copy"))));
         var log = new FileUse(Set.of(), Set.of("log"));
         assertEquals(log, use(() -> Files.writeString(Path.of("log"), System.nanoTime() > 0 ? "a" : "b")));
         assertEquals(log, use(() -> new FileWriter("log", UTF_8, true)));

@@ -37,7 +37,8 @@ public final class ClusterNews {
             Pattern.compile("io\\.mobula\\.(serve|train)\\.(Replica|Ingress|Controller|WorkerActor)");
 
     /** The types of the actors that libraries start for themselves, and end with {@code kill()}. */
-    private static final Pattern LIBRARY_ACTOR = Pattern.compile("io\\.mobula\\.(data|run|serve|train|tune|workflow)\\..+");
+    private static final Pattern LIBRARY_ACTOR =
+            Pattern.compile("io\\.mobula\\.(data|run|serve|train|tune|workflow)\\..+");
 
     private static final String PROGRAM_ENDED = "its program has ended";
 
@@ -168,7 +169,8 @@ public final class ClusterNews {
                         subject,
                         title + (again ? " restarted" : " started") + " on " + nameOf(at)
                                 + (again ? " (restart " + (actor.epoch() - 1) + ")" : "")));
-            case ActorRecord.Dead dead when hasEndedWithProgram(actor.spec(), dead) ->
+            case ActorRecord.Dead dead
+            when hasEndedWithProgram(actor.spec(), dead) ->
                 news.add(new Notice(key, Severity.INFO, subject, title + " ended: " + PROGRAM_ENDED));
             case ActorRecord.Dead dead -> {
                 Severity severity = severity(dead);

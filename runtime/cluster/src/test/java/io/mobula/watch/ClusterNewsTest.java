@@ -68,7 +68,18 @@ class ClusterNewsTest {
     }
 
     private List<String> killed(String type, String why) {
-        var spec = new ActorSpec(SPEC.id(), DRIVER, DRIVER, Optional.empty(), "", "", type, Demand.NONE, Optional.empty(), SPEC.lanes(), SPEC.policy());
+        var spec = new ActorSpec(
+                SPEC.id(),
+                DRIVER,
+                DRIVER,
+                Optional.empty(),
+                "",
+                "",
+                type,
+                Demand.NONE,
+                Optional.empty(),
+                SPEC.lanes(),
+                SPEC.policy());
         var dead = new ActorRecord(spec, 1, 1, new ActorRecord.Dead(ActorEnd.KILLED, why, Opaque.EMPTY));
         return heard(new ControlEvent.Directed(new DirectoryChange(1, List.of(dead), List.of())));
     }
@@ -78,7 +89,8 @@ class ClusterNewsTest {
         begin();
         String plain = "it was killed by node-1.1/6";
         for (String library : List.of("run", "serve", "train", "tune"))
-            assertEquals(List.of("INFO actor A ended: Mobula has stopped it"), killed("io.mobula." + library + ".A", plain));
+            assertEquals(
+                    List.of("INFO actor A ended: Mobula has stopped it"), killed("io.mobula." + library + ".A", plain));
         for (String ofUser : List.of("acme.A", "io.mobula.python.remote.RemoteActor:main.A"))
             assertEquals(List.of("INFO actor A ended: " + plain), killed(ofUser, plain));
         String reason = "its project ads was removed";
@@ -93,7 +105,8 @@ class ClusterNewsTest {
         heard(new ControlEvent.Died(1, DRIVER, Cause.LEFT, "gone"));
         for (var end : List.of(inGroup, new ActorRecord.Dead(ActorEnd.OWNER_ENDED, why, Opaque.EMPTY)))
             assertEquals(List.of("INFO actor Counter hits ended: its program has ended"), actor(1, end));
-        var spec = new GroupSpec(new GroupId(3, 4), DRIVER, DRIVER, "", GroupSpec.Strategy.SPREAD, List.of(Demand.NONE));
+        var spec =
+                new GroupSpec(new GroupId(3, 4), DRIVER, DRIVER, "", GroupSpec.Strategy.SPREAD, List.of(Demand.NONE));
         var removed = new GroupRecord(spec, 1, 1, new GroupRecord.Removed(why));
         assertEquals(
                 List.of("INFO a placement group was removed: its program has ended"),

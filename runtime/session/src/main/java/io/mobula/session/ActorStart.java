@@ -1,11 +1,10 @@
 package io.mobula.session;
 
-import io.mobula.api.spi.CodeHash;
-import java.util.OptionalLong;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.error.ActorNameTakenException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryReply;
@@ -20,6 +19,7 @@ import io.mobula.session.error.ActorNames;
 import java.lang.ref.Reference;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -90,8 +90,13 @@ final class ActorStart {
         OptionalLong hash = CodeHash.ofActor(factory);
         if (hash.isEmpty()) return hash;
         // The hash serves only a warning, so the start must not fail for it.
-        var isKept = runtime.process().directory().hasProtocol(ActorSpec.CODE_HASH_SINCE_PROTOCOL).exceptionally(_ -> false);
-        return BlockingWaits.forFuture(isKept, "Asking for the cluster's protocol version") ? hash : OptionalLong.empty();
+        var isKept = runtime.process()
+                .directory()
+                .hasProtocol(ActorSpec.CODE_HASH_SINCE_PROTOCOL)
+                .exceptionally(_ -> false);
+        return BlockingWaits.forFuture(isKept, "Asking for the cluster's protocol version")
+                ? hash
+                : OptionalLong.empty();
     }
 
     private DirectoryReply answered(CompletableFuture<DirectoryReply> answer, ActorSpec spec) {

@@ -1,16 +1,16 @@
 package io.mobula.session;
 
-import io.mobula.session.error.ActorNames;
-import io.mobula.core.directory.ActorSpec;
-import io.mobula.core.id.ActorId;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.spi.CodeHash;
-import java.util.OptionalLong;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.StaticState;
+import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.id.ActorId;
+import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;

@@ -229,7 +229,8 @@ class DetachedProcessIT {
     }
 
     @Test
-    void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorCausesAWarning(LocalCluster cluster) throws Exception {
+    void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorCausesAWarning(LocalCluster cluster)
+            throws Exception {
         assertEquals(List.of("1", "3"), tally(cluster, 1, 0));
         assertEquals(List.of("13", "33"), tally(cluster, 10, 0));
         List<String> lines = tally(cluster, 100, 5, "stop");

@@ -43,7 +43,10 @@ class FileFactsTest {
     }
 
     private static void awaitSettled(Path file) throws Exception {
-        Until.holds("the file has settled", Duration.ofMinutes(1), () -> FileStamp.of(file).isPresent());
+        Until.holds(
+                "the file has settled",
+                Duration.ofMinutes(1),
+                () -> FileStamp.of(file).isPresent());
     }
 
     @Test

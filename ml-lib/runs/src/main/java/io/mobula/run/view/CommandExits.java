@@ -44,7 +44,8 @@ public final class CommandExits {
         Matcher exit = EXIT.matcher(stack);
         if (!exit.lookingAt()) return Optional.empty();
         return Optional.of(exit.group(1)
-                + stack.substring(exit.end()).lines()
+                + stack.substring(exit.end())
+                        .lines()
                         .dropWhile(line -> output.contains(CUT.matcher(line).replaceFirst("")))
                         .filter(line -> !OWN_FRAME.matcher(line).lookingAt())
                         .map(line -> "\n" + line)

@@ -51,7 +51,8 @@ public record RunHints(RunClient client, String id) {
 
     /** The command that prints the log of the failed step, or the whole log if that step's log is not enough. */
     public String failureLog() {
-        boolean hasTrialsOrRanks = !new RunProgress(client.store().journal(), id).log().isEmpty();
+        boolean hasTrialsOrRanks =
+                !new RunProgress(client.store().journal(), id).log().isEmpty();
         return failedStep()
                 .filter(_ -> !hasTrialsOrRanks)
                 .map(step -> runs("logs", ShellWords.quoteIfNeeded(step)))
@@ -114,7 +115,9 @@ public record RunHints(RunClient client, String id) {
     private String retry(FileOptions file) {
         String mobula = OptionalModules.command(System.getProperty("java.class.path", ""));
         return String.join(" ", mobula, "runs retry", id, "--file", ShellWords.quoteIfNeeded(file.path()))
- + file.environment().map(name -> " --env " + ShellWords.quoteIfNeeded(name)).orElse("");
+                + file.environment()
+                        .map(name -> " --env " + ShellWords.quoteIfNeeded(name))
+                        .orElse("");
     }
 
     private String command(String words) {

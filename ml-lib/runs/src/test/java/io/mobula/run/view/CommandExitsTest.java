@@ -35,7 +35,8 @@ class CommandExitsTest {
     void hintsAndTheFramesOfUsersStay() {
         String hint = "\nThe command runs in a new folder";
         String caller = "\n\tat acme.Load.run(Load.java:7)";
-        assertEquals(Optional.of(EXIT + hint + caller), attempt("no file\n", EXIT + " no file" + hint + FRAME + caller));
+        assertEquals(
+                Optional.of(EXIT + hint + caller), attempt("no file\n", EXIT + " no file" + hint + FRAME + caller));
     }
 
     @Test

@@ -251,7 +251,8 @@ record RunReports(Mobula mobula, Workflows workflows, RunClient client, Console 
             found.set(true);
             Optional<String> exit = exits.read(event);
             StepLog.of(event)
-                    .ifPresent(entry -> printLines(entry.step().isEmpty() ? run.id() : entry.step(), exit.orElse(entry.text())));
+                    .ifPresent(entry ->
+                            printLines(entry.step().isEmpty() ? run.id() : entry.step(), exit.orElse(entry.text())));
             if (hasSeveralVersions
                     && event instanceof RunEvent.Began began
                     && began.step().kind().runsOnHost()) {

@@ -1,11 +1,11 @@
 package io.mobula.workflow.library;
 
-import io.mobula.api.spi.FileUse;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
+import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.exec.CapturedFiles;
@@ -172,11 +172,13 @@ final class WorkReader {
     /** A file that the code names is data if the code reads it and does not write it. */
     private void addPathsInCode() {
         var data = new TreeSet<File>();
-        List<FileUse> uses = bodies.stream().map(body -> FileUse.of(body, classes)).toList();
+        List<FileUse> uses =
+                bodies.stream().map(body -> FileUse.of(body, classes)).toList();
         for (FileUse use : uses) for (String path : use.read()) data.add(new File(path));
         for (FileUse use : uses) for (String path : use.written()) data.remove(new File(path));
         for (File file : data)
-            if (paths.size() < MAX_NAMED_FILES && !SYSTEM_FILE.matcher(file.getPath()).matches()) paths.add(file);
+            if (paths.size() < MAX_NAMED_FILES
+                    && !SYSTEM_FILE.matcher(file.getPath()).matches()) paths.add(file);
     }
 
     private Body functionOf(Class<?> type) {

@@ -1,6 +1,5 @@
 package io.mobula.control.codec;
 
-import java.util.OptionalLong;
 import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
 import io.mobula.control.proto.BundleIdProto;
@@ -31,6 +30,7 @@ import io.mobula.wire.CommonProtos;
 import io.mobula.wire.EarlierReasons;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** Converts the records that describe actors and placement groups to and from Protobuf. */
@@ -157,7 +157,7 @@ public final class DirectoryRecordCodec {
                         proto.getSnapshotNanos(),
                         proto.getStartedDetached() ? Lifetime.DETACHED : Lifetime.JOB),
                 DurableValueCodec.decode(proto.getValuesList()),
- proto.hasCodeHash() ? OptionalLong.of(proto.getCodeHash()) : OptionalLong.empty());
+                proto.hasCodeHash() ? OptionalLong.of(proto.getCodeHash()) : OptionalLong.empty());
     }
 
     static GroupSpecProto spec(GroupSpec spec) {

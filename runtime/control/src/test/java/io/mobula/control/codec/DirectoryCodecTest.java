@@ -2,7 +2,6 @@ package io.mobula.control.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.OptionalLong;
 import io.mobula.api.ObjectId;
 import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
@@ -36,6 +35,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.mobula.core.directory;
 
-import java.util.OptionalLong;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;
@@ -10,6 +9,7 @@ import io.mobula.core.message.DurableValue;
 import io.mobula.core.message.Lifetime;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The properties of an actor that stay the same in all its lives.
@@ -96,7 +96,20 @@ public record ActorSpec(
             Optional<BundleId> bundle,
             List<Lane> lanes,
             Policy policy) {
-        this(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, List.of(), OptionalLong.empty());
+        this(
+                id,
+                job,
+                owner,
+                handle,
+                namespace,
+                name,
+                type,
+                demand,
+                bundle,
+                lanes,
+                policy,
+                List.of(),
+                OptionalLong.empty());
     }
 
     public ActorSpec {
@@ -108,20 +121,24 @@ public record ActorSpec(
     }
 
     public ActorSpec with(List<DurableValue> needed) {
-        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, needed, codeHash);
+        return new ActorSpec(
+                id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, needed, codeHash);
     }
 
     public ActorSpec withCodeHash(OptionalLong hash) {
-        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, values, hash);
+        return new ActorSpec(
+                id, job, owner, handle, namespace, name, type, demand, bundle, lanes, policy, values, hash);
     }
 
     /** The same properties for a route to this actor (CALL-8). */
     public ActorSpec as(ActorId route, String shown) {
-        return new ActorSpec(route, job, owner, handle, namespace, shown, type, demand, bundle, lanes, policy, values, codeHash);
+        return new ActorSpec(
+                route, job, owner, handle, namespace, shown, type, demand, bundle, lanes, policy, values, codeHash);
     }
 
     ActorSpec with(Policy other) {
-        return new ActorSpec(id, job, owner, handle, namespace, name, type, demand, bundle, lanes, other, values, codeHash);
+        return new ActorSpec(
+                id, job, owner, handle, namespace, name, type, demand, bundle, lanes, other, values, codeHash);
     }
 
     public boolean detached() {

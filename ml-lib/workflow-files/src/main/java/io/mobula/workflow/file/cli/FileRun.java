@@ -42,7 +42,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detaches whether it prints only the id, as soon as the run is on disk
  */
-record FileRun(Console console, LoadedFile file, Optional<String> environment, RunRequest request, ResultPrinter printer, boolean detaches) {
+record FileRun(
+        Console console,
+        LoadedFile file,
+        Optional<String> environment,
+        RunRequest request,
+        ResultPrinter printer,
+        boolean detaches) {
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Returns the exit code. */

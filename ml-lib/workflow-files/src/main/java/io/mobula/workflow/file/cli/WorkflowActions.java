@@ -180,7 +180,8 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         return withFiles(
                 List.of(retry.file()),
                 retry.environment(),
-                files -> new FileRun(place, files.getFirst(), retry.environment(), request, printer, retry.detaches()).retryOrContinue());
+                files -> new FileRun(place, files.getFirst(), retry.environment(), request, printer, retry.detaches())
+                        .retryOrContinue());
     }
 
     private static Console place(Console asked, boolean detaches) {
