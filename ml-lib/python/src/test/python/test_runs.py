@@ -55,6 +55,14 @@ def test_a_wait_that_loses_the_cluster_says_how_to_wait_again(server, run, monke
     assert raised.value.code == "UNAVAILABLE"
 
 
+def test_a_sweep_within_a_step_names_the_run_that_has_its_result(server, run, capsys):
+    offer(server, None)
+    assert (run.result(), capsys.readouterr().err) == (None, "")
+    server.answers["/runs/a"] = {"run": {"state": "succeeded", "parent": "wave-1"}}
+    assert run.result() is None
+    assert "client.run('wave-1', allow_pickle=True)" in capsys.readouterr().err
+
+
 def test_a_timeout_limits_the_last_wait_and_leaves_the_run_alone(server, run, monkeypatch):
     def waited_millis():
         return sum(int(request.query.get("waitMillis", 0)) for request in server.requests)

@@ -9,6 +9,7 @@ from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
 from mobula._client import jupyter
 from mobula._client.api import SERVER_IS_AWAY, WAIT_MILLIS, Api, path_of
+from mobula._client.program import note
 from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
@@ -65,8 +66,13 @@ class Run(SweepCalls, Generic[R]):
     def result(self, timeout: float | None = None) -> R:
         """Waits for the end. Raises RunFailed, or TimeoutError after this many seconds; the run then continues."""
         with self._waiting():
-            self._await_success(timeout)
+            run = self._await_success(timeout)
         result: R = read_result(self._api, self.id, None, self._allow_pickle)
+        if result is None and (parent := run.get("parent")):  # no error, because a program may only want to wait
+            note(
+                f"{self.id} has no result of its own, because a step of the run {parent} has started it."
+                f" Use result() or step_result(…) of client.run({parent!r}, allow_pickle=True)"
+            )
         return result
 
     @contextlib.contextmanager
@@ -81,7 +87,7 @@ class Run(SweepCalls, Generic[R]):
             remedy = f"The run is saved. When the cluster is back, wait for it with {again}"
             raise MobulaError(error.code, f"{error}\n{remedy}") from None
 
-    def _await_success(self, timeout: float | None) -> None:
+    def _await_success(self, timeout: float | None) -> dict[str, Any]:
         began = time.monotonic()
         after = self._api.get("/run-events")["next"]
         while (details := self._api.get(self._path))["run"]["state"] not in _ENDED:
@@ -96,6 +102,7 @@ class Run(SweepCalls, Generic[R]):
             ]
         if details["run"]["state"] != "succeeded":
             raise self._failure(details)
+        return dict(details["run"])
 
     def step_result(self, path: str) -> Any:
         """The result of a step that has succeeded, such as `score[2]/score`."""
