@@ -53,6 +53,10 @@ def checksum(module: types.ModuleType, path: Sequence[str], folder: Path) -> str
         text = _text(part_of(vars(module).get(path[0], _MISSING), path[1:]), str(folder))
     except (TypeError, RecursionError):
         return None
+    return checksum_of_text(text)
+
+
+def checksum_of_text(text: str) -> str:
     return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:_CHECKSUM_DIGITS]
 
 

@@ -18,7 +18,7 @@ _IMPORTS = (ast.Import, ast.ImportFrom)
 _CHANGES = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "sort", "update"}
 _ARGUMENTS = {"argv", "parse_args", "parse_known_args"}
 
-_Global = tuple[str, str]
+Global = tuple[str, str]
 """A module and a name in it."""
 
 
@@ -35,31 +35,44 @@ class Reads(NamedTuple):
 
 def reads_of(target: str, folder: Path, snapshot: dict[str, Version]) -> Reads:
     """Follows the names in the function `module:name` through the modules in the folder. Runs none of their code."""
-    project = _Project(folder)
-    module = target.partition(":")[0]
-    (code, imports), program = _walks(project, target, snapshot), _Walk(project)
-    if project.main is not None and (main := project.read(project.main)):
-        is_imported = project.main in project.imported_by(module)
-        statements = main.guarded + ([] if is_imported else main.body)
-        run = ast.Module([statement for statement in statements if not isinstance(statement, _DEFINITIONS)], [])
-        program.scan(project.main, run, assigns=True)
-    has_arguments = imports.reads_arguments and len(sys.argv) > 1
-    reads = Reads(code.variables - code.own_variables - imports.own_variables, [], [], [])
-    for one in sorted(code.read.keys() - code.written):
-        own = project.loaded(one)
-        if own is None or not project.modules[one[0]].by_name[one[1]]:
-            continue
-        is_set = one in program.written or (has_arguments and project.comes_from_arguments(one))
-        for path in sorted(code.read[one]):
-            differs = None if one in imports.written else project.differs(one, path)
-            if differs:
-                (reads.changed if is_set else reads.doubtful).append(name_of(one[0], path))
-            elif differs is None and is_set:
-                if (expected := checksum(own, path, folder.resolve())) is None:
-                    reads.doubtful.append(name_of(one[0], path))
-                else:
-                    reads.expected.append((one[0], path, expected))
-    return reads
+    project = Project(folder)
+    code, imports = _walks(project, target, snapshot)
+    is_main_imported = project.main in project.imported_by(target.partition(":")[0])
+    return Comparison(project, code, imports, project.written_by_main(is_imported=is_main_imported)).now()
+
+
+class Comparison:
+    """Compares the globals that some code reads with those of a new import. Leaves out those that the code writes."""
+
+    def __init__(self, project: "Project", code: "Walk", imports: "Walk", written_by_main: set[Global]) -> None:
+        self._project, self._imports = project, imports
+        self.variables = code.variables - code.own_variables - imports.own_variables
+        self.paths = {
+            one: sorted(code.read[one])
+            for one in sorted(code.read.keys() - code.written)
+            if project.modules[one[0]].by_name[one[1]]
+        }
+        has_arguments = imports.reads_arguments and len(sys.argv) > 1
+        self.set_by_program = {
+            one for one in self.paths if one in written_by_main or (has_arguments and project.comes_from_arguments(one))
+        }
+
+    def now(self) -> Reads:
+        reads = Reads(set(self.variables), [], [], [])
+        for one, paths in self.paths.items():
+            if (own := self._project.loaded(one)) is None:
+                continue
+            is_set = one in self.set_by_program
+            for path in paths:
+                differs = None if one in self._imports.written else self._project.differs(one, path)
+                if differs:
+                    (reads.changed if is_set else reads.doubtful).append(name_of(one[0], path))
+                elif differs is None and is_set:
+                    if (expected := checksum(own, path, self._project.folder)) is None:
+                        reads.doubtful.append(name_of(one[0], path))
+                    else:
+                        reads.expected.append((one[0], path, expected))
+        return reads
 
 
 class WorkflowGlobals:
@@ -67,13 +80,13 @@ class WorkflowGlobals:
 
     def __init__(self, target: str, folder: Path) -> None:
         """Call it before the function runs."""
-        self._project, self._folder = _Project(folder), folder
+        self._project, self._folder = Project(folder), folder
         self._snapshot = reader.versions_in(folder)
         self._digests_at_start = self._digests(target)
         code, self._imports = _walks(self._project, target, self._snapshot)
         written = list(code.read) if reader.global_of(target) else code.written  # a snapshot has no source to search
         self._at_start = {(one, path): self._checksum(one, path) for one in written for path in code.read[one]}
-        self._suspects: dict[str, list[tuple[_Global, tuple[str, ...], bool]]] = {}
+        self._suspects: dict[str, list[tuple[Global, tuple[str, ...], bool]]] = {}
 
     def expected_by(self, task: str) -> list[Expected]:
         """The values that the task's worker must have. Raises ValueError if its snapshot has other values."""
@@ -109,22 +122,18 @@ class WorkflowGlobals:
         names = [name for used in reader.reached_by(target, self._snapshot) if (name := reader.global_of(used))]
         return {one: Describer(()).of_global(one, reader.main_globals().get(one)).digest for one in names}
 
-    def _checksum(self, one: _Global, path: tuple[str, ...]) -> str | None:
+    def _checksum(self, one: Global, path: tuple[str, ...]) -> str | None:
         module = self._project.loaded(one)
         return None if module is None else checksum(module, path, self._folder)
 
 
-def _walks(project: "_Project", target: str, snapshot: dict[str, Version]) -> tuple["_Walk", "_Walk"]:
+def _walks(project: "Project", target: str, snapshot: dict[str, Version]) -> tuple["Walk", "Walk"]:
     """The code of `module:name` in the project's files, and the code that the imports of their modules run."""
-    code, imports = _Walk(project), _Walk(project)
+    code = Walk(project)
     used = [one.partition(":") for one in reader.reached_by(target, snapshot) if not reader.global_of(one)]
     for module, _, name in used:
         code.follow([*module.split("."), *name.split(".")])
-    for loaded in project.imported_by(*(module for module, _, _ in used)):
-        for statement in project.modules[loaded].body:
-            for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
-                imports.scan(loaded, part)
-    return code, imports
+    return code, project.walk_imports(*(module for module, _, _ in used))
 
 
 class _Module:
@@ -144,22 +153,11 @@ class _Module:
             for bound in {statement.name} if isinstance(statement, _DEFINITIONS) else _bound_in(statement):
                 self.by_name[bound].append(statement)
 
-    def imports_in(self, node: ast.AST) -> Iterator[tuple[str, list[str], str]]:
-        """For each imported name: the name, the path for which it stands, and the path that the import loads."""
-        for one in ast.walk(node):
-            if isinstance(one, ast.Import):
-                for alias in one.names:
-                    path = alias.name.split(".")
-                    yield alias.asname or path[0], path if alias.asname else path[:1], alias.name
-            elif isinstance(one, ast.ImportFrom) and one.level <= self.package.count(".") + bool(self.package):
-                base = resolve_name("." * one.level + (one.module or ""), self.package)
-                for alias in one.names:
-                    yield alias.asname or alias.name, [*base.split("."), alias.name], f"{base}.{alias.name}"
 
-
-class _Project:
+class Project:
     def __init__(self, folder: Path) -> None:
-        self._roots = [folder.resolve() / "src", folder.resolve()]
+        self.folder = folder.resolve()
+        self._roots = [self.folder / "src", self.folder]
         self.modules: dict[str, _Module] = {}
         file = Path(getattr(sys.modules.get("__main__"), "__file__", None) or "/").resolve()
         inside = [file.relative_to(root) for root in self._roots if file.is_relative_to(root) and file.suffix == ".py"]
@@ -184,17 +182,37 @@ class _Project:
             for name in (".".join(path.split(".")[: end + 1]) for end in range(path.count(".") + 1)):
                 if name not in found and (module := self.read(name)):
                     found.append(name)
-                    due += [loaded for statement in module.body for _, _, loaded in module.imports_in(statement)]
+                    due += [
+                        loaded for statement in module.body for _, _, loaded in _imports_in(statement, module.package)
+                    ]
         return found
 
-    def loaded(self, one: _Global) -> ModuleType | None:
+    def walk_imports(self, *first: str) -> "Walk":
+        """The code that the import of these modules runs."""
+        walk = Walk(self)
+        for loaded in self.imported_by(*first):
+            for statement in self.modules[loaded].body:
+                for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
+                    walk.scan(loaded, part)
+        return walk
+
+    def written_by_main(self, *, is_imported: bool) -> set[Global]:
+        """The globals that the main program writes. If workers import its file, only the guarded part counts."""
+        walk = Walk(self)
+        if self.main is not None and (main := self.read(self.main)):
+            statements = main.guarded + ([] if is_imported else main.body)
+            run = ast.Module([statement for statement in statements if not isinstance(statement, _DEFINITIONS)], [])
+            walk.scan(self.main, run, assigns=True)
+        return walk.written
+
+    def loaded(self, one: Global) -> ModuleType | None:
         """The module in this program, if it has the global."""
         loaded = sys.modules.get("__main__" if one[0] == self.main else one[0])
         file = getattr(loaded, "__file__", None)
-        is_own = file is not None and one[1] in vars(loaded) and Path(file).resolve().is_relative_to(self._roots[1])
+        is_own = file is not None and one[1] in vars(loaded) and Path(file).resolve().is_relative_to(self.folder)
         return loaded if is_own else None
 
-    def differs(self, one: _Global, path: tuple[str, ...]) -> bool | None:
+    def differs(self, one: Global, path: tuple[str, ...]) -> bool | None:
         """Whether a part of a global now differs from the literal that defines it. None without such a definition."""
         match self.modules[one[0]].by_name[one[1]]:
             case [ast.Assign([ast.Name()], value) | ast.AnnAssign(ast.Name(), _, ast.expr() as value)]:
@@ -206,26 +224,26 @@ class _Project:
                     return None
         return None
 
-    def comes_from_arguments(self, one: _Global) -> bool:
+    def comes_from_arguments(self, one: Global) -> bool:
         """Whether the import computes the global from the command line."""
-        walk = _Walk(self)
+        walk = Walk(self)
         for statement in self.modules[one[0]].by_name[one[1]]:
             if not isinstance(statement, _DEFINITIONS):
                 walk.scan(one[0], statement)
         return walk.reads_arguments
 
 
-class _Walk:
+class Walk:
     """The globals and variables that some code, and all code that it names, reads and writes."""
 
-    def __init__(self, project: _Project) -> None:
+    def __init__(self, project: Project) -> None:
         self._project = project
         self._followed: set[tuple[str, tuple[str, ...], bool]] = set()
         self._scanned: set[ast.AST] = set()
-        self.read: dict[_Global, set[tuple[str, ...]]] = defaultdict(set)
+        self.read: dict[Global, set[tuple[str, ...]]] = defaultdict(set)
         """The paths by which each global is read. Each begins with its name."""
         self.reads_arguments = False
-        self.written: set[_Global] = set()
+        self.written: set[Global] = set()
         self.variables: set[str] = set()
         self.own_variables: set[str] = set()
 
@@ -243,7 +261,7 @@ class _Walk:
         declared = {name for one in ast.walk(node) if isinstance(one, ast.Global) for name in one.names}
         self.written |= {(module, name) for name in declared | (_bound_in(node) if assigns else set())}
         local = _bound_in(node) - declared if isinstance(node, _DEFINITIONS) else set()
-        imported = {name: path for name, path, _ in self._project.modules[module].imports_in(node)}
+        imported = {name: path for name, path, _ in _imports_in(node, self._project.modules[module].package)}
         for one in ast.walk(node):
             self._note_variable(one)
             self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in _ARGUMENTS
@@ -252,6 +270,21 @@ class _Walk:
                 self.follow(imported[path[0]] + path[1:], writes=writes)
             elif path[0] not in local:
                 self._use(module, path, writes)
+
+    def scan_copy(self, body: ast.AST, package: str, modules: dict[str, str]) -> list[str]:
+        """Scans a function that travels with its variables, of which only the modules stay behind.
+
+        Returns the modules that a worker imports for it.
+        """
+        imports = list(_imports_in(body, package))
+        origins = {name: module.split(".") for name, module in modules.items()}
+        origins |= {name: path for name, path, _ in imports}
+        for one in ast.walk(body):
+            self._note_variable(one)
+        for path, writes in _uses(body):
+            if path[0] in origins:
+                self.follow(origins[path[0]] + path[1:], writes=writes)
+        return [*modules.values(), *(loaded for _, _, loaded in imports)]
 
     def _use(self, module: str, path: list[str], writes: bool) -> None:
         if (module, tuple(path[:8]), writes) in self._followed:  # the length ends a circle of imports
@@ -264,7 +297,7 @@ class _Walk:
             self.written.add((module, path[0]))
         for statement in statements:
             if not isinstance(statement, _DEFINITIONS):
-                for name, origin, _ in source.imports_in(statement):
+                for name, origin, _ in _imports_in(statement, source.package):
                     if name == path[0]:
                         self.follow(origin + path[1:], writes=writes)
             self.scan(module, statement)
@@ -280,6 +313,19 @@ class _Walk:
                     self.variables.add(name)
                 elif _path(function)[-2:] == ["environ", "setdefault"]:
                     self.own_variables.add(name)
+
+
+def _imports_in(node: ast.AST, package: str) -> Iterator[tuple[str, list[str], str]]:
+    """For each imported name: the name, the path for which it stands, and the path that the import loads."""
+    for one in ast.walk(node):
+        if isinstance(one, ast.Import):
+            for alias in one.names:
+                path = alias.name.split(".")
+                yield alias.asname or path[0], path if alias.asname else path[:1], alias.name
+        elif isinstance(one, ast.ImportFrom) and one.level <= package.count(".") + bool(package):
+            base = resolve_name("." * one.level + (one.module or ""), package)
+            for alias in one.names:
+                yield alias.asname or alias.name, [*base.split("."), alias.name], f"{base}.{alias.name}"
 
 
 def _uses(code: ast.AST) -> Iterator[tuple[list[str], bool]]:

@@ -87,7 +87,8 @@ class ActorClass(Constant):
             "mayExist": given.get("get_if_exists", False),
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
-        question = connection.name(Outgoing(Kind.START), sent, self._code.held(connection))
+        code = Code(kind, self.__name__, outlives_program=True) if own["isDetached"] else self._code
+        question = connection.name(Outgoing(Kind.START), sent, code.held(connection))
         arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), options.of_children(given))
         arguments.write(connection, question, self.__name__)
         handle = ask_for_handle(question)

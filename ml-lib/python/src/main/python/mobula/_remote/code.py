@@ -13,9 +13,11 @@ from typing import Any, NamedTuple
 
 from mobula._remote import modules
 from mobula._remote.connection import Connection, Held
+from mobula._remote.expected import ExpectedSettings
 from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.values import Packed, Received
 from mobula._snapshot.by_value import CodeClasses, Pickler
+from mobula._snapshot.reader import CACHED_FUNCTION
 from mobula._worker import libraries, processes
 
 _MAX_BYTES = 100 << 20
@@ -59,9 +61,10 @@ class _Version(NamedTuple):
 class Code:
     """Any thread may use it. Two threads may send the same version twice."""
 
-    def __init__(self, target: Any, name: str) -> None:
+    def __init__(self, target: Any, name: str, *, outlives_program: bool = False) -> None:
         self.target = target
         self.name = name
+        self._outlives_program = outlives_program
         self._sent: _Version | None = None
 
     def __getstate__(self) -> dict[str, Any]:
@@ -72,7 +75,8 @@ class Code:
         if sent and sent.variables is not None and all(read() is value for _, read, value in sent.variables):
             return sent.held
         by_value: list[Any] = []
-        packed = self._pack(by_value)
+        settings = _Settings(connection, by_value, is_sent=not self._outlives_program)
+        packed = self._pack(by_value, settings)
         variables = [*variables_of(by_value), Variable("the log level", _log_level, _log_level())]
         can_change = any(isinstance(part, type) for part in by_value) or not all(
             map(is_constant, [self.target, *(variable.value for variable in variables)])
@@ -84,6 +88,7 @@ class Code:
         for module in used:  # a reload gives it a new spec
             spec = functools.partial(vars(module).get, "__spec__")
             variables.append(Variable(module.__name__, spec, spec()))
+        variables += settings.variables
         content = b"".join(packed.pieces), packed.inside
         if sent and sent.content == content:
             held = sent.held
@@ -95,11 +100,10 @@ class Code:
     def _warn_of_size(self, size: int) -> None:
         warnings.warn(f"Each call of {self.name} pickles the {size >> 20} MiB that it reads. {_REMEDY}", stacklevel=4)
 
-    def _pack(self, by_value: list[Any]) -> Packed:
+    def _pack(self, by_value: list[Any], settings: "_Settings") -> Packed:
+        pickler = functools.partial(_ListingPickler, by_value, settings.by_name)
         try:
-            packed = Packed(
-                (self.target, _Sources(by_value), _log_level()), self.name, functools.partial(_ListingPickler, by_value)
-            )
+            packed = Packed((self.target, _Sources(by_value), _log_level(), settings), self.name, pickler)
         except TypeError:
             for variable in reversed(list(variables_of(by_value))):
                 Packed(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
@@ -140,16 +144,19 @@ class ReceivedCode:
     def use(self) -> Any:
         """Returns the function or class."""
         self._classes.use()
-        return self._target
+        target, refusal = self._loaded
+        if refusal:
+            raise ValueError(refusal)
+        return target
 
     @functools.cached_property
-    def _target(self) -> Any:
+    def _loaded(self) -> tuple[Any, str | None]:
         with libraries.watching():
-            target, sources, log_level = self._classes.load(self._received.load)
+            target, sources, log_level, expected = self._classes.load(self._received.load)
         linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
         if log_level < _DEFAULT_LOG_LEVEL:
             processes.set_log_level(max(1, log_level))
-        return target
+        return target, ExpectedSettings(*expected).refusal() if expected else None
 
 
 def name_of(target: Any) -> str:
@@ -159,22 +166,25 @@ def name_of(target: Any) -> str:
 def sent_with(target: Any, name: str) -> list[Any]:
     """The classes and functions whose code travels with the target, because workers cannot import them."""
     by_value: list[Any] = []
-    Packed(target, name, functools.partial(_ListingPickler, by_value))
+    Packed(target, name, functools.partial(_ListingPickler, by_value, set()))
     return by_value
 
 
 class _ListingPickler(Pickler):
-    """Lists the functions and classes that it pickles with their code."""
+    """Lists the functions and classes that it pickles with their code, and the names of the others."""
 
-    def __init__(self, by_value: list[Any], *arguments: Any, **keywords: Any) -> None:
+    def __init__(self, by_value: list[Any], by_name: set[tuple[str, str]], *arguments: Any, **keywords: Any) -> None:
         super().__init__(*arguments, **keywords)
         self._by_value = by_value
+        self._by_name = by_name
 
     def reducer_override(self, part: Any) -> Any:
         reduced = super().reducer_override(part)
         is_code = isinstance(part, type | types.FunctionType) and part.__module__ != "builtins"
         if is_code and reduced is not NotImplemented:
             self._by_value.append(part)
+        elif reduced is NotImplemented and (is_code or type(part) is CACHED_FUNCTION):
+            self._by_name.add((str(part.__module__), part.__qualname__))
         return reduced
 
 
@@ -187,6 +197,24 @@ class _Sources:
     def __reduce__(self) -> tuple[Any, ...]:
         files = {part.__code__.co_filename for part in self._by_value if isinstance(part, types.FunctionType)}
         return dict, ([(file, linecache.getlines(file)) for file in sorted(files) if not os.path.exists(file)],)
+
+
+class _Settings:
+    """Becomes the fields of `ExpectedSettings`, or no fields. Like `_Sources`, it is pickled after the code."""
+
+    def __init__(self, connection: Connection, by_value: list[Any], *, is_sent: bool) -> None:
+        self._program = connection.settings
+        self._by_value = by_value
+        self._is_sent = is_sent
+        self.by_name: set[tuple[str, str]] = set()
+        self.variables: list[Variable] = []
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        if not (self._program and (watch := self._program.read_by(self._by_value, self.by_name))):
+            return tuple, ()
+        expected = watch.expected()
+        self.variables = [Variable("the settings", watch.expected, expected)]
+        return tuple, (list(expected) if self._is_sent else [],)
 
 
 def variables_of(by_value: list[Any]) -> Iterator[Variable]:

@@ -12,11 +12,14 @@ import socket
 import threading
 from collections.abc import Callable, Iterator
 from queue import SimpleQueue
-from typing import Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from mobula._errors import MobulaError
 from mobula._remote import failures
 from mobula._remote.messages import Incoming, Kind, Outgoing
+
+if TYPE_CHECKING:
+    from mobula._remote.settings import ProgramSettings
 
 T = TypeVar("T")
 
@@ -79,6 +82,9 @@ class Connection:
 
     copy_threads = 1
     """The threads that copy a large value into the store. A worker leaves the other CPUs to other tasks."""
+
+    settings: ProgramSettings | None = None
+    """None in a worker, whose settings are those of its node."""
 
     def __init__(self, channel: socket.socket, program: str, namespace: str) -> None:
         self.program = program

@@ -42,7 +42,8 @@ class ActorsByKey(Constant):
         own = {"type": actors.type_of(kind), "variables": options.variables(given)}
         where = {"where": given["where"]} if "where" in given else {}
         sleep = {"sleepNanos": options.nanos("sleep_after", given["sleep_after"])} if "sleep_after" in given else {}
-        named = options.send(connection, {**own, **where, **sleep}), Code(kind, kind.__name__).held(connection)
+        code = Code(kind, kind.__name__, outlives_program=True)
+        named = options.send(connection, {**own, **where, **sleep}), code.held(connection)
         question = connection.name(self._question(Kind.DEFINE_KEYS), *named)
         with connection.waiting():
             connection.confirm(calls.Arguments(list(args), kwargs, None).write(connection, question, kind.__name__))

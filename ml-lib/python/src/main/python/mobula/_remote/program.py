@@ -22,6 +22,7 @@ from mobula._remote import connection, options, values
 from mobula._remote.connection import Connection
 from mobula._remote.in_step import StepConnection
 from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._remote.settings import ProgramSettings
 from mobula._worker import folders
 
 _OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory")
@@ -131,6 +132,7 @@ def init(
             opened = _ProgramConnection(given.get("namespace"), log_to_driver)
             try:
                 settings = _settings(opened, _address(opened, address), given)
+                opened.settings = ProgramSettings(Path(_project_folder(given)))
                 opened.confirm(Outgoing(Kind.CONNECT).text(json.dumps(settings)))
             except BaseException:
                 opened.close()
@@ -191,6 +193,15 @@ def _address(opened: Connection, given: str | None) -> str | None:
     return None if address in ("", "local", "embedded") else address
 
 
+def _script() -> str | None:
+    main = sys.modules["__main__"]
+    return getattr(main, "__file__", None) if getattr(main, "__spec__", None) is None else None
+
+
+def _project_folder(given: options.Given) -> str:
+    return os.path.abspath(given.get("runtime_env", {}).get("working_dir") or Path(_script() or "cell").parent)
+
+
 def _settings(opened: Connection, address: str | None, given: options.Given) -> dict[str, Any]:
     folder = given.get("runtime_env", {}).get("working_dir")
     if folder is not None and not os.path.isdir(folder):
@@ -211,10 +222,8 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
         from mobula._snapshot import environment  # slow to import, and an embedded start does not need it
 
         settings["environment"] = {name: base64.b64encode(file).decode() for name, file in environment.files().items()}
-        main = sys.modules["__main__"]
-        script = getattr(main, "__file__", None) if main.__spec__ is None else None
-        settings["name"] = Path(script or "python").name
-        return settings | {"address": address, "folder": os.path.abspath(folder or Path(script or "cell").parent)}
+        settings["name"] = Path(_script() or "python").name
+        return settings | {"address": address, "folder": _project_folder(given)}
     memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES")
     paths = [*filter(None, [settings["variables"].get("PYTHONPATH")]), *map(os.path.abspath, sys.path)]
     return settings | {

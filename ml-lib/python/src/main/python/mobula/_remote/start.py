@@ -4,11 +4,12 @@ import importlib.util
 import os
 import sys
 
+from mobula._remote import expected
 from mobula._snapshot.reader import refuse_old_cloudpickle
 from mobula._worker.errors import TargetError
 
 
-def listen(path: str, python: str, program: str, namespace: str) -> object:
+def listen(path: str, python: str, program: str, namespace: str, named_variables: list[str]) -> object:
     """Returns the object whose method `serve` Java calls next."""
     own = "{}.{}".format(*sys.version_info)
     interpreter = f"{sys.executable} on the host {os.uname().nodename}"
@@ -25,4 +26,5 @@ def listen(path: str, python: str, program: str, namespace: str) -> object:
     refuse_old_cloudpickle()
     from mobula._remote.worker import Listener
 
+    expected.named_variables.update(named_variables)
     return Listener(path, program, namespace)

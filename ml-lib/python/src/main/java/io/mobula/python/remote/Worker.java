@@ -67,7 +67,13 @@ final class Worker {
         PythonWorker process = program.startWorker();
         try {
             String socket = process.socketPath().toString();
-            process.keep("mobula._remote.start:listen", socket, program.python(), program.id(), program.namespace());
+            process.keep(
+                    "mobula._remote.start:listen",
+                    socket,
+                    program.python(),
+                    program.id(),
+                    program.namespace(),
+                    List.copyOf(program.variables().keySet()));
             var peer = new Peer(new MessageSocket(SocketChannel.open(UnixDomainSocketAddress.of(socket))), scope);
             var worker = new Worker(
                     process, peer, CompletableFuture.supplyAsync(() -> serve(process), Thread::startVirtualThread));

@@ -27,6 +27,7 @@ class RemoteProcessIT {
             "test_remote_map.py",
             "test_remote_state.py",
             "test_remote_java.py",
+            "test_remote_settings.py",
             "test_remote_programs.py");
 
     @Test
