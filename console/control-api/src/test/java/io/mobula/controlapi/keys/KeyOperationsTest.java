@@ -34,8 +34,40 @@ class KeyOperationsTest {
         }
     }
 
+    static final class Blob implements Restorable<byte[]> {
+        byte[] bytes = {};
+
+        @Override
+        public byte[] snapshot() {
+            return bytes;
+        }
+
+        @Override
+        public void restore(byte[] saved) {
+            bytes = saved;
+        }
+    }
+
     private static String pathOf(String key) {
         return "/api/v1/key" + NAME + "&key=" + URLEncoder.encode(key, UTF_8);
+    }
+
+    @Test
+    void aPickleIsNamedAndOtherBytesAreListed(@TempDir Path folder) {
+        try (var api = ApiFixture.embedded(folder)) {
+            ActorsByKey<Blob> blobs =
+                    api.session().byKey(Blob.class, "eu/carts").define(_ -> new Blob());
+            blobs.of("pickle")
+                    .run(blob -> blob.bytes = new byte[] {-128, 5, 'K', 4, '.'})
+                    .get();
+            blobs.of("other").run(blob -> blob.bytes = new byte[] {-128, 5, 4}).get();
+
+            assertEquals(
+                    "Python pickle",
+                    api.get(pathOf("pickle")).ok().at("/snapshot/type").asString());
+            assertEquals(
+                    "byte[]", api.get(pathOf("other")).ok().at("/snapshot/type").asString());
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMapSizes;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,11 @@ import java.util.stream.Stream;
 /** Describes a key from its entries, without running code of the user. */
 final class KeyInspection {
     private static final ValueOutline.Limits LIMITS = new ValueOutline.Limits(100, 2_000, 10_000);
+
+    /** A Python actor saves its state as a pickle of protocol 5, which has these first bytes and this last one. */
+    private static final List<Byte> PICKLE_START = List.of((byte) 0x80, (byte) 5);
+
+    private static final byte PICKLE_END = '.';
 
     private record Part<T>(List<T> first, long count) {}
 
@@ -48,12 +54,23 @@ final class KeyInspection {
                 key,
                 state,
                 node,
-                storage.outline(new SavedValue(snapshot, List.of()), LIMITS),
+                outline(storage, snapshot),
                 snapshot.length,
                 maps.first,
                 maps.count,
                 timers.first,
                 timers.count));
+    }
+
+    private static ValueOutline outline(RunStorage storage, byte[] snapshot) {
+        ValueOutline outline = storage.outline(new SavedValue(snapshot, List.of()), LIMITS);
+        boolean isPickle = outline.type().equals("byte[]")
+                && outline.data() instanceof List<?> bytes
+                && Collections.indexOfSubList(bytes, PICKLE_START) == 0
+                && snapshot[snapshot.length - 1] == PICKLE_END;
+        if (!isPickle) return outline;
+        String advice = " only Python can read this state. To see it, call a method of the actor";
+        return new ValueOutline("Python pickle", ValueOutline.GAP + advice, false);
     }
 
     private static Timer timer(byte[] parts, Entry entry) {
