@@ -27,6 +27,7 @@ R = TypeVar("R")
 File = str | PathLike[str]
 
 _OWN_FILE = "mobula-client.yaml"
+"""`ClientFile` reads it in Java, to name the job."""
 _SCHEDULE_FILE = ".mobula/schedule.yaml"
 """`UploadedSchedule` reads it in Java."""
 _QUIET_SECONDS = 15

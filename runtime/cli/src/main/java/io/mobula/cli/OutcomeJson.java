@@ -49,11 +49,18 @@ public final class OutcomeJson {
         var before = new ArrayList<String>();
         var after = new ArrayList<String>();
         for (String line : lines) {
-            int mark = line.indexOf(MARK); // it follows a line that other code has left open
-            if (mark != 0) (json.isEmpty() ? before : after).add(mark < 0 ? line : line.substring(0, mark));
+            withoutOutcome(line).ifPresent((json.isEmpty() ? before : after)::add);
+            int mark = line.indexOf(MARK);
             if (mark >= 0) json.append(line, mark + MARK.length(), line.length());
         }
         return new Output(parse(json.toString()), before, after);
+    }
+
+    /** The part of a line that is meant for people. Empty if the whole line is a piece of an outcome. */
+    public static Optional<String> withoutOutcome(String line) {
+        int mark = line.indexOf(MARK); // it may follow a line that other code has left open
+        if (mark == 0) return Optional.empty();
+        return Optional.of(mark < 0 ? line : line.substring(0, mark));
     }
 
     private static Optional<CommandOutcome.Fields> parse(String json) {

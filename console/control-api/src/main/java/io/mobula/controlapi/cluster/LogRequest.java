@@ -1,5 +1,6 @@
 package io.mobula.controlapi.cluster;
 
+import io.mobula.cli.OutcomeJson;
 import io.mobula.cli.job.LogLines;
 import io.mobula.controlapi.operation.ApiRequest;
 import io.mobula.controlapi.operation.TextSearch;
@@ -51,7 +52,9 @@ record LogRequest(Optional<Map<String, Long>> offsets, int tail, Duration patien
         var next = new TreeMap<>(offsets.orElse(Map.of())); // keeps the offsets of nodes that do not answer now
         next.putAll(log.offsets());
         return new Part(
-                lines,
+                lines.stream()
+                        .flatMap(line -> OutcomeJson.withoutOutcome(line).stream())
+                        .toList(),
                 LogOffsets.text(next),
                 log.hasEnded() && silent.isEmpty() && !mayGetMoreSources,
                 offsets.isPresent() ? log.missedBytes() : 0,

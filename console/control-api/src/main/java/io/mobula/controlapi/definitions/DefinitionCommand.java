@@ -6,6 +6,7 @@ import io.mobula.cli.job.JobNames;
 import io.mobula.cli.job.ShellRequest;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,13 +82,13 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     }
 
     /** @param hasInputFile whether the zip file has the entry {@link #INPUT_FILE} */
-    ShellRequest toJob(Path zip, boolean hasInputFile) {
+    ShellRequest toJob(Path zip, boolean hasInputFile) throws IOException {
         if (hasInputFile && (input.isPresent() || !List.of("start", "preview").contains(action)))
             throw ApiException.badRequest(
                     "The zip file has an input in %s. That needs the action start or preview, and no parameter input."
                             .formatted(INPUT_FILE));
         return new ShellRequest(
-                JobNames.from(action + "-" + file),
+                JobNames.from(action + "-" + ClientFile.definedName(zip, file).orElse(file)),
                 SHELL_LINE,
                 Optional.of(zip),
                 variables(command(hasInputFile)),

@@ -73,6 +73,9 @@ class DefinitionsProcessIT {
         String command =
                 api.get("/api/v1/jobs/" + outcome.get("id").asString()).ok().toString();
         assertTrue(command.contains("JobCommand") && !command.contains("`id`"), command);
+        JsonNode log =
+                api.get("/api/v1/jobs/" + outcome.get("id").asString() + "/log").ok();
+        assertEquals(outcome.get("output"), log.get("lines"));
         JsonNode run = node.await(
                 "/api/v1/runs/echo-1",
                 details -> !details.at("/run/state").asString().equals("running"));
