@@ -12,11 +12,16 @@ export function Facts({ facts }: { facts: Record<string, ReactNode> }) {
         .map(([label, value]) => (
           <div key={label}>
             <dt>{label}</dt>
-            <dd>{value}</dd>
+            <dd>{typeof value === 'string' ? breakAtSlashes(value) : value}</dd>
           </div>
         ))}
     </dl>
   );
+}
+
+/** Lets a long path or URL wrap after a slash, and not within a word. */
+function breakAtSlashes(text: string): ReactNode {
+  return text.split(/(?<=\/)(?!\/)/).flatMap((part, index) => (index === 0 ? [part] : [<wbr key={index} />, part]));
 }
 
 /** A row of `Stat`s. */

@@ -12,6 +12,7 @@ export { Icon } from './Icon';
 export { LineChart, type Series } from './LineChart';
 export type { LogLine } from './logLines';
 export { LogViewer } from './LogViewer';
+export { NameInput } from './NameInput';
 export { Notice } from './Notice';
 export { Page } from './Page';
 export { PagedTable, Pager, type Filter } from './PagedTable';

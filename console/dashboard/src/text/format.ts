@@ -105,3 +105,8 @@ export function formatWord(constant: string): string {
     .toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
+
+/** A user's name without the prefix of single sign-on. */
+export function formatUser(user: string): string {
+  return user.replace(/^oidc:/, '');
+}

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { api, body, type Schemas } from '../../api/client';
 import { useSession } from '../../app/session';
 import { ActionButton, Card, Code, Notice, Page } from '../../components';
-import { formatDateTime } from '../../text/format';
+import { formatDateTime, formatUser } from '../../text/format';
 import { Roles } from './Roles';
 
 /** The roles of a person, who gets a token for the command line here. */
@@ -13,7 +13,7 @@ export function AccountPage() {
   return (
     <Page
       title="Your account"
-      subtitle={user}
+      subtitle={user && formatUser(user)}
       actions={<ActionButton primary label="Get a token for the command line" role="viewer" action={create} />}
     >
       {created?.expiresAt && (

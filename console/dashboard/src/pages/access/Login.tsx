@@ -6,6 +6,7 @@ import { refreshAll } from '../../api/usePoll';
 import { address } from '../../app/router';
 import { useSession } from '../../app/session';
 import { Card, Dialog, Icon, Notice, toast } from '../../components';
+import { formatUser } from '../../text/format';
 import { beginProviderLogin, providerFailure } from './provider';
 
 /** `mobula ui` opens the page at `/#login=CODE`. Uses that code, and removes it from the address. */
@@ -111,7 +112,7 @@ export function Account() {
       <div className="grow">
         {loggedIn ? (
           <div className="truncate" title={user}>
-            {user?.replace(/^oidc:/, '')}
+            {user && formatUser(user)}
           </div>
         ) : (
           <button type="button" className="link" onClick={() => setAsking(true)}>

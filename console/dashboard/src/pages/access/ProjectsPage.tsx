@@ -1,6 +1,6 @@
 import { api, type Schemas } from '../../api/client';
 import { address } from '../../app/router';
-import { ActionButton, Empty, Page, PagedTable, Tag, UsageBar } from '../../components';
+import { ActionButton, Empty, NameInput, Page, PagedTable, Tag, UsageBar } from '../../components';
 import { ABSENT, formatBytes, formatNumber } from '../../text/format';
 
 type Project = Schemas['Project'];
@@ -97,7 +97,7 @@ function ProjectFields({ project }: { project?: Project }) {
       {!project && (
         <label className="field">
           Name
-          <input name="name" required autoComplete="off" placeholder="Lower-case letters, digits, - and _" />
+          <NameInput signs="_-" lowerCase required />
         </label>
       )}
       <label className="field">

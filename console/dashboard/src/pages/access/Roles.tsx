@@ -8,7 +8,7 @@ export function Roles({ role, projects = {} }: Pick<Schemas['Token'], 'role' | '
       {role && <Tag>{role} in the whole cluster</Tag>}
       {Object.entries(projects).map(([project, there]) => (
         <Tag key={project}>
-          {there} in {project}
+          {there} in the project “{project}”
         </Tag>
       ))}
     </div>

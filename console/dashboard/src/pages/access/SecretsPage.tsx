@@ -1,5 +1,5 @@
 import { api } from '../../api/client';
-import { ActionButton, Ago, Empty, Page, PagedTable, StateBadge } from '../../components';
+import { ActionButton, Ago, Empty, NameInput, Page, PagedTable, StateBadge } from '../../components';
 
 export function SecretsPage() {
   return (
@@ -45,7 +45,7 @@ function SetButton() {
     <>
       <label className="field">
         Name
-        <input name="name" required maxLength={128} autoComplete="off" spellCheck={false} />
+        <NameInput signs="._-" required maxLength={128} />
       </label>
       <label className="field">
         Value

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { api, body, type Schemas } from '../../api/client';
 import { useSession } from '../../app/session';
-import { ActionButton, Ago, Code, Empty, Notice, Page, PagedTable } from '../../components';
+import { ActionButton, Ago, Code, Empty, NameInput, Notice, Page, PagedTable } from '../../components';
 import { formatDateTime } from '../../text/format';
 import { Roles } from './Roles';
 
@@ -78,7 +78,7 @@ function TokenFields() {
     <>
       <label className="field">
         Name
-        <input name="name" required maxLength={64} autoComplete="off" placeholder="A person or a program" />
+        <NameInput signs="._@-" required maxLength={64} placeholder="A person or a program, such as nightly-ci" />
       </label>
       <label className="field">
         Role
@@ -91,7 +91,7 @@ function TokenFields() {
       <label className="field">
         Valid in
         <select name="project">
-          <option value={project}>the project {project}</option>
+          <option value={project}>the project “{project}”</option>
           {clusterRole === 'admin' && <option value="">the whole cluster</option>}
         </select>
       </label>

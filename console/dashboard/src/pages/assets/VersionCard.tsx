@@ -79,7 +79,7 @@ export function ChecksCard({ checks }: { checks: Version['checks'] }) {
         ]}
         empty={
           <p className="padded muted">
-            None. A step adds one with <code>AssetOutput.check</code>.
+            None. Add one in a step, or with <code>mobula assets check</code>.
           </p>
         }
       />

@@ -25,7 +25,7 @@ function describeReason({ kind, subject = '' }: Schemas['AssetReason'], maxAgeMi
     case 'inputChanged':
       return `input ${subject} has a newer version`;
     case 'inputStale':
-      return `input ${subject} is stale`;
+      return `input ${subject} is stale or blocked`;
     case 'codeChanged':
       return `its step has other code, settings, variables or locations in the workflow ${subject}`;
     case 'stepChanged':

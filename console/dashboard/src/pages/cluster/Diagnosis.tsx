@@ -20,6 +20,11 @@ export function Diagnosis({ node, processes }: { node: string; processes: Schema
   const path = { name: node };
   const query = { job: job || undefined };
 
+  function choose(other: string) {
+    setJob(other);
+    setResult(undefined);
+  }
+
   async function record() {
     setRecording(true);
     try {
@@ -34,7 +39,7 @@ export function Diagnosis({ node, processes }: { node: string; processes: Schema
   return (
     <Card flush>
       <div className="toolbar row">
-        <select aria-label="Process" value={job} onChange={(event) => setJob(event.target.value)}>
+        <select aria-label="Process" value={job} disabled={recording} onChange={(event) => choose(event.target.value)}>
           <option value="">The node itself</option>
           {[...drivers].map((driver) => (
             <option key={driver} value={driver}>

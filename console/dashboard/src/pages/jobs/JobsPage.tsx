@@ -1,6 +1,6 @@
 import { api, body } from '../../api/client';
 import { navigate, path } from '../../app/router';
-import { ActionButton, Ago, Elapsed, Empty, Page, PagedTable, StateBadge } from '../../components';
+import { ActionButton, Ago, Elapsed, Empty, NameInput, Page, PagedTable, StateBadge } from '../../components';
 import { nodeLink, silentNotice } from '../cluster/links';
 
 export function JobsPage() {
@@ -70,7 +70,7 @@ function SubmitButton() {
       </label>
       <label className="field">
         Name
-        <input name="name" maxLength={64} placeholder="job" autoComplete="off" />
+        <NameInput signs="._-" maxLength={64} placeholder="job" />
       </label>
       <label className="field">
         Main class

@@ -18,7 +18,7 @@ export function ObjectTable({ scope }: { scope: Scope }) {
         { header: 'Kind', wideOnly: true, cell: (object) => <Tag>{object.kind.toLowerCase()}</Tag> },
         !scope.node && { header: 'Node', cell: (object) => nodeLink(object.node) },
         { header: 'Owner', wideOnly: true, cell: (object) => <JobLink id={object.owner} /> },
-        { header: 'Readers', numeric: true, wideOnly: true, cell: (object) => object.readers },
+        { header: 'Readers now', numeric: true, wideOnly: true, cell: (object) => object.readers },
       ]}
       empty={
         <Empty title="No stored objects">

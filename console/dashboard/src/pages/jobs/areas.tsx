@@ -20,11 +20,24 @@ export function withLists(page: ReactNode): ReactNode {
   );
 }
 
-function listArea(area: Pick<Area, 'label' | 'icon' | 'key'>, pattern: string, content: ReactNode): Area {
+function listArea(
+  area: Pick<Area, 'label' | 'icon' | 'key'>,
+  pattern: string,
+  content: ReactNode,
+  subtitle?: string,
+): Area {
   return {
     ...area,
     needs: ['cluster'],
-    routes: [route(pattern, () => withLists(<Page title={area.label}>{content}</Page>))],
+    routes: [
+      route(pattern, () =>
+        withLists(
+          <Page title={area.label} subtitle={subtitle}>
+            {content}
+          </Page>,
+        ),
+      ),
+    ],
   };
 }
 
@@ -51,6 +64,7 @@ export const objects = listArea(
   { label: 'Objects', icon: 'objects', key: 'b' },
   '/objects',
   <ObjectTable scope={{}} />,
+  'Large values in the stores of the nodes. A primary was made on its node, and a copy was brought there.',
 );
 
 export const groups = listArea(

@@ -33,7 +33,12 @@ export function Artifacts({ run }: { run: Run }) {
           size,
           { header: 'SHA-256', cell: (artifact) => <code>{artifact.sha256.slice(0, 12)}</code>, wideOnly: true },
           sources,
-          { header: 'File', cell: (artifact) => artifact.downloadable && <Download id={run.id} artifact={artifact} /> },
+          {
+            header: 'File',
+            grow: true,
+            cell: (artifact) =>
+              artifact.downloadable ? <Download id={run.id} artifact={artifact} /> : artifact.location,
+          },
         ]}
         onRowClick={setOpen}
         everyMillis={5000}
@@ -89,6 +94,7 @@ function Lineage({ id, artifact, onClose }: { id: string; artifact: Artifact; on
   };
   return (
     <Dialog title={artifact.name} onClose={onClose} side>
+      <h3>Stored at</h3>
       <Code text={artifact.location} />
       <h3>Lineage</h3>
       <Loaded of={lineage}>

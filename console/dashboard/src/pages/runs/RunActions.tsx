@@ -59,7 +59,7 @@ export function RunActions({ details: { run, actions } }: { details: RunDetails 
             title: `Cancel ${run.id}?`,
             body:
               run.kind === 'workflow'
-                ? 'Running tasks are interrupted. Then the steps that undo and clean up run.'
+                ? 'Running tasks are interrupted. If the workflow has steps for undo or cleanup, they still run.'
                 : 'Its work stops within a few seconds.',
           }}
         />

@@ -70,12 +70,15 @@ function MarkButton({ id, step }: { id: string; step: string }) {
     );
   const fields = (
     <>
-      <p>The run continues without running this step again.</p>
+      <p>
+        The run continues without running this step again, and retries its other failed steps. A marked step has no
+        result for later steps to read.
+      </p>
       <label className="field">
         Mark it as
         <select name="as">
-          <option value="done">Done</option>
-          <option value="skipped">Skipped</option>
+          <option value="done">Done: later steps run</option>
+          <option value="skipped">Skipped: as if its condition were false</option>
         </select>
       </label>
       <label className="field">

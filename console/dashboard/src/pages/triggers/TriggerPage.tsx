@@ -26,7 +26,10 @@ function Actions({ trigger }: { trigger: Trigger }) {
       <ActionButton
         label="Fire"
         role="runner"
-        confirm={{ title: `Fire ${name}?`, body: `It starts ${workflow} now, by its rule for overlaps.` }}
+        confirm={{
+          title: `Fire ${name}?`,
+          body: `This starts a run of ${workflow}. If the trigger's latest run has not ended, its option “overlap” decides what happens.`,
+        }}
         action={() => api.POST('/api/v1/triggers/{name}/fire', request)}
       />
       <PauseButton trigger={trigger} />
