@@ -237,7 +237,7 @@ function VersionCard({ details }: { details: Details }) {
           { header: 'Version', cell: ({ version }) => version },
           { header: 'State', cell: (row) => <StateBadge {...versionState(row, details)} /> },
           { header: 'Deployed', cell: ({ deployedAt }) => <Ago time={deployedAt} /> },
-          { header: 'Replicas', numeric: true, cell: ({ replicas }) => replicas },
+          { header: 'Replicas', numeric: true, cell: ({ readyReplicas }) => readyReplicas },
           { header: 'Note', grow: true, wrap: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },
         ]}
         empty={

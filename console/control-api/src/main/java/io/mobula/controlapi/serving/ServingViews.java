@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Converts the state of serving to the schemas of the API. */
 final class ServingViews {
@@ -41,7 +42,13 @@ final class ServingViews {
 
     record Decision(Instant at, String text) {}
 
-    record Version(long version, String type, int replicas, Instant deployedAt, Optional<String> problem) {}
+    record Version(
+            long version,
+            String type,
+            int replicas,
+            long readyReplicas,
+            Instant deployedAt,
+            Optional<String> problem) {}
 
     record Interval(
             Instant endedAt,
@@ -62,9 +69,7 @@ final class ServingViews {
                 status.state(),
                 status.version(),
                 status.targetVersion(),
-                status.replicas().stream()
-                        .filter(replica -> replica.state().equals("READY"))
-                        .count(),
+                ready(status).count(),
                 status.targetReplicas(),
                 status.routes(),
                 status.traffic());
@@ -79,7 +84,9 @@ final class ServingViews {
                 more.routes(),
                 more.needsToken(),
                 status.replicas(),
-                more.versions().reversed().stream().map(ServingViews::version).toList(),
+                more.versions().reversed().stream()
+                        .map(version -> version(version, status))
+                        .toList(),
                 traffic.stream()
                         .filter(interval -> traffic.getLast().endMillis() - interval.endMillis() < shown.toMillis())
                         .map(ServingViews::interval)
@@ -93,11 +100,18 @@ final class ServingViews {
                         .toList());
     }
 
-    private static Version version(DeploymentDetails.Version version) {
+    private static Stream<ServeStatus.ReplicaStatus> ready(DeploymentStatus status) {
+        return status.replicas().stream().filter(replica -> replica.state().equals("READY"));
+    }
+
+    private static Version version(DeploymentDetails.Version version, DeploymentStatus status) {
         return new Version(
                 version.number(),
                 version.type(),
                 version.replicas(),
+                ready(status)
+                        .filter(replica -> replica.version() == version.number())
+                        .count(),
                 Instant.ofEpochMilli(version.deployedMillis()),
                 Texts.unlessEmpty(version.problem()));
     }

@@ -202,11 +202,14 @@ components:
         traffic: { $ref: "#/components/schemas/ReplicaTraffic" }
     DeploymentVersion:
       type: object
-      required: [version, type, replicas, deployedAt]
+      required: [version, type, replicas, readyReplicas, deployedAt]
       properties:
         version: { type: integer, format: int64 }
         type: { type: string }
-        replicas: { type: integer }
+        replicas:
+          type: integer
+          description: The number that the deploy has asked for. A canary or shadow starts only its share of them.
+        readyReplicas: { type: integer, description: The number of its replicas that are ready now. }
         deployedAt: { type: string, format: date-time }
         problem: { type: string, description: Why the deploy has failed. }
     TrafficInterval:

@@ -153,6 +153,19 @@ class ServingOperationsTest {
     }
 
     @Test
+    void eachVersionCountsItsOwnReadyReplicas() {
+        Deployment<Repeater> pair = repeater("pair").replicas(2);
+        pair.deploy(Repeater::new);
+        pair.canary(20).deploy(Repeater::new);
+        JsonNode versions = api.get(DEPLOYMENTS + "pair").ok().get("versions");
+        serve.remove("pair");
+
+        assertEquals(2, versions.at("/0/replicas").asInt());
+        assertEquals(1, versions.at("/0/readyReplicas").asInt());
+        assertEquals(2, versions.at("/1/readyReplicas").asInt());
+    }
+
+    @Test
     void anAdminPromotesACanaryAndRollsItBack() throws InterruptedException {
         Deployment<Repeater> scaled = repeater("tried").autoscale(Autoscaling.between(1, 3));
         scaled.deploy(Repeater::new);
