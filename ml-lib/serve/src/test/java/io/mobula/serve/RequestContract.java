@@ -77,7 +77,9 @@ abstract class RequestContract extends ServeFixture {
         HttpResponse<String> response = send(post("/fail", "{\"x\":1,\"y\":2}"));
         String id = response.headers().firstValue("X-Error-Id").orElseThrow();
         assertEquals(500, response.statusCode());
-        assertEquals("{\"error\":\"IllegalStateException: cannot add 1 (error id " + id + ")\"}", response.body());
+        assertEquals(
+                "{\"error\":\"IllegalStateException: cannot add 1 (error id " + id + ")\"}",
+                response.body().replaceFirst("; on a cluster, see `mobula logs actor-\\w+`", ""));
     }
 
     @Test

@@ -80,7 +80,7 @@ class PythonReplicaTest extends ServingFixture {
     }
 
     private static String plain(String answer) {
-        return answer.replaceAll(" \\(error id \\w+\\)|[\"\\\\]", "");
+        return answer.replaceAll(" \\(error id \\w+; on a cluster, see `mobula logs actor-\\w+`\\)|[\"\\\\]", "");
     }
 
     @ParameterizedTest

@@ -60,7 +60,7 @@ public final class Failures {
         String message = printable.getMessage() == null ? "" : ": " + masked(printable.getMessage());
         // The further lines of Mobula's own messages are for the log, such as a traceback of Python.
         if (e instanceof CodedException) message = message.lines().findFirst().orElse("");
-        return Answer.error(500, e.getClass().getSimpleName() + message + " (error id " + id + ")")
+        return Answer.error(500, e.getClass().getSimpleName() + message + " (error id " + id + logHint() + ")")
                 .with("X-Error-Id", id);
     }
 
@@ -72,6 +72,13 @@ public final class Failures {
                         .map(refused -> Answer.error(400, String.valueOf(refused.getMessage())))
                         .orElseGet(() -> of(path, e))
                 : of(path, thrown);
+    }
+
+    /** Names the replica by its actor's id, a hash. Its name would tell any client the deployment and how many replicas have started. */
+    private static String logHint() {
+        return RunningActor.id()
+                .map(actor -> "; on a cluster, see `mobula logs " + actor + "`")
+                .orElse("");
     }
 
     private static String masked(String message) {

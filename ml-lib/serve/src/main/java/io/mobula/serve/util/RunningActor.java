@@ -19,6 +19,15 @@ public final class RunningActor {
         }
     }
 
+    /** The id of the actor; empty if unknown. */
+    public static Optional<String> id() {
+        try {
+            return Optional.of(ActorContext.current().id());
+        } catch (IllegalStateException outside) {
+            return Optional.empty();
+        }
+    }
+
     /** A handle of the actor; empty if unknown. */
     public static <A> Optional<ActorHandle<A>> self(Class<A> type) {
         try {
