@@ -248,6 +248,8 @@ def test_a_deployment_has_the_url_of_the_newest_listener(server):
     ("call", "expected"),
     [
         (lambda c: c.deployment("a/b").rollback(), ("POST", "/deployments/a%2Fb/rollback", {}, None)),
+        (lambda c: c.deployment("a").promote(), ("POST", "/deployments/a/promote", {"percent": "100"}, None)),
+        (lambda c: c.deployment("a").promote(40), ("POST", "/deployments/a/promote", {"percent": "40"}, None)),
         (lambda c: c.deployment("a").remove(), ("DELETE", "/deployments/a", {}, None)),
         (lambda c: c.run("a").cancel(), ("POST", "/runs/a/cancel", {}, None)),
         (lambda c: c.run("a").retry(), ("POST", "/runs/a/retry", {}, None)),

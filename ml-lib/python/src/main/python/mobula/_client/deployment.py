@@ -43,11 +43,18 @@ class Deployment:
         return DeploymentHandle(functools.partial(self._call, key))
 
     def status(self) -> dict[str, Any]:
-        """Its state, replicas, versions and traffic."""
+        """Its state, replicas, versions and traffic. The key `candidate` describes a canary or shadow."""
         return dict(self._api.get(self._path))
 
+    def promote(self, percent: int = 100) -> None:
+        """Lets the canary or shadow answer this share of the requests. Needs the role admin.
+
+        With 100, it replaces the version that serves, and the call returns when it has.
+        """
+        self._api.change("POST", f"{self._path}/promote", percent=percent)
+
     def rollback(self) -> None:
-        """Returns to the previous version. Needs the role admin."""
+        """Ends a canary or shadow, or else returns to the previous version. Needs the role admin."""
         self._api.change("POST", f"{self._path}/rollback")
 
     def remove(self) -> None:
