@@ -30,6 +30,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
 
     DeploymentDraft withFile(Path path) {
         Path absolute = path.toAbsolutePath().normalize();
+        IgnoredFiles.requireUploaded(name, absolute);
         if (!Files.exists(absolute) || absolute.getNameCount() == 0)
             throw new IllegalArgumentException(
                     "Deployment " + name + " cannot send " + absolute + ": there is no such file or folder");

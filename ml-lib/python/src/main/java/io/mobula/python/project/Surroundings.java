@@ -1,7 +1,6 @@
 package io.mobula.python.project;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.mobula.workflow.folder.UploadDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The folders around a project, up to the top of its Git repository or of its upload. An upload lacks the repository, so
@@ -19,28 +17,25 @@ import java.util.stream.Stream;
  * @param ignored what {@code .gitignore} has kept out of the upload, as in {@link IgnoredPath#ofUpload}
  */
 record Surroundings(List<Path> folders, List<String> ignored) {
-    private static final String OF_UPLOAD = ".mobula/upload";
-
     static Surroundings of(Path project, Map<String, String> variables) throws IOException {
         // A repository around the folder of a node has nothing to do with the code that the node gets.
         boolean isUpload = variables.containsKey("MOBULA_UPLOAD");
         var folders = new ArrayList<Path>();
         for (Path folder = project; folder != null; folder = folder.getParent()) {
             if (!folder.equals(project)) folders.add(folder);
-            Path description = folder.resolve(OF_UPLOAD);
+            Path description = folder.resolve(UploadDescription.FOLDER);
             if (Files.isDirectory(description)) {
                 folders.add(description);
-                return new Surroundings(folders, ignoredIn(project, folder, description.resolve("ignored")));
+                return new Surroundings(folders, ignoredIn(project, folder));
             }
             if (!isUpload && Files.exists(folder.resolve(".git"))) return new Surroundings(folders, List.of());
         }
         return new Surroundings(List.of(), List.of());
     }
 
-    private static List<String> ignoredIn(Path project, Path upload, Path list) throws IOException {
-        if (!Files.exists(list)) return List.of();
+    private static List<String> ignoredIn(Path project, Path upload) throws IOException {
         String prefix = project.equals(upload) ? "" : upload.relativize(project) + "/";
-        return Stream.of(new String(Files.readAllBytes(list), UTF_8).split("\0", -1))
+        return UploadDescription.ignored(upload).stream()
                 .filter(path -> path.startsWith(prefix) && path.length() > prefix.length())
                 .map(path -> path.substring(prefix.length()))
                 .toList();

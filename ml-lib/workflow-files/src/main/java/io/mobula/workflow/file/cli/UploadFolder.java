@@ -1,6 +1,7 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.workflow.folder.LocalFiles;
+import io.mobula.workflow.folder.UploadDescription;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -15,7 +16,7 @@ record UploadFolder(Path home) implements AutoCloseable {
     private static final String INPUT_FILE = ".mobula-input.json";
 
     /** Marks the top of an upload, so that no folder around it counts as a part of its repository. */
-    private static final String TOP_MARK = ".mobula/upload";
+    private static final String TOP_MARK = UploadDescription.FOLDER;
 
     static UploadFolder create() throws IOException {
         return new UploadFolder(Files.createTempDirectory("mobula-upload-"));

@@ -1,0 +1,50 @@
+package io.mobula.serve;
+
+import io.mobula.workflow.folder.UploadDescription;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Refuses a file or folder of a deployment if {@code .gitignore} has kept it, or a part of it, out of an upload. */
+final class IgnoredFiles {
+    private IgnoredFiles() {}
+
+    /** @param file an absolute path, which need not be in an upload */
+    static void requireUploaded(String deployment, Path file) {
+        for (Path top = file; top != null; top = top.getParent()) {
+            for (Path ignored : missingIn(top)) {
+                if (file.startsWith(ignored)) throw refusal(deployment, top.relativize(ignored), "");
+                if (ignored.startsWith(file) && !isHidden(file.relativize(ignored)))
+                    throw refusal(
+                            deployment,
+                            top.relativize(ignored),
+                            ". To deploy without it, add the line /" + ignored.getFileName());
+            }
+        }
+    }
+
+    private static List<Path> missingIn(Path top) {
+        try {
+            return UploadDescription.ignored(top).stream()
+                    .map(entry -> top.resolve(entry.split("//", 2)[0]))
+                    .filter(Files::notExists)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Could not read which files the upload in " + top + " lacks: " + e, e);
+        }
+    }
+
+    /** Tools keep their own files in the folder of a model, such as the {@code .cache} of a download. */
+    private static boolean isHidden(Path relative) {
+        return ("/" + relative).contains("/.");
+    }
+
+    /** Names the {@code .mobulaignore} beside the file, because a nearer {@code .gitignore} would override any other. */
+    private static IllegalArgumentException refusal(String deployment, Path ignored, String otherRemedy) {
+        return new IllegalArgumentException("Deployment " + deployment + " needs " + ignored
+                + ", which was not uploaded because .gitignore names it. To send it, add the line !/"
+                + ignored.getFileName() + " to the file " + ignored.resolveSibling(".mobulaignore") + otherRemedy);
+    }
+}
