@@ -18,6 +18,9 @@ final class JavaModelTests {
         List<String> modules = modules(checkout, names);
         var selection = List.of("-Pmodels", "-pl", String.join(",", modules));
         checkout.buildJars();
+        // The test of this example calls `mobula --with xgboost`, which must not start a second Maven in this checkout.
+        if (modules.contains("examples/models/flight-delays"))
+            checkout.script("use_modules xgboost").run();
         var maven = new Maven(checkout);
         maven.briefly(selection, "spotless:check").run();
 

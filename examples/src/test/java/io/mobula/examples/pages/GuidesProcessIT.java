@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,27 +59,43 @@ class GuidesProcessIT {
     /** Types all commands that a guide has for one language. The guide starts and stops its own cluster. */
     private void followToTheEnd(Guide guide, Language language) throws Exception {
         try (var terminal = Terminal.withBuild(folder)) {
-            guide.copyTo(terminal);
-            terminal.set(
-                    "PYTHONPATH",
-                    Page.ROOT.resolve("ml-lib/python/src/main/python").toString());
-            terminal.set("PYTHONDONTWRITEBYTECODE", "1");
+            prepare(terminal, guide);
             try {
                 String printed = "";
                 for (Command command : guide.commands(language)) printed = type(terminal, command, printed);
             } finally {
-                terminal.shows(new Command("./mobula cluster down", List.of())); // in case a command has failed
+                terminal.shows(command("./mobula cluster down")); // in case a command has failed
             }
         }
+    }
+
+    private static void prepare(Terminal terminal, Guide guide) throws Exception {
+        guide.copyTo(terminal);
+        terminal.set(
+                "PYTHONPATH", Page.ROOT.resolve("ml-lib/python/src/main/python").toString());
+        terminal.set("PYTHONDONTWRITEBYTECODE", "1");
+    }
+
+    private static void useCluster(Terminal terminal, String printedAtStart) {
+        terminal.set("MOBULA_ADDRESS", find("export MOBULA_ADDRESS=(\\S+)", printedAtStart));
+    }
+
+    /** Returns the first group of the pattern. */
+    private static String find(String pattern, String printed) {
+        Matcher found = Pattern.compile(pattern).matcher(printed);
+        assertTrue(found.find(), printed);
+        return found.group(1);
+    }
+
+    private static Command command(String line, String... output) {
+        return new Command(line, List.of(output));
     }
 
     /** Returns the output of the command. An {@code export} takes its address from the output before it. */
     private static String type(Terminal terminal, Command command, String before) throws Exception {
         String line = command.line();
         if (line.startsWith("export MOBULA_ADDRESS=")) {
-            Matcher address = Pattern.compile("export MOBULA_ADDRESS=(\\S+)").matcher(before);
-            assertTrue(address.find(), before);
-            terminal.set("MOBULA_ADDRESS", address.group(1));
+            useCluster(terminal, before);
         } else if (line.equals("unset MOBULA_ADDRESS")) {
             terminal.unset("MOBULA_ADDRESS");
         } else if (command.isInterrupted()) {
@@ -98,10 +115,7 @@ class GuidesProcessIT {
             try {
                 String printed =
                         terminal.run(page.from("Start a cluster").commands().getFirst());
-                Matcher address =
-                        Pattern.compile("export MOBULA_ADDRESS=(\\S+)").matcher(printed);
-                assertTrue(address.find(), printed);
-                terminal.set("MOBULA_ADDRESS", address.group(1));
+                useCluster(terminal, printed);
 
                 follow(terminal, page.from("Run it on the cluster").firstSection());
                 follow(terminal, page.from("Look around").firstSection());
@@ -111,13 +125,74 @@ class GuidesProcessIT {
         }
     }
 
+    @Test
+    void aReaderOfPythonFollowsTheErrorsAndPromotesACanary() throws Exception {
+        String deploy = "python3 docs/guides/rents/rents.py ";
+        String ask = "curl -s 127.0.0.1:8000/rent --json ";
+        try (var terminal = Terminal.withBuild(folder)) {
+            prepare(terminal, Guide.SERVE);
+            try {
+                useCluster(terminal, terminal.run(command("./mobula cluster up --nodes 1")));
+                terminal.save("docs/guides/rents/.gitignore", "2025.csv");
+                String refusal = terminal.run(command("! " + deploy + "2025"));
+                terminal.save("docs/guides/rents/.mobulaignore", find("add the line (\\S+) to", refusal));
+                terminal.run(command(deploy + "2025"));
+                String failure = terminal.run(command(ask + "'{\"area\": 1e308}'"));
+
+                terminal.run(command(deploy + "2026 canary"));
+                terminal.run(command("python3 -c 'import mobula; mobula.connect().deployment(\"rents\").promote()'"));
+                terminal.run(command(ask + "'{\"area\": 85}'", "{\"rent\":1170,\"year\":2026}"));
+
+                // The promotion has ended the replica that failed.
+                terminal.run(command(
+                        "./" + find("`(.+)`", failure),
+                        "…" + find("(error id \\w+)", failure),
+                        "…rents.py…in estimate"));
+            } finally {
+                terminal.shows(command("./mobula cluster down"));
+            }
+        }
+    }
+
+    @Test
+    void theCommandsExplainAStuckProgram() throws Exception {
+        String program = "docs/guides/stuck/Stuck.java";
+        var commands = Page.read("docs/guides/debugging.md").from("Find the output").commands().stream()
+                .map(GuidesProcessIT::withoutFigures)
+                .collect(Collectors.partitioningBy(command -> command.line().endsWith(program)));
+        try (var terminal = Terminal.withBuild(folder)) {
+            terminal.save(program, Files.readString(Page.ROOT.resolve(program)));
+            try {
+                useCluster(terminal, terminal.run(command("./mobula cluster up --nodes 1 --cpus 2")));
+                terminal.runUntilShown(commands.get(true).getFirst());
+                for (Command command : commands.get(false)) {
+                    repeatUntilShown(terminal, command);
+                    terminal.run(command);
+                }
+            } finally {
+                terminal.shows(command("./mobula cluster down"));
+            }
+        }
+    }
+
+    /** Lets any text stand for the times, ids, sizes and counts that differ from run to run. */
+    private static Command withoutFigures(Command command) {
+        String figures =
+                "[\\d-]{10}|\\d\\d:\\d\\d:[\\d.]+|driver-\\d+|\\b\\p{XDigit}{8}\\b|[\\d.]+( [MG]iB|ms|m|s)\\b|\\d+(?= spans)";
+        return new Command(
+                command.line(),
+                command.output().stream()
+                        .map(line -> line.replaceAll(figures, "…"))
+                        .toList());
+    }
+
     private static void follow(Terminal terminal, Page part) throws Exception {
         List<Command> commands = part.commands();
         assertFalse(commands.isEmpty(), part::text);
         for (Command command : commands) terminal.run(command);
     }
 
-    /** A reader repeats a command that shows a run until the run has ended. */
+    /** A reader repeats a command that shows running work until the work has come as far as on the page. */
     private static void repeatUntilShown(Terminal terminal, Command command) throws Exception {
         long endNanos = System.nanoTime() + LIMIT.toNanos();
         while (!terminal.shows(command) && System.nanoTime() < endNanos) Thread.sleep(PAUSE);

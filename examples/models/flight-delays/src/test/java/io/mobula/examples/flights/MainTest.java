@@ -24,14 +24,14 @@ class MainTest {
 
     record Scored(String origin, String destination, long distance, int hour, int weekday, boolean late, float risk) {}
 
-    /** One flight in each hour of four months. Those from the airport A1 are late in the evening. */
-    private static List<Flight> flights() {
+    /** One flight in each hour of four months. Those from the airport ORD are late in the evening. */
+    static List<Flight> flights() {
         var random = new Random(1);
         return IntStream.range(0, 120 * 24)
                 .mapToObj(hours -> {
                     LocalDateTime date = LocalDateTime.of(2001, 1, 1, 0, 0).plusHours(hours);
-                    String origin = "A" + random.nextInt(3);
-                    long delay = origin.equals("A1") && date.getHour() >= 16 ? 40 : 0;
+                    String origin = List.of("ATL", "ORD", "SFO").get(random.nextInt(3));
+                    long delay = origin.equals("ORD") && date.getHour() >= 16 ? 40 : 0;
                     return new Flight(date, delay, random.nextInt(100, 900), origin, "B" + date.getMonthValue() / 4);
                 })
                 .toList();
