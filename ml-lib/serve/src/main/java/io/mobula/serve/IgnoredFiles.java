@@ -7,22 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Refuses a file or folder of a deployment if {@code .gitignore} has kept it, or a part of it, out of an upload. */
+/** Refuses a file or folder of a deployment if {@code .gitignore} has kept it out of an upload. */
 final class IgnoredFiles {
     private IgnoredFiles() {}
 
     /** @param file an absolute path, which need not be in an upload */
     static void requireUploaded(String deployment, Path file) {
-        for (Path top = file; top != null; top = top.getParent()) {
-            for (Path ignored : missingIn(top)) {
-                if (file.startsWith(ignored)) throw refusal(deployment, top.relativize(ignored), "");
-                if (ignored.startsWith(file) && !isHidden(file.relativize(ignored)))
-                    throw refusal(
-                            deployment,
-                            top.relativize(ignored),
-                            ". To deploy without it, add the line /" + ignored.getFileName());
-            }
-        }
+        if (Files.exists(file)) return;
+        for (Path top = file; top != null; top = top.getParent())
+            for (Path ignored : missingIn(top))
+                if (file.startsWith(ignored)) throw refusal(deployment, top.relativize(ignored));
     }
 
     private static List<Path> missingIn(Path top) {
@@ -36,15 +30,10 @@ final class IgnoredFiles {
         }
     }
 
-    /** Tools keep their own files in the folder of a model, such as the {@code .cache} of a download. */
-    private static boolean isHidden(Path relative) {
-        return ("/" + relative).contains("/.");
-    }
-
     /** Names the {@code .mobulaignore} beside the file, because a nearer {@code .gitignore} would override any other. */
-    private static IllegalArgumentException refusal(String deployment, Path ignored, String otherRemedy) {
+    private static IllegalArgumentException refusal(String deployment, Path ignored) {
         return new IllegalArgumentException("Deployment " + deployment + " needs " + ignored
                 + ", which was not uploaded because .gitignore names it. To send it, add the line !/"
-                + ignored.getFileName() + " to the file " + ignored.resolveSibling(".mobulaignore") + otherRemedy);
+                + ignored.getFileName() + " to the file " + ignored.resolveSibling(".mobulaignore"));
     }
 }

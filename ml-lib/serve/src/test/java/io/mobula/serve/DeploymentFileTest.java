@@ -192,13 +192,10 @@ class DeploymentFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a.pkl     | a.pkl          | 2 | needs a.pkl, which was not uploaded because .gitignore names it
-            old/a.pkl | old//pkl       | 2 | add the line !/old to the file .mobulaignore
-            model     | model/a.pkl    | 2 | !/a.pkl to the file model/.mobulaignore. To deploy without it, add the line /a.pkl
-            .         | old/           | 2 | needs old,
-            b.pkl     | a.pkl          | 2 | there is no such file
-            model     | model.log      | 0 | is valid
-            model     | model/.cache/a | 0 | is valid
+            a.pkl     | a.pkl       | 2 | needs a.pkl, which was not uploaded because .gitignore names it
+            old/a.pkl | old//pkl    | 2 | add the line !/old to the file .mobulaignore
+            b.pkl     | a.pkl       | 2 | there is no such file
+            model     | model/a.log | 0 | is valid
             """)
     void aFileThatGitHasKeptOutOfAnUploadIsNamedWithTheRemedy(String file, String ignored, int code, String message)
             throws IOException {
