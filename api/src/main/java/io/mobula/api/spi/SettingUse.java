@@ -119,7 +119,9 @@ record SettingUse(Kind kind, String name, int line) {
     boolean isSetHere() {
         return switch (kind) {
             case VARIABLE -> !USUAL.contains(name) && System.getenv(name) != null;
-            case PROPERTY -> USUAL_PROPERTIES.stream().noneMatch(name::startsWith) && System.getProperty(name) != null;
+            case PROPERTY ->
+                USUAL_PROPERTIES.stream().noneMatch(name::startsWith)
+                        && System.getProperties().getProperty(name) != null;
         };
     }
 

@@ -15,6 +15,7 @@ import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.Trace;
+import io.mobula.workflow.library.WorkFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -189,6 +190,23 @@ class ChangedSweepTest {
         Files.writeString(data, "2");
         String message = refusal(grid(1, 2), code);
         assertTrue(message.contains("trial-00, trial-01: the file " + data + " has changed"), message);
+    }
+
+    @Test
+    void textsInTheCodeThatNameNoDataAreNotRecorded() {
+        Trainable<Config, Epoch> code = (_, trial) -> {
+            String all = Files.readString(Path.of(""))
+                    + Files.readString(Path.of("."))
+                    + Files.readString(Path.of(System.getProperty("java.io.tmpdir")))
+                    + Files.readString(Path.of("in\0valid"))
+                    + Files.readString(Path.of(System.getProperty("no.such.password", "secret")));
+            trial.report(new Epoch(0, all.length()));
+        };
+        assertEquals(
+                List.of("the code"),
+                WorkFacts.of(mobula, code, Trainable.class).fingerprint().facts().stream()
+                        .map(fact -> fact.name())
+                        .toList());
     }
 
     @Test

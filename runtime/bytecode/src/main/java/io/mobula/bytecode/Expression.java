@@ -1,13 +1,16 @@
 package io.mobula.bytecode;
 
 import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An instruction of a method, with the ways back to the instructions that have computed its operands. */
 final class Expression {
@@ -15,6 +18,10 @@ final class Expression {
     private final List<Expression> all;
     private final int index;
     private final int depthAfter;
+    /** The last instructions of the other branches that end where this one does. */
+    private final List<Expression> otherBranches = new ArrayList<>();
+    /** Only for a store; computed at the first use. */
+    private @Nullable BitSet readers;
 
     private Expression(Instructions code, List<Expression> all, int depthAfter) {
         this.code = code;
@@ -27,6 +34,11 @@ final class Expression {
     static List<Expression> allOf(Instructions code) {
         var all = new ArrayList<Expression>();
         for (int depth : code.depths()) all.add(new Expression(code, all, depth));
+        for (int i = 1; i < all.size(); i++)
+            if (code.at(i) instanceof BranchInstruction jump && jump.opcode() == Opcode.GOTO) {
+                int last = code.index(jump.target()) - 1;
+                if (last > i) all.get(last).otherBranches.add(all.get(i - 1));
+            }
         return all;
     }
 
@@ -34,9 +46,8 @@ final class Expression {
         return code.at(index);
     }
 
-    /** The name and the descriptor of the method that contains it. */
-    String method() {
-        return code.method().methodName().stringValue() + code.method().methodType();
+    MethodModel method() {
+        return code.method();
     }
 
     /** The operand that lies beneath this many slots: one expression, or one for each branch of a conditional. */
@@ -56,10 +67,7 @@ final class Expression {
 
     private List<Expression> withOtherBranches() {
         var branches = new ArrayList<>(List.of(this));
-        for (int i = 1; i < index; i++)
-            if (code.at(i) instanceof BranchInstruction jump
-                    && jump.opcode() == Opcode.GOTO
-                    && code.index(jump.target()) == index + 1) branches.add(all.get(i - 1));
+        branches.addAll(otherBranches);
         return branches;
     }
 
@@ -69,7 +77,12 @@ final class Expression {
         for (Expression each : all)
             if (each.instruction() instanceof StoreInstruction store
                     && store.slot() == slot
-                    && code.readers(slot, each.index + 1).get(index)) values.addAll(each.operand(0));
+                    && each.readers(slot).get(index)) values.addAll(each.operand(0));
         return values;
+    }
+
+    private BitSet readers(int slot) {
+        if (readers == null) readers = code.readers(slot, index + 1);
+        return readers;
     }
 }

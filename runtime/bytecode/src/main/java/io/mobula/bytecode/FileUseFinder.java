@@ -6,9 +6,11 @@ import io.mobula.api.spi.FileUse;
 import io.mobula.bytecode.Instructions.Range;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.MethodTypeDesc;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -26,11 +28,15 @@ final class FileUseFinder implements ReachedCode.Observer {
                     + "|java/nio/channels/\\w*FileChannel\\.open|java/io/File\\.renameTo|java/lang/ProcessBuilder.*) 0"
                     + "|java/nio/file/Files\\.(copy|move) 1|javax/imageio/ImageIO\\.write 2");
 
+    private static final Set<String> FOLDER_READS = Set.of("list", "listFiles");
     private static final Pattern LIBRARY_READS = Pattern.compile("(read|load).*");
     private static final Set<String> PATH_TYPES =
             Set.of("Ljava/lang/String;", "Ljava/nio/file/Path;", "Ljava/io/File;");
 
-    private final List<Expression> reached = new ArrayList<>();
+    /** A class initialiser is entered once for each of its statements. */
+    private final Map<Instructions, List<Expression>> expressions = new HashMap<>();
+
+    private final Set<Expression> reached = new LinkedHashSet<>();
     private final Set<String> read = new HashSet<>();
     private final Set<String> written = new HashSet<>();
 
@@ -52,7 +58,7 @@ final class FileUseFinder implements ReachedCode.Observer {
 
     @Override
     public void entered(Instructions code, Range range) {
-        reached.addAll(Expression.allOf(code).subList(range.from(), range.to()));
+        reached.addAll(expressions.computeIfAbsent(code, Expression::allOf).subList(range.from(), range.to()));
     }
 
     /** A library may write to any path that it gets, unless the name of its method says that it reads. */
@@ -61,6 +67,10 @@ final class FileUseFinder implements ReachedCode.Observer {
         if (OutsideCall.isLogging(owner)) return;
         boolean isOfTheJdk = ClassFiles.ofTheJdk(owner);
         MethodTypeDesc type = call.typeSymbol();
+        if (owner.equals("java/io/File") && FOLDER_READS.contains(call.name().stringValue()))
+            read.addAll(paths.of(at.operand(type.parameterCount())));
+        // This scanner reads the text itself.
+        if (owner.equals("java/util/Scanner") && call.type().equalsString("(Ljava/lang/String;)V")) return;
         for (int i = 0; i < type.parameterCount(); i++) {
             if (!PATH_TYPES.contains(type.parameterType(i).descriptorString())) continue;
             String use = owner + "." + call.name() + " " + i;

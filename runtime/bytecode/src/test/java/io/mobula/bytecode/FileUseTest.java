@@ -12,6 +12,7 @@ import java.io.FileWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Scanner;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,7 @@ class FileUseTest {
     void computesPathsFromConstants() {
         assertReads(() -> Files.readString(Path.of("data")), "data");
         assertReads(() -> Files.readString(Path.of("a", "b", "c.csv"), UTF_8), "a/b/c.csv");
+        assertReads(() -> new File("images").listFiles(File::isFile), "images");
         assertReads(() -> Files.readAllLines(TRAIN), "/data/train.csv");
         assertReads(() -> new FileInputStream(new File(FOLDER.toFile(), "x")), "/data/x");
         assertReads(() -> new FileInputStream(FOLDER + "/y"), "/data/y");
@@ -51,6 +53,54 @@ class FileUseTest {
     @Test
     void followsVariablesFieldsParametersAndResults() {
         assertReads(() -> new Source("test.csv").load(3, FOLDER), "/data/test.csv");
+    }
+
+    record Input(String from) {}
+
+    record Output(String to) {}
+
+    private static Path inFolder(String name) {
+        return FOLDER.resolve(name);
+    }
+
+    @Test
+    void aWrittenPathDoesNotHideOneThatIsBuiltInTheSameWay() {
+        assertEquals(
+                new FileUse(Set.of("/data/in"), Set.of("/data/out")),
+                use(() -> Files.copy(inFolder("in"), inFolder("out"))));
+        assertEquals(
+                new FileUse(Set.of("in"), Set.of("out")),
+                use(() -> Files.copy(Path.of(new Input("in").from()), Path.of(new Output("out").to()))));
+    }
+
+    static class Base {
+        final String file;
+
+        Base(String file) {
+            this.file = file;
+        }
+    }
+
+    static final class Derived extends Base {
+        Derived() {
+            super("inherited");
+        }
+    }
+
+    @Test
+    void followsInheritedFields() {
+        assertReads(() -> new FileInputStream(new Derived().file), "inherited");
+    }
+
+    @Test
+    void leavesOutTextsThatAreTooLongForAPath() {
+        assertReads(() -> {
+            String text = "0123456789";
+            text = text + text + text + text + text + text + text + text;
+            text = text + text + text + text + text + text + text + text;
+            text = text + text + text + text + text + text + text + text;
+            return new FileInputStream(text);
+        });
     }
 
     interface Loader {
@@ -76,6 +126,7 @@ class FileUseTest {
     @Test
     void leavesOutPathsThatAreUnknownOrNotOpened() {
         assertReads(() -> Files.readString(FOLDER.resolve("part-" + System.nanoTime())));
+        assertReads(() -> new Scanner("text"));
         assertReads(() -> "see " + TRAIN);
     }
 

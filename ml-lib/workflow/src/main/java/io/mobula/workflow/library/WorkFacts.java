@@ -79,7 +79,7 @@ public final class WorkFacts {
 
     /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. */
     public List<String> differencesFrom(StoredFingerprint earlier) {
-        // A path that comes or goes has changed the code or a captured value too.
+        // A captured path that comes or goes has changed a value too. A path in the code may have been missing.
         Set<String> both = names(earlier);
         both.retainAll(names(fingerprint));
         Predicate<Fact> counts = fact -> !fact.name().startsWith(PATH) || both.contains(fact.name());

@@ -176,9 +176,19 @@ final class WorkReader {
                 bodies.stream().map(body -> FileUse.of(body, classes)).toList();
         for (FileUse use : uses) for (String path : use.read()) data.add(new File(path));
         for (FileUse use : uses) for (String path : use.written()) data.remove(new File(path));
-        for (File file : data)
-            if (paths.size() < MAX_NAMED_FILES
-                    && !SYSTEM_FILE.matcher(file.getPath()).matches()) paths.add(file);
+        for (File file : data) if (paths.size() < MAX_NAMED_FILES && mayBeData(file)) paths.add(file);
+    }
+
+    /**
+     * A text that names no file may be a secret, so not even its hash is stored. The working folder, which the empty
+     * text names too, and the temporary folder hold much besides data.
+     */
+    private static boolean mayBeData(File file) {
+        if (!file.exists()) return false;
+        Path path = file.toPath().toAbsolutePath().normalize();
+        return !SYSTEM_FILE.matcher(path.toString()).matches()
+                && !path.equals(Path.of("").toAbsolutePath())
+                && !path.equals(Path.of(System.getProperty("java.io.tmpdir")));
     }
 
     private Body functionOf(Class<?> type) {
