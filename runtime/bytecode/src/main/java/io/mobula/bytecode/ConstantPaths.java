@@ -55,6 +55,7 @@ final class ConstantPaths {
     private final Map<String, List<Source>> sources = new HashMap<>();
 
     private final Map<Visit, List<String>> known = new HashMap<>();
+    private final Map<String, String> calledMethods = new HashMap<>();
     private int depth;
 
     ConstantPaths(ProgramClasses classes, Collection<Expression> code) {
@@ -118,11 +119,13 @@ final class ConstantPaths {
     }
 
     private String name(String owner, String method, String descriptor) {
-        return classes.withSupertypes(owner).stream()
-                .flatMap(type -> ClassFiles.method(type, method, descriptor).stream())
-                .findFirst()
-                .map(ConstantPaths::name)
-                .orElse(method + descriptor);
+        return calledMethods.computeIfAbsent(
+                owner + "." + method + descriptor,
+                _ -> classes.withSupertypes(owner).stream()
+                        .flatMap(type -> ClassFiles.method(type, method, descriptor).stream())
+                        .findFirst()
+                        .map(ConstantPaths::name)
+                        .orElse(method + descriptor));
     }
 
     private static String name(MethodModel method) {
