@@ -1,9 +1,11 @@
 """Finds the settings that code reads besides its arguments, and that a worker would see with other values."""
 
 import ast
+import functools
+import os
 import sys
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from importlib.util import resolve_name
 from pathlib import Path
 from types import ModuleType
@@ -17,6 +19,8 @@ _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
 _IMPORTS = (ast.Import, ast.ImportFrom)
 _CHANGES = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "sort", "update"}
 _ARGUMENTS = {"argv", "parse_args", "parse_known_args"}
+_ANY_NAME = "__dict__"
+"""Stands for the computed name that `setattr` or `globals()` writes."""
 
 Global = tuple[str, str]
 """A module and a name in it."""
@@ -38,21 +42,26 @@ def reads_of(target: str, folder: Path, snapshot: dict[str, Version]) -> Reads:
     project = Project(folder)
     code, imports = _walks(project, target, snapshot)
     is_main_imported = project.main in project.imported_by(target.partition(":")[0])
-    return Comparison(project, code, imports, project.written_by_main(is_imported=is_main_imported)).now()
+    return Comparison(project, code, lambda: imports, project.written_by_main(is_imported=is_main_imported)).now()
 
 
 class Comparison:
     """Compares the globals that some code reads with those of a new import. Leaves out those that the code writes."""
 
-    def __init__(self, project: "Project", code: "Walk", imports: "Walk", written_by_main: set[Global]) -> None:
-        self._project, self._imports = project, imports
-        self.variables = code.variables - code.own_variables - imports.own_variables
+    def __init__(
+        self, project: "Project", code: "Walk", imports: Callable[[], "Walk"], written_by_main: set[Global]
+    ) -> None:
+        """`imports` may read the whole project, so it is called only for a suspect."""
+        self._project, self._imports = project, functools.cache(imports)
+        self.variables = {
+            name for name in code.variables - code.own_variables if name not in self._imports().own_variables
+        }
         self.paths = {
             one: sorted(code.read[one])
             for one in sorted(code.read.keys() - code.written)
-            if project.modules[one[0]].by_name[one[1]]
+            if project.modules[one[0]].by_name[one[1]] and (one[0], _ANY_NAME) not in code.written
         }
-        has_arguments = imports.reads_arguments and len(sys.argv) > 1
+        has_arguments = len(sys.argv) > 1
         self.set_by_program = {
             one for one in self.paths if one in written_by_main or (has_arguments and project.comes_from_arguments(one))
         }
@@ -64,7 +73,9 @@ class Comparison:
                 continue
             is_set = one in self.set_by_program
             for path in paths:
-                differs = None if one in self._imports.written else self._project.differs(one, path)
+                differs = self._project.differs(one, path)
+                if differs is not None and (differs or is_set) and one in self._imports().written:
+                    differs = None
                 if differs:
                     (reads.changed if is_set else reads.doubtful).append(name_of(one[0], path))
                 elif differs is None and is_set:
@@ -153,6 +164,10 @@ class _Module:
             for bound in {statement.name} if isinstance(statement, _DEFINITIONS) else _bound_in(statement):
                 self.by_name[bound].append(statement)
 
+    @functools.cached_property
+    def imports(self) -> list[str]:
+        return [loaded for statement in self.body for _, _, loaded in _imports_in(statement, self.package)]
+
 
 class Project:
     def __init__(self, folder: Path) -> None:
@@ -165,11 +180,13 @@ class Project:
 
     def read(self, name: str) -> _Module | None:
         """None for a module outside the project, and for one with a mistake, which the upload reports."""
+        if name in self.modules:
+            return self.modules[name]
         path = name.replace(".", "/")
-        for file in (root / end for root in self._roots for end in (f"{path}/__init__.py", f"{path}.py")):
-            if name not in self.modules and path and "[" not in path and file.is_file():
+        for file in (f"{root}/{end}" for root in self._roots for end in (f"{path}/__init__.py", f"{path}.py")):
+            if name not in self.modules and path and "[" not in path and os.path.isfile(file):
                 try:
-                    self.modules[name] = _Module(name, file)
+                    self.modules[name] = _Module(name, Path(file))
                 except (SyntaxError, ValueError):
                     break
         return self.modules.get(name)
@@ -182,9 +199,7 @@ class Project:
             for name in (".".join(path.split(".")[: end + 1]) for end in range(path.count(".") + 1)):
                 if name not in found and (module := self.read(name)):
                     found.append(name)
-                    due += [
-                        loaded for statement in module.body for _, _, loaded in _imports_in(statement, module.package)
-                    ]
+                    due += module.imports
         return found
 
     def walk_imports(self, *first: str) -> "Walk":
@@ -211,6 +226,10 @@ class Project:
         file = getattr(loaded, "__file__", None)
         is_own = file is not None and one[1] in vars(loaded) and Path(file).resolve().is_relative_to(self.folder)
         return loaded if is_own else None
+
+    def is_number_or_text(self, one: Global) -> bool:
+        """A write to such a global replaces it in this module, also if it was imported from another."""
+        return isinstance(getattr(self.loaded(one), one[1], None), int | float | str)
 
     def differs(self, one: Global, path: tuple[str, ...]) -> bool | None:
         """Whether a part of a global now differs from the literal that defines it. None without such a definition."""
@@ -259,13 +278,15 @@ class Walk:
             return
         self._scanned.add(node)
         declared = {name for one in ast.walk(node) if isinstance(one, ast.Global) for name in one.names}
-        self.written |= {(module, name) for name in declared | (_bound_in(node) if assigns else set())}
-        local = _bound_in(node) - declared if isinstance(node, _DEFINITIONS) else set()
+        bound, uses = _bound_in(node), list(_uses(node))
+        changed = declared & (bound | {path[0] for path, _ in uses if len(path) > 1})  # `global` may only read
+        self.written |= {(module, name) for name in changed | (bound if assigns else set())}
+        local = bound - declared if isinstance(node, _DEFINITIONS) else set()
         imported = {name: path for name, path, _ in _imports_in(node, self._project.modules[module].package)}
         for one in ast.walk(node):
             self._note_variable(one)
             self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in _ARGUMENTS
-        for path, writes in _uses(node):
+        for path, writes in uses:
             if path[0] in imported:
                 self.follow(imported[path[0]] + path[1:], writes=writes)
             elif path[0] not in local:
@@ -293,8 +314,13 @@ class Walk:
         source = self._project.modules[module]
         statements = source.by_name[path[0]]
         self.read[module, path[0]].add(tuple(path))
-        if writes and not any(isinstance(statement, _IMPORTS) for statement in statements):
+        is_imported = any(isinstance(statement, _IMPORTS) for statement in statements)
+        if writes and (not is_imported or self._project.is_number_or_text((module, path[0]))):
             self.written.add((module, path[0]))
+        for star in () if statements else source.by_name["*"]:
+            for name, origin, _ in _imports_in(star, source.package):
+                if name == "*":
+                    self.follow(origin[:-1] + path, writes=writes)
         for statement in statements:
             if not isinstance(statement, _DEFINITIONS):
                 for name, origin, _ in _imports_in(statement, source.package):
@@ -308,16 +334,23 @@ class Walk:
                 (self.variables if isinstance(context, ast.Load) else self.own_variables).add(name)
             case ast.Compare(ast.Constant(str(name)), [_], [owner]) if _path(owner)[-1:] == ["environ"]:
                 self.variables.add(name)
-            case ast.Call(function, [ast.Constant(str(name)), *_]):
+            case ast.Call(function, [ast.Constant(str(name)), *rest]):
                 if _path(function)[-1:] == ["getenv"] or _path(function)[-2:] == ["environ", "get"]:
                     self.variables.add(name)
-                elif _path(function)[-2:] == ["environ", "setdefault"]:
+                elif _path(function)[-2:] == ["environ", "setdefault"] and not _overrides(name, rest):
                     self.own_variables.add(name)
+
+
+def _overrides(variable: str, default: list[ast.expr]) -> bool:
+    """Whether this program has the variable with another value than its literal default."""
+    return any(isinstance(one, ast.Constant) and os.environ.get(variable) not in (None, one.value) for one in default)
 
 
 def _imports_in(node: ast.AST, package: str) -> Iterator[tuple[str, list[str], str]]:
     """For each imported name: the name, the path for which it stands, and the path that the import loads."""
-    for one in ast.walk(node):
+    due = [node]
+    for one in due:
+        due += (part for part in ast.iter_child_nodes(one) if not isinstance(part, ast.expr))
         if isinstance(one, ast.Import):
             for alias in one.names:
                 path = alias.name.split(".")
@@ -336,6 +369,10 @@ def _uses(code: ast.AST) -> Iterator[tuple[list[str], bool]]:
         match node:
             case ast.Call(ast.Attribute(owner, method)) if method in _CHANGES:
                 path, writes = _path(owner), True
+            case ast.Call(ast.Name("setattr"), [owner, ast.Constant(str(name)), _]) if _path(owner):
+                path, writes = [*_path(owner), name], True
+            case ast.Call(ast.Name("setattr"), [owner, *_]) if _path(owner):
+                path, writes = [*_path(owner), _ANY_NAME], True
             case ast.Call(ast.Attribute(owner, "get") as method, [key, *_]) if _path(owner) and _key(key) != "[]":
                 yield [*_path(owner), _key(key)], False
                 covered.add(method)
@@ -353,6 +390,8 @@ def _path(node: ast.AST) -> list[str]:
     match node:
         case ast.Name(name):
             return [name]
+        case ast.Call(ast.Name("globals")):
+            return [_ANY_NAME]
         case ast.Attribute(owner, name) if inner := _path(owner):
             return [*inner, name]
         case ast.Subscript(owner, key) if inner := _path(owner):

@@ -132,7 +132,9 @@ def init(
             opened = _ProgramConnection(given.get("namespace"), log_to_driver)
             try:
                 settings = _settings(opened, _address(opened, address), given)
-                opened.settings = ProgramSettings(Path(_project_folder(given)))
+                folder = Path(_project_folder(given))
+                is_installed_command = folder.name == "bin" and not Path(_script() or "").suffix  # such as pytest
+                opened.settings = ProgramSettings(Path(settings["folder"]) if is_installed_command else folder)
                 opened.confirm(Outgoing(Kind.CONNECT).text(json.dumps(settings)))
             except BaseException:
                 opened.close()

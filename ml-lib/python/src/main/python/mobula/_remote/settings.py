@@ -1,36 +1,24 @@
 """Finds the globals of modules and the environment variables that remote code reads. Neither travels (ADR 141)."""
 
-import ast
 import functools
-import itertools
 import linecache
-import operator
 import os
-import re
 import sys
-import warnings
-from collections import defaultdict
-from collections.abc import Iterable
+import threading
 from pathlib import Path
-from types import CodeType, FunctionType, ModuleType, NoneType
-from typing import Any, NamedTuple
+from types import CodeType, FunctionType, ModuleType
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from mobula._client.reads import Comparison, Global, Project, Walk
-from mobula._client.starter import is_setting
-from mobula._globals import REMEDY, checksum, name_of, part_of
 from mobula._names import MAIN
-from mobula._remote.code import is_constant, variables_of
-from mobula._remote.expected import ExpectedSettings, checksum_of_variable
+from mobula._remote.code import variables_of
 
-_OF_NODE = re.compile(r"HOSTNAME|PYTHON.*|(LD|CONDA|SLURM|KUBERNETES)_.*|.*_NUM_THREADS")
-"""Each node, or Mobula, gives a worker its own values of these variables."""
+if TYPE_CHECKING:
+    from mobula._remote.settings_watch import SettingsWatch, SourceReader
+
 _MAX_WATCHES = 1024
-_MAX_WATCHED_PARTS = 64
-"""Bounds the time that a call spends on one global."""
-_WITHOUT_PARTS = (NoneType, int, float, str, FunctionType, ModuleType)
 
 
-class _SentFunction(NamedTuple):
+class SentFunction(NamedTuple):
     code: CodeType
     module: str
     package: str
@@ -38,141 +26,50 @@ class _SentFunction(NamedTuple):
     """Each variable that holds a module, with the name of that module."""
 
     @staticmethod
-    def of(function: FunctionType) -> "_SentFunction":
+    def of(function: FunctionType) -> "SentFunction":
         modules = ((name, one.__name__) for name, _, one in variables_of([function]) if isinstance(one, ModuleType))
         own = function.__globals__
-        return _SentFunction(
+        return SentFunction(
             function.__code__, own.get("__name__", MAIN), own.get("__package__") or "", frozenset(modules)
         )
 
 
-class SettingsWatch:
-    """The settings that one function or class reads. Any thread may use it."""
-
-    def __init__(self, folder: Path, comparison: Comparison, variables: list[str]) -> None:
-        self._folder = folder
-        self._comparison = comparison
-        self._variables = variables
-        self._names: dict[str, list[str]] = defaultdict(list)
-        for module, name in comparison.paths:
-            self._names[module].append(name)
-        self._last: tuple[list[object], list[str | None], ExpectedSettings] | None = None
-
-    def expected(self) -> ExpectedSettings:
-        """The same object while no setting changes. Raises ValueError if a worker would certainly miss a change."""
-        parts, values = self._parts(), [os.environ.get(name) for name in self._variables]
-        if self._last:
-            old_parts, old_values, expected = self._last
-            if values == old_values and len(parts) == len(old_parts) and all(map(operator.is_, parts, old_parts)):
-                return expected
-        expected = self._compare()
-        self._last = parts, values, expected
-        return expected
-
-    def _parts(self) -> list[object]:
-        parts: list[object] = []
-        for module, names in self._names.items():
-            parts += map(_globals_of(module).get, names)
-        for module, name in self._comparison.set_by_program:
-            parts += _first_parts(_globals_of(module).get(name))
-        return parts
-
-    def _compare(self) -> ExpectedSettings:
-        reads = self._comparison.now()
-        if reads.changed:
-            raise ValueError(f"The code reads {', '.join(reads.changed)}, which this program has changed. {REMEDY}")
-        for (module, name), paths in self._comparison.paths.items():
-            for path in paths:
-                if (shown := name_of(module, path)) not in reads.doubtful or module not in sys.modules:
-                    continue
-                # A changeable value may be a cache that the code fills under another name.
-                is_assigned = is_constant(part_of(_globals_of(module).get(name), path[1:]))
-                if is_assigned and (wanted := checksum(sys.modules[module], path, self._folder)):
-                    reads.expected.append((module, path, wanted))
-                else:
-                    warnings.warn(
-                        f"The code reads {shown}, which this program may have changed. {REMEDY}", stacklevel=1
-                    )
-        variables = {name: wanted for name in self._variables if (wanted := checksum_of_variable(name))}
-        return ExpectedSettings(str(self._folder), reads.expected, variables)
-
-
 class ProgramSettings:
-    """Reads the source of each function once, however often the program wraps or pickles it."""
+    """Reads the source of a function at most once, however often the program wraps or pickles it."""
 
     def __init__(self, folder: Path) -> None:
-        self._project = Project(folder)
+        self._folder = folder
         self._watch = functools.lru_cache(_MAX_WATCHES)(self._new_watch)
+        self._lock = threading.RLock()
+        linecache.getlines(getattr(sys.modules[MAIN], "__file__", None) or "")  # it may be edited while it runs
 
-    def read_by(self, by_value: list[Any], by_name: set[tuple[str, str]]) -> SettingsWatch | None:
+    def read_by(self, by_value: list[Any], by_name: set[tuple[str, str]]) -> "SettingsWatch | None":
         """Takes the code in a pickle. Returns None if it reads no setting."""
-        functions = frozenset(_SentFunction.of(one) for one in by_value if isinstance(one, FunctionType))
-        return self._watch(functions, frozenset(by_name))
+        functions = frozenset(SentFunction.of(one) for one in by_value if isinstance(one, FunctionType))
+        with self._lock:
+            return self._watch(functions, frozenset(by_name))
 
     def _new_watch(
-        self, functions: Iterable[_SentFunction], by_name: Iterable[tuple[str, str]]
-    ) -> SettingsWatch | None:
-        project, walk, imported = self._project, Walk(self._project), []
-        for module, name in by_name:
-            walk.follow(f"{module}.{name}".split("."))
+        self, functions: frozenset[SentFunction], by_name: frozenset[tuple[str, str]]
+    ) -> "SettingsWatch | None":
+        names = {module for module, _ in by_name}
         for function in functions:
-            if function.module == MAIN or project.read(function.module):
-                for part in _body_of(function.code):
-                    imported += walk.scan_copy(part, function.package, dict(function.modules))
-        if not walk.read and not walk.variables:
-            return None
-        imports = project.walk_imports(*{*imported, *(module for module, _ in walk.read)})
-        comparison = Comparison(project, walk, imports, self._written_by_main)
-        variables = sorted(name for name in comparison.variables if is_setting(name) and not _OF_NODE.fullmatch(name))
-        return SettingsWatch(project.folder, comparison, variables)
+            names |= {function.package, *names_in(function.code), *(module for _, module in function.modules)}
+        may_read = names & {"environ", "getenv"} or any(map(self._has_module, names - {""}))
+        return self._reader.watch(functions, by_name) if may_read else None
+
+    def _has_module(self, name: str) -> bool:
+        top = name.partition(".")[0]
+        return any(os.path.exists(f"{self._folder}/{root}{top}{end}") for root in ("", "src/") for end in ("/", ".py"))
 
     @functools.cached_property
-    def _written_by_main(self) -> set[Global]:
-        return self._project.written_by_main(is_imported=False)
+    def _reader(self) -> "SourceReader":
+        from mobula._remote.settings_watch import SourceReader  # slow to import, and most programs do not need it
+
+        return SourceReader(self._folder)
 
 
-def _globals_of(module: str) -> dict[str, Any]:
-    return getattr(sys.modules.get(module), "__dict__", {})
-
-
-def _first_parts(value: object) -> list[object]:
-    """The value and the objects in it, the outer ones first."""
-    parts = [value]
-    for part in parts:
-        if not isinstance(part, _WITHOUT_PARTS):
-            if isinstance(part, list | tuple | set):
-                inner: Iterable[object] = part
-            else:
-                inner = (part if isinstance(part, dict) else getattr(part, "__dict__", {})).values()
-            parts += itertools.islice(inner, _MAX_WATCHED_PARTS - len(parts))
-    return parts
-
-
-def _body_of(code: CodeType) -> list[ast.AST]:
-    """Empty without a source. Leaves out decorators and defaults, which the program has evaluated."""
-    bodies = _bodies_in("".join(linecache.getlines(code.co_filename))).get((code.co_name, code.co_firstlineno), [])
-    if len(bodies) < 2:
-        return bodies
-    names = _names_in(code)  # they tell the lambdas of one line apart
-    return [body for body in bodies if {one.attr for one in ast.walk(body) if isinstance(one, ast.Attribute)} <= names]
-
-
-@functools.lru_cache(maxsize=32)
-def _bodies_in(source: str) -> dict[tuple[str, int], list[ast.AST]]:
-    """The bodies of all functions, by their names and first lines."""
-    bodies: dict[tuple[str, int], list[ast.AST]] = defaultdict(list)
-    try:
-        tree = ast.parse(source)
-    except (SyntaxError, ValueError):  # the file is being edited
-        return {}
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Lambda):
-            bodies["<lambda>", node.lineno].append(node.body)
-        elif isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
-            line = min((one.lineno for one in node.decorator_list), default=node.lineno)
-            bodies[node.name, line].append(ast.Module(node.body, []))
-    return bodies
-
-
-def _names_in(code: CodeType) -> set[str]:
-    return set(code.co_names).union(*(_names_in(inner) for inner in code.co_consts if isinstance(inner, CodeType)))
+def names_in(code: CodeType) -> set[str]:
+    """The globals, outer variables, attributes and imports that the code names."""
+    inner = (names_in(one) for one in code.co_consts if isinstance(one, CodeType))
+    return set(code.co_names).union(code.co_freevars, *inner)
