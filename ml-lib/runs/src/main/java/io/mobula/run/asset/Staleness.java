@@ -51,7 +51,7 @@ public final class Staleness {
                 case CODE_CHANGED ->
                     "its step has other code, settings, variables or locations in the registered workflow " + subject;
                 case TOO_OLD -> subject.isEmpty() ? "it is older than " + maxAge.orElse("its limit") : subject;
-                case INPUT_STALE -> "input " + subject + " is stale";
+                case INPUT_STALE -> "input " + subject + " is stale or blocked";
                 case STEP_CHANGED, FILES_CHANGED -> subject;
                 case FORCED -> "a forced refresh asks for it";
             };
