@@ -7,6 +7,7 @@ import io.mobula.run.log.EventBatch;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Streams;
+import io.mobula.run.view.CommandExits;
 import io.mobula.run.view.RunProgress;
 import io.mobula.run.view.StepLog;
 import java.time.Instant;
@@ -31,7 +32,7 @@ record RunLogs(RunReader reader) {
             return new Entry(entry.step(), Texts.word(entry.kind()), entry.text(), Optional.empty());
         }
 
-        Entry at(RunEvent event) {
+        Entry at(RunEvent event, CommandExits exits) {
             OptionalLong millis = switch (event) {
                 case RunEvent.Printed printed -> printed.atMillis();
                 case RunEvent.Began began -> OptionalLong.of(began.atMillis());
@@ -41,7 +42,7 @@ record RunLogs(RunReader reader) {
             return new Entry(
                     step,
                     kind,
-                    OwnFailures.plainMessage(event).orElse(text),
+                    exits.read(event).or(() -> OwnFailures.plainMessage(event)).orElse(text),
                     millis.stream().mapToObj(Instant::ofEpochMilli).findFirst());
         }
     }
@@ -78,6 +79,7 @@ record RunLogs(RunReader reader) {
         int chars = 0;
         // An offset beyond the end is from before a loop dropped its finished rounds.
         int next = nextRecord(run, Math.max(range.first(), offset > run.records() ? 0 : offset), range);
+        CommandExits exits = exitsBefore(run, next, range);
         for (int reads = 0; next < run.records() && reads < MOST_READS && !isFull(entries, chars); reads++) {
             int first = next;
             List<EventBatch> page = reader.store().journal().page(Streams.EVENTS.of(id), first, EventBatch.class);
@@ -87,7 +89,7 @@ record RunLogs(RunReader reader) {
                         .events()
                         .forEach(event -> StepLog.of(event)
                                 .filter(entry -> StepLog.isSelected(entry.step(), step))
-                                .ifPresent(entry -> entries.add(Entry.of(entry).at(event))));
+                                .ifPresent(entry -> entries.add(Entry.of(entry).at(event, exits))));
                 for (Entry entry : entries.subList(before, entries.size()))
                     chars += entry.text().length();
                 next = nextRecord(run, next + 1, range);
@@ -103,6 +105,16 @@ record RunLogs(RunReader reader) {
         if (atEnd && step.isEmpty())
             reader.store().ending(id).flatMap(StepLog::of).map(Entry::of).ifPresent(entries::add);
         return new Part(entries, next, more, ended);
+    }
+
+    /** A reader that follows the log may get a command's last output in one part, and its failure in the next. */
+    private CommandExits exitsBefore(StepSnapshot run, int next, Records range) {
+        var exits = new CommandExits();
+        if (next >= run.records()) return exits;
+        for (int record = Math.max(range.first(), next - RunReader.MAX_OUTPUT_RECORDS); record < next; record++)
+            if (run.logRecords().get(record))
+                reader.events(run.summary().id(), record).forEach(exits::read);
+        return exits;
     }
 
     private static boolean isFull(List<Entry> entries, int chars) {

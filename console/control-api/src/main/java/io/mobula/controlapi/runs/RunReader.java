@@ -42,7 +42,8 @@ final class RunReader {
     /** More than the runs of one page of a list or a grid. */
     private static final int MAX_KNOWN_FILES = 200;
 
-    private static final int MAX_OUTPUT_RECORDS = 8;
+    /** A search for the latest output of a step goes back this far. */
+    static final int MAX_OUTPUT_RECORDS = 8;
 
     /** The shortest wait for a change, so that changes which concern no follower cost few reads. */
     private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -257,7 +258,7 @@ final class RunReader {
         return Optional.empty();
     }
 
-    private List<RunEvent> events(String id, int record) {
+    List<RunEvent> events(String id, int record) {
         return store.journal()
                 .record(Streams.EVENTS.of(id), record, EventBatch.class)
                 .map(EventBatch::events)

@@ -153,6 +153,22 @@ class FoldedStepsTest {
     }
 
     @Test
+    void theLogHasTheErrorOutputOfACommandOnceAlsoForAFollower() throws Exception {
+        Path gate = folder.resolve("gate");
+        run(
+                "broken",
+                "s: {retry: 0, shell: 'echo locked >&2; until test -e " + gate + "; do sleep 0.1; done; exit 3'}");
+        JsonNode first = await("broken-1", "/logs", log -> !log.get("entries").isEmpty());
+        Files.createFile(gate);
+        var _ = awaitState("broken-1", "failed");
+
+        for (int offset : List.of(0, first.get("nextOffset").asInt())) {
+            JsonNode entries = get("runs/broken-1/logs?offset=" + offset).get("entries");
+            assertTrue(texts(entries, "/text").getLast().endsWith(" ended with exit code 3."), entries::toString);
+        }
+    }
+
+    @Test
     void theTimeoutOfABlockHasTheNameOfTheBlock() throws Exception {
         run("slow", "b: {timeout: 200ms, steps: {nap: {sleep: 1h}}}");
         JsonNode failure = awaitState("slow-1", "failed").get("failure");
