@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controlName, formJson, type Field } from '../src/pages/runs/formValue';
-import { barParts, formatExecution, formatRunDate, formatStep, outcomeOf } from '../src/pages/runs/run';
-import { describeItems, describeSource, nextTrigger } from '../src/pages/triggers/schedule';
+import {
+  barParts,
+  formatExecution,
+  formatRunDate,
+  formatStep,
+  outcomeOf,
+  withoutRepeatedMessage,
+} from '../src/pages/runs/run';
+import { describeItems, describeSource, nextTrigger, scheduledTime } from '../src/pages/triggers/schedule';
 import { endedByTime, hoursOf, slowestFirst, stepNames } from '../src/pages/workflows/grid';
 import { formatDateTime } from '../src/text/format';
 import { indentJson } from '../src/text/json';
@@ -13,6 +20,20 @@ function submit(given: Partial<Field>, typed: string): string {
   form.set(controlName(['a']), typed);
   return formJson({ ...field, fields: [{ ...field, ...given }] }, form);
 }
+
+test('the next times of a trigger look like the causes of its firings', () => {
+  assert.equal(scheduledTime('2026-03-29T01:00:00Z', { zone: 'Europe/Berlin' }), 'Sun 2026-03-29 03:00 +02:00');
+  assert.equal(scheduledTime('2026-03-29T01:00:05Z', { zone: 'America/St_Johns' }), 'Sat 2026-03-28 22:30:05 -02:30');
+  for (const zone of ['UTC', 'Z'])
+    assert.equal(scheduledTime('2026-03-29T00:00:00Z', { zone }), 'Sun 2026-03-29 00:00 UTC');
+});
+
+test('a Python error loses its first line only if the traceback repeats it', () => {
+  const traceback = 'Traceback (most recent call last):\n  File "a.py", line 1\nKeyError: 7';
+  assert.equal(withoutRepeatedMessage(`KeyError: 7\n${traceback}`), traceback);
+  for (const error of ['KeyError: 7', `KeyError: 7\n${traceback.slice(0, 40)}…`])
+    assert.equal(withoutRepeatedMessage(error), error);
+});
 
 test('a form keeps all digits of numbers and all characters of texts', () => {
   assert.equal(submit({ type: 'integer' }, ' 9007199254740993 '), '{"a": 9007199254740993}');

@@ -64,7 +64,7 @@ export function ModelVersions({ name }: { name: string }) {
               ),
             },
             ...[...new Set(items.flatMap((model) => Object.keys(model.metrics)))].sort().map(metricColumn),
-            { header: 'Deployments', cell: (model) => <Deployments model={model} />, wideOnly: true },
+            { header: 'Deployed or kept for rollback', cell: (model) => <Deployments model={model} />, wideOnly: true },
             ofModel.checks,
             ofModel.made,
             ofModel.run,

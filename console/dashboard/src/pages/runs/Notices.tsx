@@ -5,7 +5,7 @@ import { TERMINAL_CODES } from '../../components/logLines';
 import { formatCount, formatShare, plural } from '../../text/format';
 import { StepDownloads } from './Artifacts';
 import { AwaitedRun, ExpiredWait, LastCheck } from './Checks';
-import { formatStep, hasEnded, withoutEngineFrames, type RunDetails } from './run';
+import { formatStep, hasEnded, withoutEngineFrames, withoutRepeatedMessage, type RunDetails } from './run';
 import { AnswerButtons } from './Signals';
 import { RunNowButton } from './StepActions';
 import { openSteps, StepLink } from './StepLink';
@@ -104,7 +104,7 @@ export function FailureText({ failure }: { failure: Pick<Failure, 'message'> & P
   return (
     <>
       <p className="wrap">{hasSummary ? lastLine : message}</p>
-      {hasSummary && <Code text={message} maxHeight={160} isError />}
+      {hasSummary && <Code text={withoutRepeatedMessage(message)} maxHeight={160} isError />}
       {cause && !message.includes(cause.slice('Caused by: '.length)) && <p className="wrap">{cause}</p>}
       {trace && trace !== message.trimEnd() && (
         <details>

@@ -2,7 +2,7 @@ import { concernsRun } from '../../api/runFeed';
 import { get } from '../../api/useGet';
 import { Empty, LogViewer, type ReadLog } from '../../components';
 import { formatClock } from '../../text/format';
-import { formatStep, withoutEngineFrames, type RunDetails } from './run';
+import { formatStep, withoutEngineFrames, withoutRepeatedMessage, type RunDetails } from './run';
 
 /** The output and the exceptions of all steps, or of one. */
 export function RunLog({ details: { run, retries }, step }: { details: RunDetails; step?: string }) {
@@ -15,7 +15,7 @@ export function RunLog({ details: { run, retries }, step }: { details: RunDetail
     const tones = { output: undefined, failure: 'bad', notice: 'idle' } as const;
     return {
       lines: part.entries.map((entry) => ({
-        text: entry.kind === 'failure' ? withoutEngineFrames(entry.text) : entry.text,
+        text: entry.kind === 'failure' ? withoutRepeatedMessage(withoutEngineFrames(entry.text)) : entry.text,
         prefix: [entry.time && formatClock(entry.time), entry.step !== step && formatStep(entry.step)]
           .filter(Boolean)
           .join(' '),

@@ -1,7 +1,7 @@
 import type { Schemas } from '../../api/client';
 import { useGet } from '../../api/useGet';
 import { Link } from '../../app/router';
-import { Ago, Card, Dialog, Facts, Loaded, Notice, StateBadge, Table, type Column } from '../../components';
+import { Ago, Card, Dialog, Empty, Facts, Loaded, Notice, StateBadge, Table, type Column } from '../../components';
 import {
   formatBytes,
   formatClock,
@@ -81,10 +81,13 @@ function usageFacts(attempt: Attempt | undefined) {
 export function StepPanel({ details, path, onClose }: { details: RunDetails; path: string; onClose: () => void }) {
   const { run } = details;
   const polled = useGet('/api/v1/runs/{id}/step', { path: { id: run.id }, query: { ...FOLDED, path } });
+  // After a mark or a retry, the run lacks the step until it reaches the step again.
+  const isReset = polled.error?.code === 'STEP_UNKNOWN' && polled.data !== undefined;
   return (
     <Dialog title={formatStep(path)} onClose={onClose} side>
-      <Loaded of={polled}>
+      <Loaded of={isReset ? { ...polled, error: undefined } : polled}>
         {({ step, attempts, inputs, inputCount, poll }) => {
+          if (isReset) return <Empty title="The run has not reached this step again" />;
           const failure = step.state === 'failed' || step.state === 'retrying' ? attempts.at(-1)?.failure : undefined;
           const isTask = step.kind === 'task' || step.kind === 'undo';
           return (
@@ -96,7 +99,9 @@ export function StepPanel({ details, path, onClose }: { details: RunDetails; pat
               </div>
               {failure && (
                 <Notice tone={step.state === 'failed' ? 'bad' : 'warn'}>
-                  <FailureText failure={failure} />
+                  <div className="stack tight">
+                    <FailureText failure={failure} />
+                  </div>
                 </Notice>
               )}
               <Facts

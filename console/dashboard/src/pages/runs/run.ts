@@ -46,6 +46,13 @@ export const formatStep = (name: string) =>
 export const withoutEngineFrames = (stack: string) =>
   stack.replace(/\n\tat ([^(\n]*\/)?io\.mobula\.(workflow|run|python)\..*/g, '');
 
+/** A Python error begins with its message. Removes that message if the traceback has it too. */
+export function withoutRepeatedMessage(error: string): string {
+  const start = error.indexOf('\nTraceback (most recent call last):');
+  const traceback = error.slice(start + 1);
+  return start > 0 && traceback.includes(error.slice(0, start)) ? traceback : error;
+}
+
 /** The table of a run's steps with this name. */
 export const stepsLink = (run: Run, name: string) => path`/runs/${run.id}?tab=steps&name=${name}`;
 

@@ -3,7 +3,8 @@ import { useGet } from '../../api/useGet';
 import { Link } from '../../app/router';
 import { ActionButton, Ago, Card, Empty, Facts, Loaded, Notice, Page, StateBadge, Table } from '../../components';
 import { workflowLink } from '../runs/run';
-import { FiredRun, PauseButton, scheduledTime, TriggerState, type Trigger } from './parts';
+import { FiredRun, PauseButton, TriggerState, type Trigger } from './parts';
+import { scheduledTime } from './schedule';
 
 export function TriggerPage({ name }: { name: string }) {
   const trigger = useGet('/api/v1/triggers/{name}', { path: { name } });

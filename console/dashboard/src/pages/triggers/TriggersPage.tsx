@@ -1,7 +1,8 @@
 import { Link, path } from '../../app/router';
 import { Ago, Empty, Page, PagedTable } from '../../components';
 import { workflowLink } from '../runs/run';
-import { PauseButton, scheduledTime, TriggerSource, TriggerState } from './parts';
+import { PauseButton, TriggerSource, TriggerState } from './parts';
+import { scheduledTime } from './schedule';
 
 export function TriggersPage() {
   return (

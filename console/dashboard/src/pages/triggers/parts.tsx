@@ -46,14 +46,3 @@ export function FiredRun({ firing: { run, outcome } }: { firing: Schemas['Firing
     </span>
   );
 }
-
-/** A time of the trigger's schedule, in the schedule's zone and not in the browser's. */
-export function scheduledTime(time: string, { zone }: Trigger): string {
-  const style = { dateStyle: 'medium', timeStyle: 'long' } as const;
-  try {
-    return new Date(time).toLocaleString('en-GB', { ...style, timeZone: zone });
-  } catch {
-    // Browsers do not know every zone that Java does.
-    return new Date(time).toLocaleString('en-GB', { ...style, timeZone: 'UTC' });
-  }
-}

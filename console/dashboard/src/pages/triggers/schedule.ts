@@ -50,3 +50,20 @@ export function nextTrigger<T extends { paused: boolean; problem?: string; nextT
   const due = ({ nextTimes: [next] }: T) => (next ? Date.parse(next) : Number.MAX_VALUE);
   return active.find((trigger) => trigger.problem) ?? active.sort((a, b) => due(a) - due(b))[0] ?? triggers[0];
 }
+
+/** `Sun 2026-03-29 03:00 +02:00`, in the schedule's zone. The server writes the cause of a firing in this form. */
+export function scheduledTime(time: string, { zone }: { zone: string }): string {
+  const offset = offsetAt(new Date(time), zone);
+  const local = new Date(Date.parse(time) - Date.parse(`1970-01-01T00:00${offset}`));
+  const text = local.toISOString().slice(0, 19).replace('T', ' ').replace(/:00$/, '');
+  return `${local.toUTCString().slice(0, 3)} ${text} ${offset.replace('+00:00', 'UTC')}`;
+}
+
+function offsetAt(time: Date, timeZone: string): string {
+  try {
+    return /[+-]\d\d:\d\d/.exec(time.toLocaleString('en', { timeZone, timeZoneName: 'longOffset' }))?.[0] ?? '+00:00';
+  } catch {
+    // Browsers do not know every zone that Java does.
+    return '+00:00';
+  }
+}
