@@ -354,7 +354,7 @@ describe('the dashboard in Chromium', () => {
     await shows(MARKUP);
     assert.equal(await page.locator('main img').count(), 0);
     await page.getByRole('link', { name: 'timed.leap' }).click();
-    await shows(/29 Feb \d+, 00:00:00/);
+    await shows(/\d+-02-29 00:00 \+09:00/);
     await button('Fire').click();
     await confirm('Fire');
     await page.getByRole('link', { name: 'timed-1' }).waitFor();
