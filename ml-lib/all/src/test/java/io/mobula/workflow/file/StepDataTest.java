@@ -177,14 +177,16 @@ class StepDataTest extends FileTests {
                 """);
         Printed retried = command(() -> mobula, "run", folder.resolve("w.yaml"), "--retry", "data-1");
 
-        for (Printed printed : List.of(failed, retried))
-            assertEquals(
-                    1,
-                    printed.err()
-                            .lines()
-                            .filter(line -> line.matches(".*\\| Warning: .*has a key twice.*"))
-                            .count(),
-                    printed.err());
+        assertEquals(1, warningsOfRepeatedKeys(failed), failed.err());
+        // A retry prints only the lines that it adds to the log.
+        assertEquals(0, warningsOfRepeatedKeys(retried), retried.err());
+    }
+
+    private static long warningsOfRepeatedKeys(Printed printed) {
+        return printed.err()
+                .lines()
+                .filter(line -> line.matches(".*\\| Warning: .*has a key twice.*"))
+                .count();
     }
 
     @Test
