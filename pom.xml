@@ -19,6 +19,7 @@
     <module>runtime</module>
     <module>ml-lib</module>
     <module>build/signatures</module>
+    <module>build/runner</module>
     <module>build/tools</module>
     <module>console/control-api</module>
     <module>examples</module>

@@ -52,18 +52,24 @@ record Checkout(Path root) {
                 .toList();
     }
 
-    /** The folders of the examples with real models, relative to the root. */
+    /** The folders of the examples with real models, relative to the root. Only the Maven profile models has them. */
     List<String> modelExamples() throws IOException {
-        return script("model_examples").output().lines().toList();
+        return modules().stream().filter(Checkout::isModelExample).toList();
     }
 
-    /** The folders of the other modules that have tests, relative to the root. */
-    List<String> modulesWithTests() throws IOException {
+    static boolean isModelExample(String module) {
+        return module.startsWith("examples/models/");
+    }
+
+    /** The folders of the modules with Java sources, relative to the root, without the report of coverage. */
+    List<String> modules() throws IOException {
         var folders = new ArrayList<>(Folders.list(root, "[!.]*"));
         for (Path parent : List.copyOf(folders)) folders.addAll(Folders.list(parent, "[!.]*"));
+        folders.addAll(Folders.list(resolve("examples/models"), "*"));
         return folders.stream()
-                .filter(folder -> Files.isDirectory(folder.resolve("src/test/java")))
+                .filter(folder -> Files.exists(folder.resolve("pom.xml")) && Files.exists(folder.resolve("src")))
                 .map(folder -> root.relativize(folder).toString())
+                .filter(module -> !module.equals("build/coverage"))
                 .toList();
     }
 

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -88,10 +90,10 @@ final class Command {
         return exitCode(process) == 0;
     }
 
-    /** Starts the program without input, and does not wait. */
+    /** Starts the program without input, and does not wait. Its output is added to the log. */
     Process startWithLog(Path log) {
         builder.redirectInput(new File("/dev/null"));
-        builder.redirectOutput(log.toFile()).redirectErrorStream(true);
+        builder.redirectOutput(Redirect.appendTo(log.toFile())).redirectErrorStream(true);
         return start();
     }
 
@@ -104,9 +106,14 @@ final class Command {
         }
     }
 
-    private int exitCode(Process process) {
+    static boolean endsWithin(Process process, Duration time) {
+        return !process.onExit().completeOnTimeout(process, time.toNanos(), TimeUnit.NANOSECONDS).join().isAlive();
+    }
+
+    /** Waits for the end of the process. */
+    static int exitCode(Process process) {
         int code = process.onExit().join().exitValue();
-        if (code == INTERRUPTED) System.exit(code); // No failure is reported, and no further stage begins.
+        if (code == INTERRUPTED) System.exit(code); // No failure is reported, and no further check begins.
         Cleanup.blockIfEnding();
         return code;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Runs the Maven wrapper of a clone on this JDK. Tests find that JDK on their PATH, too. */
+/** Runs the Maven wrapper of a clone on this JDK. */
 record Maven(Checkout checkout) {
     private static final String LOGGER = "-Dorg.slf4j.simpleLogger.";
     private static final Pattern PROBLEM = Pattern.compile("\\[ERROR].*|\\[WARNING] .*\\.java:.*");
@@ -30,12 +30,11 @@ record Maven(Checkout checkout) {
                 .firstOnPath(Checkout.JDK.resolve("bin"));
     }
 
-    /** Prints only warnings, errors, and the lines of the compiler and of the tests. */
+    /** Prints only warnings, errors, and the lines of the compiler. */
     Command briefly(Object... words) {
         return command(
                         LOGGER + "defaultLogLevel=warn",
-                        LOGGER + "log.org.apache.maven.plugin.compiler=info",
-                        LOGGER + "log.org.apache.maven.plugin.surefire=info")
+                        LOGGER + "log.org.apache.maven.plugin.compiler=info")
                 .with(words);
     }
 

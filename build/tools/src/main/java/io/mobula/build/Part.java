@@ -1,14 +1,11 @@
 package io.mobula.build;
 
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** A part of the slowest tests. CI runs the upgrades for each commit, and one other part. */
+/** The slow tests of one subject. A class with a drill is in two parts. */
 enum Part {
     UPGRADE,
     RUNTIME,
@@ -20,11 +17,8 @@ enum Part {
     CONSOLE,
     MODELS,
     DELIVERY,
-    MACHINES;
-
-    /** Each has one day. */
-    static final List<Part> IN_TURN = List.of(
-            CONSOLE, RUNTIME, DRILLS, PIPELINE_DRILLS, MODELS, DELIVERY, MACHINES, NETWORKS, LIBRARIES, PIPELINES);
+    MACHINES,
+    LINT;
 
     static Part named(String name) {
         return Stream.of(values())
@@ -33,18 +27,21 @@ enum Part {
                 .orElseThrow(() -> Help.refusal("verify", "There is no part " + name));
     }
 
-    /** The day in UTC chooses, not the commit's hash, so that the fix for a failure gets the part that has failed. */
-    static Part ofLastCommit(Checkout checkout) {
-        var lines = new ArrayList<String>();
-        if (!Command.of("git", "-C", checkout.root(), "log", "-1", "--format=%ct")
-                .succeeds(lines::add))
-            throw Help.refusal("verify", "This folder has no commit that could choose a part. Name one");
-        return at(Instant.ofEpochSecond(Long.parseLong(lines.getLast())));
+    static Set<Part> of(TestClass test) {
+        Set<Part> parts = EnumSet.of(subject(test));
+        if (test.hasTag("drill")) parts.add(test.hasTag("pipeline") ? PIPELINE_DRILLS : DRILLS);
+        return parts;
     }
 
-    static Part at(Instant time) {
-        return IN_TURN.get(
-                Math.floorMod(LocalDate.ofInstant(time, ZoneOffset.UTC).toEpochDay(), IN_TURN.size()));
+    private static Part subject(TestClass test) {
+        Set<Need> needs = Need.of(test);
+        if (!needs.isEmpty()) return needs.iterator().next().part();
+        if (test.hasTag("upgrade")) return UPGRADE;
+        if (test.hasTag("machines")) return MACHINES;
+        if (test.isSearch()) return NETWORKS;
+        if (test.module().startsWith("runtime/")) return RUNTIME;
+        if (test.module().startsWith("ml-lib/")) return test.hasTag("pipeline") ? PIPELINES : LIBRARIES;
+        return CONSOLE;
     }
 
     @Override

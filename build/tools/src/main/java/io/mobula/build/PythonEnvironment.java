@@ -27,6 +27,11 @@ final class PythonEnvironment {
         IO.println(programs);
     }
 
+    /** The folder with pytest, the linters, and the Python of the tests. */
+    static Path tools(Checkout checkout) throws IOException {
+        return programs(checkout, List.of("tools"));
+    }
+
     /** Returns the folder {@code bin}. The environment is made once for each version of the lists and of Python. */
     static Path programs(Checkout checkout, List<String> lists) throws IOException {
         if (!Command.isOnPath("python3") || !Command.of("python3", "-c", CHECK).succeeds(_ -> {}))

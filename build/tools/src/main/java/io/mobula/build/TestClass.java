@@ -5,16 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The source of a test class.
  *
  * @param module the module's folder, relative to the root of the clone
- * @param path the folders of the package and the name of the class. Maven selects exactly this class by it
+ * @param className the name with its package
+ * @param source the text of the class, followed by those of its superclasses in the same package
  */
-record TestClass(String module, String path, Path file) {
+record TestClass(String module, String className, String source) {
     private static final String ENDING = ".java";
+    private static final Pattern SUPERCLASS = Pattern.compile("(?m)^[a-z ]*class \\w+\\s+extends (\\w+)");
 
     static List<TestClass> in(Checkout checkout, List<String> modules) throws IOException {
         var classes = new ArrayList<TestClass>();
@@ -22,26 +25,52 @@ record TestClass(String module, String path, Path file) {
             Path sources = checkout.resolve(module + "/src/test/java");
             for (Path file : Folders.walk(sources)) {
                 String path = sources.relativize(file).toString();
-                if (path.endsWith("Test" + ENDING) || path.endsWith("IT" + ENDING))
-                    classes.add(new TestClass(module, path.substring(0, path.length() - ENDING.length()), file));
+                if (!path.endsWith("Test" + ENDING) && !path.endsWith("IT" + ENDING)) continue;
+                String className = path.substring(0, path.length() - ENDING.length()).replace('/', '.');
+                classes.add(new TestClass(module, className, withSuperclasses(file)));
             }
         }
         return classes;
     }
 
-    /** The classes of all modules whose source contains one of the texts. */
-    static List<TestClass> mentioning(Checkout checkout, String... texts) throws IOException {
-        var found = new ArrayList<TestClass>();
-        for (TestClass test : in(checkout, checkout.modulesWithTests()))
-            if (Stream.of(texts).anyMatch(Files.readString(test.file)::contains)) found.add(test);
-        return found;
+    private static String withSuperclasses(Path file) throws IOException {
+        String source = Files.readString(file);
+        Matcher superclass = SUPERCLASS.matcher(source);
+        if (!superclass.find()) return source;
+        Path parent = file.resolveSibling(superclass.group(1) + ENDING);
+        return Files.exists(parent) && !parent.equals(file) ? source + withSuperclasses(parent) : source;
     }
 
     String name() {
-        return path.substring(path.lastIndexOf('/') + 1);
+        return className.substring(className.lastIndexOf('.') + 1);
+    }
+
+    /** Unique among all modules, as in {@code ml-lib/tune tune.SweepTest}. */
+    String title() {
+        return module + " " + className.replaceFirst("^io\\.mobula\\.", "");
     }
 
     boolean matches(String glob) {
-        return file.getFileSystem().getPathMatcher("glob:" + glob + ENDING).matches(file.getFileName());
+        Path name = Path.of(name());
+        return name.getFileSystem().getPathMatcher("glob:" + glob).matches(name);
+    }
+
+    /** Whether the class or one of its methods has the tag. */
+    boolean hasTag(String tag) {
+        return source.contains("@Tag(\"" + tag + "\")");
+    }
+
+    /** Whether the class itself has the tag {@code slow}. Only its own annotations begin a line. */
+    boolean isAllSlow() {
+        return source.contains("\n@Tag(\"slow\")");
+    }
+
+    boolean isIntegrationTest() {
+        return className.endsWith("IT");
+    }
+
+    /** Simulations and searches for races compute for long, and wait for nothing. */
+    boolean isSearch() {
+        return module.startsWith("runtime/") && (className.endsWith("RaceTest") || name().contains("Sim"));
     }
 }

@@ -1,102 +1,145 @@
 package io.mobula.build;
 
-import io.mobula.build.Stages.AfterFailure;
-import io.mobula.build.TestRuns.Size;
+import io.mobula.build.VerifyOptions.Flag;
+import io.mobula.build.VerifyOptions.Mode;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/** {@code mobula verify}: reads the options, and runs the stages that they choose. */
+/** {@code mobula verify}: chooses checks, builds once, runs them from one queue, and says what it has left out. */
 final class Verify {
     private static final String HELP = """
-            Usage: mobula verify [--continue] [--full | --long | --drills | --part [NAME] | --all]
-                   mobula verify --network | --delivery | --clients [NAME ...] | --browser | --python | --models [NAME ...]
+            Usage: mobula verify [SELECTION] [OPTION ...] [-DNAME=VALUE ...]
 
-            Compiles everything and runs the unit tests, also those of the architecture and of earlier programs and stored data.
+            Builds Mobula, and runs tests and linters. The output of each is in target/verify.
 
-                  --full      Also check the format, run Error Prone and the other linters, build the site, and run the simulations
-                              and the tests with clusters and processes. Run it before a commit.
-                  --long      Like --full, with the slow tests and longer searches. Run it after a change to how nodes talk or recover.
-                  --part      Run only one part of the slowest tests. Without a name, the day of the last commit chooses it:
-                                runtime    killed nodes, TLS, and three control nodes
-                                networks   long searches for races, and --network
-                                libraries  killed sweeps, training runs and deployments
-                                pipelines  killed workflows, tables, and very large values
-                                drills     killed clusters under tasks, sweeps and deployments
-                                pipeline-drills
-                                           killed clusters under workflows and triggers, and searches for wrong results
-                                console    the control API, backups, the demo, the guides, and --browser
-                                models     --models and --python
-                                delivery   --delivery, --clients, mobula site --java, and accounts for projects. As root, it
-                                           makes two accounts, and removes them afterwards
-                                machines   hosts over SSH, Slurm, the image, and pods on Kubernetes. It needs root
-                              The part upgrade moves clusters to a later release under load. It needs the history of this repository.
-                  --drills    Run the parts upgrade, drills, pipeline-drills and console.
-                  --all       Run --full with the larger sizes of --long, and then every part, also after a failure. Run it
-                              before a release.
-                  --continue  Continue after a stage that failed, and also test the modules that use one with a failed test.
+            Selections:
+              --unit       The unit tests, also those of the architecture and of stored data. This is the default.
+              --changed    The linters for the changed files, the tests of their modules, and the tests that name such a file.
+              --affected   Like --changed, with all tests of the modules that use a changed module.
+              --ci         All tests but the slow ones, the linters for the changed files, the upgrades, and a share of the
+                           slow tests. A test that lacks a program fails. .ci/run installs the programs, and runs this.
+              --full       All tests but the slow ones, and the linters for all files.
+              --long       Like --full, with longer searches, and the slow tests that need no large installation.
+              --slow       All parts of the slow tests.
+              --all        Like --long, with all parts. Run it before a release.
+              --part [NAME ...]
+                           These parts of the slow tests. Without a name, the share that --ci would run.
+                             upgrade    clusters move to this build under load. It needs the history of this repository
+                             runtime    killed nodes, TLS, and three control nodes
+                             networks   long searches for races, and --network
+                             libraries  killed sweeps, training runs and deployments
+                             pipelines  killed workflows, tables, and very large values
+                             console    the control API, backups, the demo, the guides, and --browser
+                             models     --models and --python
+                             delivery   --delivery, --clients, mobula site --java, and accounts for projects. It needs root
+                                        to make two accounts, and removes them afterwards
+                             machines   hosts over SSH, Slurm, the image, and pods on Kubernetes. It needs root
+                             lint       the format and Error Prone for all Java files
+                             drills, pipeline-drills
+                                        those classes of the other parts that have the tag drill
+              --drills     The parts upgrade, drills, pipeline-drills and console.
+              --network    Faulty networks: partitions, firewalls, delay and replaced hosts. It needs Linux.
+              --delivery   What users receive: the archive, the wheel, and the Maven artifacts in a project of its own.
+              --clients [NAME ...]
+                           The control API, the exports of sweeps and the lineage events, with clients that others have written.
+                           It needs PyPI. The names are fuzz, python, ray, traces, exports, lineage, prometheus and alerts.
+              --browser    The dashboard, in a browser against a cluster. It needs Chromium.
+              --python     Real Python models, MLflow, notebooks and llama.cpp. It downloads 7 GB.
+              --models [NAME ...]
+                           The examples in examples/models, and the optional modules with large native libraries; with names,
+                           only the modules in these folders. It downloads their libraries and models.
 
-                  --network   Run only the tests of faulty networks: partitions, firewalls, delay and replaced hosts. They need Linux.
-                  --delivery  Test only what users receive: the archive, the wheel, and the Maven artifacts in a project of its own.
-                  --clients   Test only the control API, the exports of sweeps and the lineage events, with clients that others
-                              have written. It needs Python 3 and PyPI. The names are fuzz, python, ray, traces, exports,
-                              lineage, prometheus and alerts.
-                  --browser   Test only the dashboard, in a browser against a cluster. It needs Chromium.
-                  --python    Run only the tests with real Python models, MLflow, notebooks and llama.cpp. It downloads 7 GB.
-                  --models    Check and test only the examples in examples/models, and the optional modules with large native
-                              libraries; with names, only the modules in these folders. It downloads their libraries and models.
+            Options:
+              --since COMMIT  Count the changes from this commit. The default is HEAD; for --ci, the day before the last commit.
+              --resume        Leave out what has passed since the last run without --resume, even if files have changed.
+              --list          Print the checks with their recorded times, and run nothing.
+              --record        Write the times of the checks that have passed to build/test-times.tsv.
+              --jobs N        Run N checks at a time. The default is half the cores, from 2 to 4.
+              --continue      Go on after a failed check. This is the default.
             """;
 
-    private Verify() {}
+    private final Checkout checkout;
+    private final VerifyOptions options;
+    private final Catalog catalog;
+    private final Times times;
+    private final Path folder;
+
+    private Verify(Checkout checkout, VerifyOptions options) throws IOException {
+        this.checkout = checkout;
+        this.options = options;
+        boolean isLong = options.mode() == Mode.LONG || options.mode() == Mode.ALL;
+        catalog = new Catalog(checkout, isLong ? TestJvm.Setup.withLongSizes(options.properties()) : options.properties());
+        times = Times.read(checkout.resolve(Times.RECORDED));
+        folder = checkout.resolve("target/verify");
+    }
 
     static void run(Checkout checkout, List<String> words) throws IOException {
-        if (Help.printIfAsked(words, HELP)) return;
-        var rest = new ArrayList<>(words);
-        boolean continues = rest.removeIf("--continue"::equals);
-        String mode = rest.isEmpty() ? "" : rest.removeFirst();
-        int maxNames = switch (mode) {
-            case "--models", "--clients" -> rest.size();
-            case "--part" -> 1;
-            default -> 0;
-        };
-        for (int i = 0; i < rest.size(); i++)
-            if (i >= maxNames || rest.get(i).startsWith("-"))
-                throw Help.refusal("verify", "Cannot use " + rest.get(i) + " after " + mode);
-
-        AfterFailure afterFailure = continues || mode.equals("--all") ? AfterFailure.CONTINUE : AfterFailure.SKIP;
-        var stages = new Stages(afterFailure, System.out);
-        Size size = mode.isEmpty() || mode.equals("--full") ? Size.USUAL : Size.LONG;
-        var tests = new TestRuns(checkout, stages, size, afterFailure);
-        run(checkout, mode, rest, new Checks(checkout, stages, tests), new SlowTests(checkout, stages, tests));
-        stages.finish();
-        if (mode.isEmpty()) IO.println("The linters and the tests with clusters run with: ./mobula verify --full");
+        if (!Help.printIfAsked(words, HELP)) new Verify(checkout, VerifyOptions.parse(words)).run();
     }
 
-    private static void run(Checkout checkout, String mode, List<String> names, Checks checks, SlowTests slow) {
-        switch (mode) {
-            case "" -> checks.unitTests();
-            case "--full", "--long" -> checks.all(List.of());
-            case "--part" -> slow.run(names.isEmpty() ? partOfCommit(checkout) : Part.named(names.getFirst()));
-            case "--drills" ->
-                List.of(Part.UPGRADE, Part.DRILLS, Part.PIPELINE_DRILLS, Part.CONSOLE)
-                        .forEach(slow::run);
-            case "--all" -> {
-                checks.all(List.of("-DexcludedGroups=slow")); // The parts run those, one at a time.
-                for (Part part : Part.values()) slow.run(part);
-            }
-            case "--network" -> slow.networksIfPossible();
-            case "--delivery" -> slow.delivery();
-            case "--clients" -> slow.clients(names);
-            case "--browser" -> slow.browser();
-            case "--python" -> slow.pythonModels();
-            case "--models" -> slow.javaModels(names);
-            default -> throw Help.refusal("verify", "Unknown option " + mode);
+    private void run() throws IOException {
+        var time = new Stopwatch();
+        List<Check> chosen = choose();
+        Times passed = options.has(Flag.RESUME) ? Times.read(Results.passedIn(folder)) : new Times(Map.of());
+        List<Check> checks = chosen.stream().filter(check -> !passed.has(check)).toList();
+        if (options.has(Flag.LIST)) {
+            for (Check check : checks) IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
+            return;
         }
+        if (chosen.isEmpty()) {
+            IO.println("There is nothing to check. For changes that are committed, add: --since COMMIT");
+            return;
+        }
+        if (!options.has(Flag.RESUME)) Folders.delete(folder);
+        Results results = buildAndRun(checks);
+        List<Check> all = Catalog.join(catalog.usual(), catalog.slow());
+        if (options.has(Flag.RECORD)) Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
+        results.printSummary();
+        if (checks.size() < chosen.size()) IO.println("Passed in an earlier run: " + (chosen.size() - checks.size()) + " checks.");
+        var leftOut = new LeftOut(chosen, times);
+        if (options.mode() == Mode.CHANGED) leftOut.describe(catalog.affected(changes()), "that the change can affect", "--affected --resume").ifPresent(IO::println);
+        leftOut.describeAll(all).forEach(IO::println);
+        if (results.haveFailure()) throw new Failure("Failed after " + time + ". To repeat only what has not passed, add: --resume");
+        IO.println("Passed in " + time + ".");
     }
 
-    private static Part partOfCommit(Checkout checkout) {
-        Part part = Part.ofLastCommit(checkout);
-        IO.println("The day of this commit chooses the part " + part + ". The parts take turns: " + Part.IN_TURN + ".");
-        return part;
+    private List<Check> choose() throws IOException {
+        List<String> names = options.names();
+        return switch (options.mode()) {
+            case UNIT -> catalog.unitTests();
+            case CHANGED -> catalog.nearest(changes());
+            case AFFECTED -> catalog.affected(changes());
+            case CI -> Catalog.join(catalog.fixed(changes()), catalog.share(changes(), times));
+            case FULL -> catalog.full();
+            case LONG -> Catalog.join(catalog.full(), catalog.slowWithoutInstallations());
+            case SLOW -> catalog.slow();
+            case ALL -> Catalog.join(catalog.usual(), catalog.slow());
+            case PART -> names.isEmpty() ? catalog.share(changes(), times) : catalog.parts(names.stream().map(Part::named).toList());
+            case DRILLS -> catalog.parts(Set.of(Part.UPGRADE, Part.DRILLS, Part.PIPELINE_DRILLS, Part.CONSOLE));
+            case NETWORK -> catalog.needing(Need.NETWORK);
+            case DELIVERY -> catalog.needing(Need.DELIVERY);
+            case CLIENTS -> catalog.clients(names);
+            case BROWSER -> List.of(new Programs(checkout).browser());
+            case PYTHON -> Catalog.join(catalog.needing(Need.PYTHON_MODELS), List.of(new Programs(checkout).fineTuning()));
+            case MODELS -> catalog.javaModels(names);
+        };
+    }
+
+    private Changes changes() throws IOException {
+        boolean isOfCi = options.mode() == Mode.CI || options.mode() == Mode.PART;
+        if (isOfCi && options.since().isEmpty()) return Changes.ofLastDay(checkout);
+        return Changes.since(checkout, options.since().orElse("HEAD"));
+    }
+
+    private Results buildAndRun(List<Check> checks) throws IOException {
+        var missing = options.mode() == Mode.CI ? Results.Missing.FAILS : Results.Missing.SKIPS;
+        var results = new Results(folder, checks.size(), missing, System.out);
+        if (checks.isEmpty()) return results;
+        TestCommands commands = new TestBuild(checkout).forChecks(checks);
+        Worker.runAll(new CheckQueue(checks, times), options.jobs(), commands, results);
+        return results;
     }
 }

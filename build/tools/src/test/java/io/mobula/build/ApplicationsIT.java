@@ -96,7 +96,7 @@ class ApplicationsIT {
                 outside.folder().resolve("libraries.gradle"),
                 "allprojects { repositories { maven { url = '%s'; content { excludeGroup 'io.mobula' } } } }"
                         .formatted(Delivered.USERS_REPOSITORY.toUri()));
-        Outside.run(outside.command(NetworkTests.ISOLATED, "sh", "-c", "ip link set lo up && exec \"$@\"", "sh")
+        Outside.run(outside.command(Namespaces.ISOLATED, "sh", "-c", "ip link set lo up && exec \"$@\"", "sh")
                 .with(CondaPrograms.install(List.of(GRADLE)).resolve("gradle"), "--no-daemon", "--offline")
                 .with("--init-script", libraries, "-Dmaven.repo.local=" + delivered.repository(), "installDist")
                 .variable("GRADLE_USER_HOME", outside.folder().resolve("gradle-home")));

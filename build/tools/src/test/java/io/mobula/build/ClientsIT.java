@@ -94,7 +94,7 @@ class ClientsIT {
     @Test
     void tracesAreConnectedForOpenTelemetrysClasses() throws IOException {
         install("opentelemetry-proto==1.45.2");
-        int port = PythonModelTests.freePort();
+        int port = MlflowServer.freePort();
         Cluster cluster = startCluster("--set", "traces.otlp-endpoint=http://127.0.0.1:" + port + "/v1/traces");
         Command reader = installed("python", CLIENTS.resolve("traces_check.py"), port);
         Outside.run(cluster.knownTo(reader.with(java(CLIENTS.resolve("Traced.java"))))

@@ -18,7 +18,12 @@ class RefusalsTest {
             --fast                  | Unknown option --fast
             --full --long           | Cannot use --long after --full
             --part --full           | Cannot use --full after --part
-            --part runtime networks | Cannot use networks after --part
+            --full runtime          | Cannot use runtime after --full
+            --jobs 0                | --jobs needs a number
+            --changed --since       | --since needs a commit
+            --full --since HEAD     | --since is for --changed
+            --changed --since typo  | This clone has no commit typo
+            --models typo           | No module with models is named typo
             --clients fuzz typo     | There is no test of a client typo
             --part monday           | There is no part monday
             --part                  | This folder has no commit

@@ -1,7 +1,6 @@
 package io.mobula.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,26 +34,26 @@ class TestSelectionTest {
         }
     }
 
-    private TestSelection select(String... words) throws IOException {
+    private List<Check> select(String... words) throws IOException {
         return TestSelection.parse(new Checkout(root), List.of(words));
     }
 
     @Test
     void aModuleMeansItsTestsWithoutTheSearchesForRaces() throws IOException {
-        assertEquals(new TestSelection("lib/tune", List.of("t/RefTest", "t/SweepIT"), List.of()), select("lib/tune/"));
+        assertEquals(List.of("lib/tune t.RefTest", "lib/tune t.SweepIT"), Samples.names(select("lib/tune/")));
     }
 
     @Test
-    void aClassFindsItsModuleAndKeepsItsMethod() throws IOException {
-        assertEquals(
-                new TestSelection("lib/tune", List.of("t/SweepIT#ends", "t/SweepRaceTest#ends"), List.of("-Da=b c")),
-                select("Sweep*#ends", "-Da=b c"));
-        assertEquals(List.of("a/RefTest"), select("api", "RefTest").tests());
+    void aClassFindsItsModulesAndKeepsItsMethod() throws IOException {
+        List<Check> found = select("Sweep*#ends", "-Da=b c");
+        assertEquals(List.of("lib/tune t.SweepIT#ends", "lib/tune t.SweepRaceTest#ends"), Samples.names(found));
+        assertEquals(List.of("-Da=b c"), ((Check.Tests) found.getFirst()).setup().properties());
+        assertEquals(List.of("api a.RefTest"), Samples.names(select("api", "RefTest")));
+        assertEquals(List.of("api a.RefTest", "lib/tune t.RefTest"), Samples.names(select("RefTest")));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            RefTest     | several modules. Name one of them first: api, lib/tune
             Fixture     | no module or test class Fixture.
             api SweepIT | no module or test class SweepIT in api.
             lib         | lib has no tests of its own
@@ -65,21 +64,5 @@ class TestSelectionTest {
         String message =
                 assertThrows(Failure.class, () -> select(words.split(" ", -1))).getMessage();
         assertTrue(message.contains(reason), message);
-    }
-
-    /** In djl, only an annotation names the property. */
-    @Test
-    void theModulesWithModelsAreAllThatNeedNativeLibraries() throws IOException {
-        List<String> modules = JavaModelTests.modules(Outside.CHECKOUT, List.of());
-        assertEquals(List.of("ml-lib/djl", "ml-lib/onnx", "ml-lib/xgboost"), modules.subList(0, 3));
-        assertTrue(modules.contains("examples/models/embeddings"));
-    }
-
-    @Test
-    void aRunOfSkippedTestsAloneHasRunNothing() throws IOException {
-        Files.writeString(root.resolve("TEST-a.xml"), "<testsuite><testcase><skipped/></testcase></testsuite>");
-        assertFalse(ModuleTests.hasRunAny(root));
-        Files.writeString(root.resolve("TEST-b.xml"), "<testsuite><testcase/></testsuite>");
-        assertTrue(ModuleTests.hasRunAny(root));
     }
 }

@@ -1,0 +1,49 @@
+package io.mobula.build;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Builds, once and before the first of them begins, what some checks need. */
+record TestBuild(Checkout checkout) {
+    TestCommands forChecks(List<Check> checks) throws IOException {
+        Set<String> modules = checks.stream().map(Check::module).collect(Collectors.toCollection(TreeSet::new));
+        if (modules.contains("console/dashboard")) step("the dashboard's packages", new Dashboard(checkout)::install);
+        if (checks.stream().anyMatch(TestBuild::startsProduct)) {
+            step("classes", new Modules(checkout)::compileAll);
+            step("jars and AOT caches", this::buildProduct);
+            return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));
+        }
+        modules.retainAll(checkout.modules());
+        if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules));
+        return new TestCommands(checkout, List.of());
+    }
+
+    private static boolean startsProduct(Check check) {
+        return switch (check) {
+            case Check.Tests tests -> tests.test().isIntegrationTest() || !tests.parts().isEmpty();
+            case Check.Program program -> program.load() != Check.Load.BACKGROUND;
+        };
+    }
+
+    /** A build goes on without the AOT caches, and keeps its log. Here that is a failure. */
+    private void buildProduct() throws IOException {
+        checkout.buildJars("--compiled");
+        checkout.mobula("version").run();
+        if (Files.exists(checkout.dist().resolve("mobula-node.aot"))) return;
+        Path log = checkout.dist().resolve("build.log");
+        if (Files.exists(log)) IO.print(Files.readString(log));
+        throw new Failure("The AOT caches were not made.");
+    }
+
+    private static void step(String name, Work work) throws IOException {
+        var time = new Stopwatch();
+        IO.println("== " + name);
+        work.run();
+        IO.println("== " + name + ": " + time);
+    }
+}

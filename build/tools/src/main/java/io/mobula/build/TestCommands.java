@@ -1,0 +1,78 @@
+package io.mobula.build;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes the command lines and variables of tests. The root POM has the like for tests that Maven or an IDE runs. */
+final class TestCommands {
+    /** A developer's own cluster must not change what a test sees. */
+    private static final List<String> HIDDEN_VARIABLES =
+            List.of("MOBULA_ADDRESS", "MOBULA_CA", "MOBULA_CONFIG", "MOBULA_DIR", "MOBULA_TOKEN");
+
+    private static final String TIMEOUT = "-Djunit.jupiter.execution.timeout.default=";
+
+    /** The optimising compiler would take a third of their time, and gain little. */
+    private static final List<String> FOR_TESTS = List.of("-XX:TieredStopAtLevel=1", TIMEOUT + "300s");
+
+    /** The search for races rewrites classes of java.util. Searches get only the CPU time that others leave. */
+    private static final List<String> FOR_SEARCHES =
+            List.of("-XX:+EnableDynamicAgentLoading", "--add-opens=java.base/java.util=ALL-UNNAMED", TIMEOUT + "1800s");
+
+    private final Checkout checkout;
+    private final Modules modules;
+    private final Supplies supplies;
+    private final List<String> options;
+    private final Path pythonTools;
+
+    /** @param options for the JVMs of all tests */
+    TestCommands(Checkout checkout, List<String> options) throws IOException {
+        this.checkout = checkout;
+        this.options = Stream.concat(checkout.jvmFlags().stream(), options.stream()).toList();
+        modules = new Modules(checkout);
+        supplies = new Supplies(checkout);
+        pythonTools = PythonEnvironment.tools(checkout);
+    }
+
+    /** Provides what the tests need, and returns their {@code java} up to its main class. */
+    Command java(TestJvm.Setup setup) throws IOException {
+        Command java = Command.of(setup.needs().contains(Need.NETWORK) ? Namespaces.ISOLATED : List.of())
+                .with(Checkout.JAVA, options, "-ea", "-XX:+UseSerialGC", "-Xmn64m")
+                .with(TestJvm.Setup.haveLongSizes(setup.properties()) ? "-Xmx4g" : "-Xmx1g") // for values over 2 GiB
+                .with(setup.kind() == TestJvm.Setup.Kind.SEARCH ? FOR_SEARCHES : FOR_TESTS)
+                .with("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"))
+                .in(checkout.resolve(setup.module()));
+        for (Need need : setup.needs()) java.with(supplies.provide(need));
+        modules.testSettings(setup.module(), "systemPropertyVariables")
+                .forEach((name, value) -> java.with("-D" + name + "=" + value));
+        modules.testSettings(setup.module(), "environmentVariables").forEach(java::variable);
+        java.with(setup.properties(), "-cp", classPath(setup) + File.pathSeparator + runner());
+        return withVariables(checkout, java).firstOnPath(pythonTools);
+    }
+
+    String classPath(TestJvm.Setup setup) throws IOException {
+        return String.join(File.pathSeparator, modules.classPath(setup.module()));
+    }
+
+    static Command withVariables(Checkout checkout, Command command) {
+        HIDDEN_VARIABLES.forEach(command::withoutVariable);
+        // Without this, tests that name no address would run on the developer's own hosts.
+        if (Files.exists(Path.of(System.getProperty("user.home"), ".mobula/hosts.address")))
+            command.variable("MOBULA_DIR", checkout.resolve("target/mobula"));
+        return command.variable("JAVA_HOME", Checkout.JDK)
+                .firstOnPath(Checkout.JDK.resolve("bin"))
+                .variable("MLFLOW_DISABLE_TELEMETRY", true)
+                .variable("DO_NOT_TRACK", true)
+                .variable("HF_HUB_DISABLE_TELEMETRY", 1);
+    }
+
+    private String runner() throws IOException {
+        return modules.classPath(Modules.RUNNER).stream()
+                .filter(entry -> entry.endsWith("/target/classes") || entry.contains("junit-platform-launcher"))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}
