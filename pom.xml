@@ -85,8 +85,6 @@
     <surefire.timeout>1200</surefire.timeout>
     <!-- Tests with this tag run only with -Dtests.long=true. -->
     <excludedGroups>slow</excludedGroups>
-    <!-- The tests that start clusters and processes. The profile unit-tests leaves them out. -->
-    <tests.integration>**/*IT.java</tests.integration>
     <!-- Comes before the name of a tool of the JDK that the Exec plugin runs. It would otherwise take the tool from the PATH. -->
     <jdk.tools>${java.home}/bin/</jdk.tools>
     <!-- The arguments with which `java` runs a command of build/tools from its source. -->
@@ -440,7 +438,7 @@
             <runOrder>alphabetical</runOrder>
             <includes>
               <include>**/*Test.java</include>
-              <include>${tests.integration}</include>
+              <include>**/*IT.java</include>
             </includes>
             <excludes>
               <exclude>**/*RaceTest.java</exclude>
@@ -640,12 +638,6 @@
       </build>
     </profile>
     <profile>
-      <id>unit-tests</id>
-      <properties>
-        <tests.integration>none</tests.integration>
-      </properties>
-    </profile>
-    <profile>
       <id>slow-tests</id>
       <activation>
         <property>
@@ -658,7 +650,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The checks that the full `./mobula verify` adds to a plain build: formatting, Error Prone and NullAway. -->
+      <!-- Formatting, Error Prone and NullAway. `./mobula verify` runs them on chosen files, with these options of the compiler. -->
       <id>checks</id>
       <build>
         <plugins>

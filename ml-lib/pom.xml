@@ -36,14 +36,4 @@
   <properties>
     <nullaway.flags>${nullaway.on}</nullaway.flags>
   </properties>
-
-  <profiles>
-    <profile>
-      <!-- Builds the libraries only for the tests of the modules above them. -->
-      <id>untested-libraries</id>
-      <properties>
-        <skipTests>true</skipTests>
-      </properties>
-    </profile>
-  </profiles>
 </project>

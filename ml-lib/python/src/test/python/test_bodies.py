@@ -7,6 +7,7 @@ import json
 import re
 from typing import Any, Literal
 
+import pydantic
 import pytest
 
 from mobula import BadInput
@@ -78,8 +79,6 @@ def test_a_class_that_json_cannot_fill_is_refused(field):
 
 
 def test_a_pydantic_model_is_read_written_and_described():
-    pydantic = pytest.importorskip("pydantic")
-
     class Tree(pydantic.BaseModel, strict=True):
         day: datetime.date = pydantic.Field(alias="Day")
         children: "list[Tree]" = pydantic.Field(default_factory=list)

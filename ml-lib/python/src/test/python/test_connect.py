@@ -116,7 +116,7 @@ def test_a_change_without_an_answer_is_not_sent_again(server):
     assert len(server.to("/workflows/pay/runs")) == 1
 
 
-@pytest.mark.skipif(not shutil.which("openssl"), reason="openssl makes the certificate")
+@pytest.mark.skipif(not shutil.which("openssl") and "CI" not in os.environ, reason="openssl makes the certificate")
 def test_the_token_goes_only_to_a_server_with_a_trusted_certificate(document, tmp_path, monkeypatch):
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout own.key -out own.crt"
     names = "-subj /CN=test -addext subjectAltName=IP:127.0.0.1"

@@ -52,11 +52,7 @@ record Checkout(Path root) {
                 .toList();
     }
 
-    /** The folders of the examples with real models, relative to the root. Only the Maven profile models has them. */
-    List<String> modelExamples() throws IOException {
-        return modules().stream().filter(Checkout::isModelExample).toList();
-    }
-
+    /** Only the Maven profile {@code models} has these modules, because their libraries are large. */
     static boolean isModelExample(String module) {
         return module.startsWith("examples/models/");
     }

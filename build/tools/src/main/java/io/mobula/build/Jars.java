@@ -13,13 +13,15 @@ final class Jars {
     static final String STAMP = ".built";
 
     /** The product is these three modules and all that they use. */
+    static final List<String> TOP_MODULES = List.of("console/control-api", "runtime/kryo", "examples");
+
     private static final List<String> PRODUCT =
-            List.of("-Dmaven.test.skip=true", "-pl", "console/control-api,runtime/kryo,examples", "-am");
+            List.of("-Dmaven.test.skip=true", "-pl", String.join(",", TOP_MODULES), "-am");
 
     /** Mobula's own jars are not among them, because their lambdas are sent to other processes. */
     private static final List<String> CACHED_LIBRARIES = List.of("picocli", "scala-library", "pekko-", "ssl-config");
 
-    private static final Pattern MODULE_BEGINS = Pattern.compile("\\[INFO] Building (.*?) +(\\[\\d+/\\d+])");
+    static final Pattern MODULE_BEGINS = Pattern.compile("\\[INFO] Building (.*?) +(\\[\\d+/\\d+])");
 
     private final Maven maven;
     private final Path dist;

@@ -22,8 +22,7 @@ record JavaLinters(Checkout checkout) {
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{(.+?)}");
 
     Check ofModule(String module) {
-        Check.Load load = Checkout.isModelExample(module) ? Check.Load.ALONE : Check.Load.BACKGROUND;
-        return new Check.Program(module + " Error Prone", module, load, Set.of(Part.LINT), () -> errorProne(module, _ -> true));
+        return new Check.Program(module + " Error Prone", module, Check.Load.BACKGROUND, Set.of(Part.LINT), () -> errorProne(module, _ -> true));
     }
 
     Check formatOfAll() {
@@ -46,7 +45,7 @@ record JavaLinters(Checkout checkout) {
                 checks.add(new Check.Program(
                         module + " Error Prone for changed files",
                         module,
-                        ofModule(module).load(),
+                        Check.Load.BACKGROUND,
                         Set.of(),
                         () -> errorProne(module, files::contains)));
         return checks;
@@ -54,12 +53,11 @@ record JavaLinters(Checkout checkout) {
 
     private List<Command> format(List<String> selection) {
         return List.of(new Maven(checkout)
-                .briefly("-Pmodels", "-pl", ".", "-amd", "--fail-at-end", selection, "spotless:check")
+                .command("--quiet", "-Pmodels", "-pl", ".", "-amd", "--fail-at-end", selection, "spotless:check")
                 .variable("MAVEN_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"));
     }
 
     private List<Command> errorProne(String module, Predicate<Path> isChosen) throws IOException {
-        if (Checkout.isModelExample(module)) new Modules(checkout).compile(List.of(module));
         var commands = new ArrayList<Command>();
         for (String kind : List.of("main", "test")) {
             List<Path> files = Folders.walk(checkout.resolve(module + "/src/" + kind + "/java")).stream()

@@ -30,14 +30,6 @@ record Maven(Checkout checkout) {
                 .firstOnPath(Checkout.JDK.resolve("bin"));
     }
 
-    /** Prints only warnings, errors, and the lines of the compiler. */
-    Command briefly(Object... words) {
-        return command(
-                        LOGGER + "defaultLogLevel=warn",
-                        LOGGER + "log.org.apache.maven.plugin.compiler=info")
-                .with(words);
-    }
-
     /** Gives the output to the reader instead of printing it. A failure prints the errors, and keeps all in the log. */
     void build(Path log, Consumer<String> reader, Object... words) throws IOException {
         var lines = new ArrayList<String>();

@@ -12,26 +12,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 
 /** Compiles modules with Maven, and then answers what Maven has resolved for them. */
 record Modules(Checkout checkout) {
     static final String RUNNER = "build/runner";
     private static final String CLASS_PATH = "target/test.classpath";
 
-    void compileAll() {
-        compileWith(List.of());
+    /**
+     * Also compiles the modules that these use.
+     *
+     * @param options further options of Maven
+     */
+    void compile(Collection<String> modules, Collection<String> options) {
+        Command maven = new Maven(checkout)
+                .command("-T1C", "-P!python-tools", "-am", "-pl", RUNNER + "," + String.join(",", modules))
+                .with(List.copyOf(options), "-Dmdep.outputFile=" + CLASS_PATH, "test-compile", "dependency:build-classpath");
+        if (!maven.succeeds(Modules::show)) throw Failure.printed("Maven", 1);
     }
 
-    /** Also compiles the modules that these use. */
-    void compile(Collection<String> modules) {
-        compileWith(List.of("-Pmodels", "-am", "-pl", RUNNER + "," + String.join(",", modules)));
-    }
-
-    private void compileWith(List<String> selection) {
-        new Maven(checkout)
-                .briefly(selection, "-T1C", "-P!python-tools", "-Dmdep.outputFile=" + CLASS_PATH)
-                .with("test-compile", "dependency:build-classpath")
-                .run();
+    private static void show(String line) {
+        Matcher begins = Jars.MODULE_BEGINS.matcher(line);
+        if (begins.matches()) IO.println("  " + begins.group(1) + " " + begins.group(2));
+        // Maven warns of the missing classes of ml-lib/all, which has none.
+        else if (!line.startsWith("[INFO]") && !line.contains("ml-lib/all/target/classes") && !line.isBlank()) IO.println(line);
     }
 
     /** The class path of the module's tests. */
@@ -56,14 +60,14 @@ record Modules(Checkout checkout) {
         return settings;
     }
 
-    /** These modules, and all with tests that use one of them, also through others. It needs no build. */
+    /** These modules, and all that use one of them, also through others. It needs no build. */
     Set<String> withUsers(Set<String> modules) throws IOException {
         var artifacts = new HashMap<String, String>();
         var dependencies = new HashMap<String, List<String>>();
         for (String module : checkout.modules()) {
             Path pom = checkout.resolve(module + "/pom.xml");
             artifacts.put(module, Xml.text(pom, "/project/artifactId"));
-            dependencies.put(module, Xml.texts(pom, "/project/dependencies/dependency/artifactId"));
+            dependencies.put(module, Xml.texts(pom, "//dependency/artifactId"));
         }
         var found = new TreeSet<>(modules);
         for (var open = new ArrayDeque<>(modules); !open.isEmpty(); ) {

@@ -9,7 +9,6 @@ enum Need {
     RELEASE(Part.UPGRADE, "\"tests.release\""),
     NETWORK(Part.NETWORKS, "@OnRoutedNetwork"),
     NATIVE_LIBRARIES(Part.MODELS, "\"tests.models\"", "@NeedsPyTorch"),
-    MODEL_EXAMPLES(Part.MODELS),
     PYTHON_MODELS(Part.MODELS, "\"tests.python.models\"", "TestMlflow"),
     DELIVERY(Part.DELIVERY, "\"tests.delivery\""),
     CLIENTS(Part.DELIVERY, "\"tests.clients\""),
@@ -29,7 +28,7 @@ enum Need {
     }
 
     static Set<Need> of(TestClass test) {
-        if (Checkout.isModelExample(test.module())) return EnumSet.of(NATIVE_LIBRARIES, MODEL_EXAMPLES);
+        if (Checkout.isModelExample(test.module())) return EnumSet.of(NATIVE_LIBRARIES);
         Set<Need> needs = EnumSet.allOf(Need.class);
         needs.removeIf(need -> need.marks.stream().noneMatch(test.source()::contains));
         return needs;
@@ -40,6 +39,6 @@ enum Need {
     }
 
     boolean takesTheMachine() {
-        return this == MODEL_EXAMPLES || this == DELIVERY || this == IMAGES;
+        return this == DELIVERY || this == IMAGES;
     }
 }

@@ -40,7 +40,6 @@ final class Supplies {
             case RELEASE -> List.of("-Dtests.release=" + LastRelease.classPath(checkout));
             case NETWORK -> network();
             case NATIVE_LIBRARIES -> List.of("-Dtests.models=true");
-            case MODEL_EXAMPLES -> modelExamples();
             case PYTHON_MODELS -> pythonModels();
             case DELIVERY -> List.of("-Dtests.delivery=true");
             case CLIENTS -> List.of("-Dtests.clients=true");
@@ -56,12 +55,6 @@ final class Supplies {
         });
         // In the namespaces the user is root, so Java would take root's home.
         return List.of("-Dtests.network=true", "-Duser.home=" + System.getProperty("user.home"));
-    }
-
-    private List<String> modelExamples() throws IOException {
-        checkout.script("use_modules xgboost").run(); // for the test that calls `mobula --with xgboost`
-        new Modules(checkout).compile(checkout.modelExamples());
-        return List.of();
     }
 
     private List<String> pythonModels() throws IOException {

@@ -3,6 +3,7 @@ package io.mobula.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,14 +14,27 @@ record TestBuild(Checkout checkout) {
     TestCommands forChecks(List<Check> checks) throws IOException {
         Set<String> modules = checks.stream().map(Check::module).collect(Collectors.toCollection(TreeSet::new));
         if (modules.contains("console/dashboard")) step("the dashboard's packages", new Dashboard(checkout)::install);
-        if (checks.stream().anyMatch(TestBuild::startsProduct)) {
-            step("classes", new Modules(checkout)::compileAll);
-            step("jars and AOT caches", this::buildProduct);
-            return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));
-        }
         modules.retainAll(checkout.modules());
-        if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules));
-        return new TestCommands(checkout, List.of());
+        boolean needsProduct = checks.stream().anyMatch(TestBuild::startsProduct);
+        if (needsProduct) modules.addAll(Jars.TOP_MODULES);
+        if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules, options(checks)));
+        if (!needsProduct) return new TestCommands(checkout, List.of());
+        step("jars and AOT caches", this::buildProduct);
+        // A test of this example calls `mobula --with xgboost`, which must not start Maven beside other tests.
+        if (modules.contains("examples/models/flight-delays")) checkout.optionalJars(List.of("xgboost"));
+        return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));
+    }
+
+    /** Maven fetches the further libraries of slow tests only if a profile or a property asks for them. */
+    private static Set<String> options(List<Check> checks) {
+        var options = new LinkedHashSet<String>();
+        for (Check check : checks) {
+            if (Checkout.isModelExample(check.module())) options.add("-Pmodels");
+            if (!(check instanceof Check.Tests tests)) continue;
+            if (tests.setup().needs().contains(Need.NATIVE_LIBRARIES)) options.add("-Pmodels");
+            options.addAll(tests.setup().properties());
+        }
+        return options;
     }
 
     private static boolean startsProduct(Check check) {

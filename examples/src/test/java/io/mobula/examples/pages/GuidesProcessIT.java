@@ -2,7 +2,6 @@ package io.mobula.examples.pages;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.examples.pages.Guide.Language;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,12 +48,14 @@ class GuidesProcessIT {
 
     @ParameterizedTest
     @EnumSource
+    @DisabledIf(value = "nightIsNear", disabledReason = "The trigger would start a run that the page does not show")
     void aFailedNightIsRepaired(Language language) throws Exception {
-        Duration untilNight = Duration.between(LocalTime.now(ZoneId.of("Europe/Berlin")), LocalTime.of(2, 31));
-        assumeTrue(
-                untilNight.isNegative() || untilNight.toMinutes() > 10,
-                "The trigger would start a run that the page does not show");
         followToTheEnd(Guide.PIPELINE, language);
+    }
+
+    static boolean nightIsNear() {
+        Duration untilNight = Duration.between(LocalTime.now(ZoneId.of("Europe/Berlin")), LocalTime.of(2, 31));
+        return !untilNight.isNegative() && untilNight.toMinutes() <= 10;
     }
 
     /** Types all commands that a guide has for one language. The guide starts and stops its own cluster. */

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Measures for how long a fault holds the work up. {@code mobula verify --network} shows the printed lines. */
+/** Measures for how long a fault holds the work up. The printed lines are in the logs in {@code target/verify}. */
 final class Stall {
     /** Until work goes on, or a message names the fault. */
     private static final Duration MAX_STALL = Duration.ofSeconds(15);
