@@ -104,6 +104,25 @@ def cached(w, folder):
     return [saved.task("named", note, folder, "named"), saved.task("lambda", lambda: note(folder, "lambda"))]
 
 
+def stage(folder, country):
+    Path(folder, "staged").write_text(country)
+
+
+def read_staged(folder):
+    return note(folder, Path(folder, "staged").read_text())
+
+
+@mobula.workflow
+def staged(w, folder, country, way):
+    if way == "task":
+        w.task("stage", stage, folder, country)
+    elif way == "start":
+        w.start.task("stage", stage, folder, country).result()
+    else:
+        w.map("stage", [folder], stage, country)
+    return w.options(cache=3600).task("read", read_staged, folder)
+
+
 @mobula.workflow
 def configured(w, folder):
     own = w.options(env={"STAGE": "prod"}, secrets={"TOKEN": "shop"})

@@ -12,6 +12,9 @@ import java.util.List;
  * uses. Declare the files that it reads with {@link Policies#readsFile}. Databases and other services are not part of
  * it: add their versions with {@link #key}.
  *
+ * <p>The key has the work of the steps that the task only waits for. In a graph, these are the steps in {@code after} and
+ * in conditions. In a durable function, they are the earlier tasks that return nothing.
+ *
  * @param age results that are older are not used
  */
 public record Cache(Duration age, List<String> keys) {

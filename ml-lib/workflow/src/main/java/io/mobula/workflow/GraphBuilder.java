@@ -37,6 +37,9 @@ final class GraphBuilder {
     /** A subgraph that is being wired. */
     private record Level(String path, List<String> parameters, List<GraphNode> nodes) {}
 
+    /** The dependencies of a node; see {@link GraphNode}. */
+    private record Dependencies(List<String> all, Set<String> ofCases, Set<String> awaited) {}
+
     final AssetFlow assets = new AssetFlow();
     final SliceGraph links = new SliceGraph();
     final Approvals approvals = new Approvals();
@@ -141,7 +144,8 @@ final class GraphBuilder {
         facts.derived(id(options.name()), recipe, reads);
         List<String> ids = reads.stream().map(this::idOf).toList();
         var _ = approvals.addNode(id(options.name()), options, ids, List.of(), List.of());
-        return add(options, Optional.empty(), ids, Set.of(), List.of(), call -> Optional.of(action.apply(call)));
+        var dependencies = new Dependencies(ids, Set.of(), Set.of());
+        return add(options, Optional.empty(), dependencies, List.of(), call -> Optional.of(action.apply(call)));
     }
 
     /**
@@ -175,17 +179,28 @@ final class GraphBuilder {
         return add(
                 options,
                 Optional.of(kind),
-                ids,
-                ofCases,
+                new Dependencies(ids, ofCases, awaited(options, kind, reads)),
                 guards,
                 appliesPolicies ? action : call -> call.within(options, action));
+    }
+
+    /** The nodes in {@code after}, and those that only a condition or the pool key reads. */
+    private Set<String> awaited(NodeOptions options, Graph.Kind kind, List<Out<?>> reads) {
+        var ids = new HashSet<String>();
+        options.when().ifPresent(condition -> UserBody.outs(condition).forEach(out -> ids.add(idOf(out))));
+        options.poolKey().ifPresent(key -> ids.add(idOf(key)));
+        for (Out<?> read : reads) {
+            if (kind == Graph.Kind.BRANCH) ids.add(idOf(read));
+            else ids.remove(idOf(read));
+        }
+        options.after().forEach(step -> ids.add(idOf(step)));
+        return Set.copyOf(ids);
     }
 
     private <T extends @Nullable Object> Out<T> add(
             NodeOptions options,
             Optional<Graph.Kind> kind,
-            List<String> dependencies,
-            Set<String> ofCases,
+            Dependencies dependencies,
             List<String> guards,
             Function<NodeCall, Optional<Value>> action) {
         String id = id(options.name());
@@ -193,7 +208,7 @@ final class GraphBuilder {
         var steps = new LinkedHashSet<String>();
         var constants = new LinkedHashSet<String>();
         var sources = new LinkedHashSet<String>();
-        for (String dependency : dependencies) {
+        for (String dependency : dependencies.all()) {
             var behind = Objects.requireNonNull(visible.get(dependency));
             (behind.isEmpty() ? constants : steps).add(dependency);
             sources.addAll(behind);
@@ -206,7 +221,8 @@ final class GraphBuilder {
                         kind,
                         steps,
                         constants,
-                        ofCases,
+                        dependencies.ofCases(),
+                        dependencies.awaited(),
                         (scope, ends) -> new NodeCall(scope, ends).execute(options, guards, action)));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
         kind.ifPresent(shape -> {

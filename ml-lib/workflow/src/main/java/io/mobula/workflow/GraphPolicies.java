@@ -29,7 +29,7 @@ public abstract sealed class GraphPolicies<S extends GraphPolicies<S>> extends P
         return with(options.withPolicy(how.apply(options.policy())));
     }
 
-    /** The step also depends on these, without reading their results. */
+    /** The step also depends on these, without reading their results. Their work is a part of its {@link Cache} key. */
     public S after(Out<?>... steps) {
         return with(options.alsoAfter(List.of(steps)));
     }

@@ -118,6 +118,18 @@ class StepFeaturesTest {
     }
 
     @Test
+    void aCachedStepCountsEarlierTasksWithoutAResult() throws IOException {
+        for (String way : List.of("task", "start", "map")) {
+            for (String country : List.of("France-" + way, "Italy-" + way, "Italy-" + way)) {
+                Map<String, Object> input = Map.of("folder", folder.toString(), "country", country, "way", way);
+                Run<Object> run = Workflows.on(mobula).start(PROJECT.workflow("features:staged"), input);
+                assertEquals(country, run.result());
+            }
+            assertEquals("France-" + way + " Italy-" + way, takeNotes());
+        }
+    }
+
+    @Test
     void onlyItsOwnStepGetsVariablesAndSecrets() {
         assertEquals(
                 List.of(List.of("prod", "emases-nepo"), Arrays.asList(null, "")),

@@ -98,7 +98,7 @@ final class AssetOutputs {
         return made.isForced() ? Optional.of("has a forced refresh") : Optional.empty();
     }
 
-    /** The key of the cache shows that the present work gives this version too, even if an earlier step has other code. */
+    /** The key of the cache shows that the present work gives this version too, even if a step whose result it reads has other code. */
     private void confirm(StoredVersion made) {
         StoredVersion confirmed =
                 made.withFingerprint(run.assets.madeWith(scope, made.asset())).withFlaw(Optional.empty());

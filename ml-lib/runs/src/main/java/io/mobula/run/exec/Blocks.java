@@ -87,11 +87,14 @@ public final class Blocks {
     }
 
     private static void cleanUp(Scope scope, String path, Consumer<Scope> handler, List<StepFailure> failures) {
+        Scope own = scope.forCleanup().at(path).withOwnWork();
+        own.earlierWork().waitFor(scope.earlierWork());
         try {
-            handler.accept(FailureGuard.unwatched(scope.forCleanup().at(path)));
+            handler.accept(FailureGuard.unwatched(own));
         } catch (StepFailure failure) {
             failures.add(failure);
         }
+        scope.earlierWork().add(own.earlierWork());
     }
 
     private static <T extends @Nullable Object> T attempts(Scope scope, Policy policy, Function<Scope, T> body) {
@@ -99,10 +102,12 @@ public final class Blocks {
         boolean timed = rule.atMost().isPresent();
         long firstMillis = timed ? LocalSteps.number(scope, scope.path() + "!began", scope.run.now()) : 0;
         var failures = new ArrayList<StepFailure>();
+        Scope beforeAttempts = scope.withOwnWork(); // a further attempt reuses the cached results of the first
         for (int attempt = 1; ; attempt++) {
             String path = attempt == 1 ? scope.path() : scope.path() + "~" + attempt;
+            Scope own = beforeAttempts.withOwnWork();
             try {
-                return scope.nested(path, inner -> Guards.limit(inner, "!timeout", policy.timeout(), body));
+                return own.nested(path, inner -> Guards.limit(inner, "!timeout", policy.timeout(), body));
             } catch (StepFailure failure) {
                 if (failure.isCancel()) throw failure;
                 failures.add(failure);
@@ -113,6 +118,8 @@ public final class Blocks {
                         .orElseThrow(() -> StepFailure.combine(scope.path(), failures.reversed()));
                 LocalSteps.sleep(
                         scope, StepPaths.retryPause(path), scope.run.hooks().retryPause(pause));
+            } finally {
+                scope.earlierWork().add(own.earlierWork());
             }
         }
     }

@@ -59,6 +59,7 @@ record CacheFacts(Scope scope, TaskStep.Call call, AssetInputs inputs, AssetOutp
         key.addTo(facts, names.code());
         for (String text : scope.options.cache().orElseThrow().keys()) facts.add("a text of its key", text);
         facts.addEach("an asset that it reads", asset -> "the asset '" + asset + "'", inputs.versions());
+        scope.earlierWork().inCacheKey().ifPresent(work -> facts.add("the work of the steps before it", work));
         addUnlessEmpty(facts, KeyFacts.ASSETS, outputs::addTo);
         addUnlessEmpty(facts, KeyFacts.LOCATIONS, places::addTo);
         return facts;

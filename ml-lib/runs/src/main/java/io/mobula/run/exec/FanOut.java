@@ -164,6 +164,7 @@ public record FanOut(int concurrency, double minSuccess) {
                 willFail(index, failure);
             }
             scope.follow(own);
+            scope.earlierWork().add(own.earlierWork(), index);
         }
 
         private void willFail(int index, StepFailure failure) {

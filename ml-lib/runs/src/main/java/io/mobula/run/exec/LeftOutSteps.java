@@ -109,6 +109,7 @@ public final class LeftOutSteps {
             String result =
                     earlier.map(known -> "; its result is from " + known.run()).orElse("");
             LocalSteps.skip(scope, path, "it is outside the slice" + result);
+            scope.earlierWork().addUnknown();
             return earlier.map(Earlier::value).orElse(ABSENT);
         });
     }

@@ -24,15 +24,24 @@ public final class Loops {
                 .filter(rounds -> scope.isCurrent(rounds.generation()))
                 .orElse(new RunEvent.Rounds(scope.path(), 0, 0, first));
         checkFirst(scope, first, done);
+        // A new decider does not replay finished rounds, so the keys in a round must not depend on earlier rounds.
+        Scope beforeRounds = scope.withOwnWork();
         if (run.replay.isDry() && !run.replay.hasSameCode())
-            replayFinishedRounds(scope, first, done, atMost, enough, round);
+            replayFinishedRounds(scope.withOwnWork(), first, done, atMost, enough, round);
         scope.follow(done.generation());
+        if (done.count() > 0) scope.earlierWork().addUnknown();
         while (done.count() < atMost && !enough.test(done.carried())) {
             String path = StepPaths.item(scope.path(), done.count());
             if (!run.history.has(path)) scope.checkNotCancelled(path);
             // A loop that a retry starts again must not count its new rounds as finished.
             if (done.count() == 0 && run.generation > 0) run.writer.append(done);
-            Value result = runRound(scope, path, done.carried(), round);
+            Scope own = beforeRounds.withOwnWork();
+            Value result;
+            try {
+                result = runRound(own, path, done.carried(), round);
+            } finally {
+                scope.earlierWork().add(own.earlierWork(), done.count());
+            }
             done = new RunEvent.Rounds(scope.path(), done.count() + 1, run.generation, result);
             scope.follow(run.generation);
             scope.join(run.writer.commit(done));

@@ -79,18 +79,26 @@ public final class Scope {
 
     private String path = "";
     private AtomicInteger generation;
+    private EarlierWork earlierWork;
 
     private Scope(
-            LiveRun run, Class<?> program, Cancellation cancellation, Deque<Undo> undos, AtomicInteger generation) {
+            LiveRun run,
+            Class<?> program,
+            Cancellation cancellation,
+            Deque<Undo> undos,
+            AtomicInteger generation,
+            EarlierWork earlierWork) {
         this.run = run;
         this.program = program;
         this.cancellation = cancellation;
         this.undos = undos;
         this.generation = generation;
+        this.earlierWork = earlierWork;
     }
 
     static Scope root(LiveRun run, Class<?> program, Cancellation cancellation) {
-        return new Scope(run, program, cancellation, new ConcurrentLinkedDeque<>(), new AtomicInteger());
+        return new Scope(
+                run, program, cancellation, new ConcurrentLinkedDeque<>(), new AtomicInteger(), new EarlierWork());
     }
 
     public String path() {
@@ -176,8 +184,19 @@ public final class Scope {
 
     /** A scope for work that runs beside this one's. */
     public Scope fork() {
-        Scope copy = at(path);
+        Scope copy = withOwnWork();
         copy.generation = new AtomicInteger(generation.get());
+        return copy;
+    }
+
+    public EarlierWork earlierWork() {
+        return earlierWork;
+    }
+
+    /** A scope whose work counts in this one only when it is {@linkplain EarlierWork#add added}. */
+    Scope withOwnWork() {
+        Scope copy = at(path);
+        copy.earlierWork = earlierWork.fork();
         return copy;
     }
 
@@ -232,7 +251,7 @@ public final class Scope {
     }
 
     Scope at(String innerPath) {
-        var copy = new Scope(run, program, cancellation, undos, generation);
+        var copy = new Scope(run, program, cancellation, undos, generation, earlierWork);
         copy.options = options;
         copy.pools = pools;
         copy.places = places;

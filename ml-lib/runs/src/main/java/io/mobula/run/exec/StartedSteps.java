@@ -17,13 +17,15 @@ public final class StartedSteps {
     /** One step with its own thread. */
     public final class Started<T extends @Nullable Object> {
         private final StepSequence sequence;
+        private final EarlierWork starter;
         private final Scope own;
         private final String path;
         private final CompletableFuture<Supplier<T>> outcome = new CompletableFuture<>();
 
-        private Started(StepSequence sequence, Scope own, String path) {
+        private Started(StepSequence sequence, Scope scope, String path) {
             this.sequence = sequence;
-            this.own = own;
+            this.starter = scope.earlierWork();
+            this.own = scope.fork();
             this.path = path;
         }
 
@@ -45,7 +47,7 @@ public final class StartedSteps {
         /** Throws the step's {@link StepFailure}. A retry that repeats the step also repeats all steps after this call. */
         public T await() {
             Supplier<T> ended = own.join(outcome);
-            notAwaited.remove(this);
+            if (notAwaited.remove(this)) starter.add(own.earlierWork());
             sequence.follow(own);
             return ended.get();
         }
@@ -59,7 +61,7 @@ public final class StartedSteps {
             String entry = path + "!started";
             if (LocalSteps.recall(scope, entry).isEmpty() && !scope.cancellation.isCancelled())
                 LocalSteps.remember(scope, entry, "");
-            var started = new Started<T>(sequence, scope.fork(), path);
+            var started = new Started<T>(sequence, scope, path);
             notAwaited.add(started);
             scope.spawn(() -> started.run(step));
             return started;

@@ -67,6 +67,7 @@ public final class StepMarks {
             LocalSteps.skip(
                     scope, path, RunEvent.Step.local(StepKind.SKIPPED, "").endedBy(entry.mark()));
             scope.follow(entry.generation());
+            scope.earlierWork().addUnknown();
             return entry.mark().as();
         });
     }

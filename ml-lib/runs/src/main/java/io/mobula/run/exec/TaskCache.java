@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds and stores the cached result of one task. Does nothing if the task has no cache. Confined to its thread. */
+/** Finds and stores the cached result of one task. Without a cache, it only hashes the declared files. Confined to its thread. */
 final class TaskCache {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCache.class);
 
@@ -35,6 +35,7 @@ final class TaskCache {
     private final List<RunEvent> warnings = new ArrayList<>();
 
     private Optional<CacheKey> key = Optional.empty();
+    private Optional<String> declaredFiles = Optional.empty();
     private boolean isKeyMade;
     /** Why a stored result with the right key was not used. */
     private Optional<String> refusal = Optional.empty();
@@ -52,14 +53,25 @@ final class TaskCache {
     void makeKey() {
         isKeyMade = true;
         key = Optional.empty();
-        if (scope.options.cache().isEmpty()) return;
+        declaredFiles = Optional.empty();
+        boolean hasFiles = !scope.options.files().isEmpty();
+        if (scope.options.cache().isEmpty()) {
+            if (hasFiles) declaredFiles = Optional.of(KeyDigests.of(scope, Policy.NONE, code).declared());
+            return;
+        }
         var call = new CacheKey.Call(code.method(), code.arguments(), scope.options.files());
         try {
             key = Optional.of(new CacheKey(call, scope.values(), scope.run.argumentDigests));
+            if (hasFiles) declaredFiles = key.map(CacheKey::filesHash);
             key.get().warnings().forEach(this::warn);
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             warn("runs without its cache, because a part of its key cannot be read: " + unreadable);
         }
+    }
+
+    /** The digest of the declared files before the latest attempt. Empty without files, or if this decider has not read them. */
+    Optional<String> declaredFiles() {
+        return declaredFiles;
     }
 
     /** The new lines for the step's log. */
@@ -181,6 +193,7 @@ final class TaskCache {
                 .list(scope.options.cache().orElseThrow().keys(), HashInput::text);
         outputs.addTo(all);
         places.addTo(all);
+        scope.earlierWork().inCacheKey().ifPresent(all::text);
         return all.sha256();
     }
 }

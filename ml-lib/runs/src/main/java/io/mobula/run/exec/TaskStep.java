@@ -109,7 +109,10 @@ public final class TaskStep {
         Optional<StepHistory> notRepeated = AtMostOnce.findProtected(own);
         Optional<StepHistory> current = own.recorded(path, identity, Optional.of(code));
         Optional<Map<String, String>> recordedInputs = AssetInputs.takeEntries(own, policy.assets());
-        if (StepMarks.endTask(own, identity, current)) return StepMarks.placeholder(path);
+        if (StepMarks.endTask(own, identity, current)) {
+            own.earlierWork().addUnknown();
+            return StepMarks.placeholder(path);
+        }
         Optional<StepHistory> recorded =
                 current.or(() -> notRepeated.map(earlier -> AtMostOnce.endAsBefore(own, earlier, identity)));
         Function<Scope, Value> attempts = guarded -> {
@@ -153,8 +156,10 @@ public final class TaskStep {
         Optional<StepSearch> search = scope.run.hooks().search();
         if (search.isPresent() && recorded.isPresent())
             search.get().offer(scope, recorded.get(), policy.assets(), code, recordedInputs.orElse(Map.of()));
-        if (recorded.filter(StepHistory::hasEnded).isPresent())
+        if (recorded.filter(StepHistory::hasEnded).isPresent()) {
+            scope.earlierWork().addTask(scope, recorded.get(), Optional.empty());
             return result(scope, recorded.get(), identity, code, true);
+        }
         int repeats = recorded.map(step -> step.began().step().repeats())
                 .orElseGet(() -> scope.run.history.repeats(scope.path()));
         Optional<PreviewNotes> preview = scope.run.hooks().preview();
@@ -176,6 +181,7 @@ public final class TaskStep {
         var task = new TaskStep(scope, identity.withRepeats(repeats), policy, code, recordedInputs);
         StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit)).orElseGet(task::firstAttempt);
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
+        scope.earlierWork().addTask(scope, step, task.cache.declaredFiles());
         return result(scope, step, identity, code, false);
     }
 

@@ -231,6 +231,21 @@ class PythonStepsTest extends FileTests {
     }
 
     @Test
+    void theCacheFollowsTheCodeOfAnEarlierStep(@TempDir Path data) {
+        String file = """
+                name: staged
+                steps:
+                  stage: {python: 'ml:stage', with: {path: '%1$s'}}
+                  count: {shell: 'cat %1$s', after: stage, cache: 1d}
+                """.formatted(data.resolve("staged"));
+        for (String count : List.of("100", "120")) {
+            write("ml.py", "import pathlib\ndef stage(path): pathlib.Path(path).write_text('" + count + "')");
+            assertContains(count, run(file).out());
+            assertContains("count cached", run(file).err());
+        }
+    }
+
+    @Test
     void aRegisteredWorkflowMakesPartitionsWithoutItsFolder() throws Exception {
         Path log = Files.createDirectories(folder.resolve(".mobula")).resolve("log");
         write("ml.py", """

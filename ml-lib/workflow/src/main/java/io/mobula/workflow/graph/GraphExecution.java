@@ -75,6 +75,7 @@ public final class GraphExecution {
         var failures = new ArrayList<StepFailure>();
         for (NodeProgress progress : nodes) {
             scope.follow(progress.scope);
+            scope.earlierWork().add(progress.scope.earlierWork());
             String id = progress.node.id();
 
             Objects.requireNonNull(ends.get(id))
@@ -122,6 +123,8 @@ public final class GraphExecution {
             NodeEnd end;
             try {
                 end = NodeEnd.of(next.scope, execute(next));
+                if (end.value().filter(value -> !StepMarks.isPlaceholder(value)).isPresent())
+                    next.scope.earlierWork().replaceByVersions(next.scope, next.path());
             } catch (StepFailure failure) {
                 end = next.failedWith(failure);
             }

@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param steps the nodes that it reads or waits for and that its join rule counts
  * @param constants the nodes that it reads and that depend on no step, such as a part of the input
  * @param ofCases for a switch, the steps that only the steps within it read or wait for
+ * @param awaited the dependencies that decide when or whether it runs. Their work is a part of its cache key
  * @param action gets the ends of the nodes that it may read, and gives the result; empty if the step is skipped
  */
 public record GraphNode(
@@ -27,6 +28,7 @@ public record GraphNode(
         Set<String> steps,
         Set<String> constants,
         Set<String> ofCases,
+        Set<String> awaited,
         BiFunction<Scope, Function<String, NodeEnd>, Optional<Value>> action) {
     public List<String> dependencies() {
         var all = new ArrayList<>(constants);

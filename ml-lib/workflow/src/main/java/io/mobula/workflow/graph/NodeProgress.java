@@ -57,9 +57,16 @@ final class NodeProgress {
         decision = constantFailed ? JoinTally.Decision.FAIL : steps.decide(rule());
         if (decision == JoinTally.Decision.WAIT) return false;
         if (decision == JoinTally.Decision.RUN && JoinTally.isEarly(rule())) keepOnlyWinner();
-        seen.values().forEach(end -> scope.follow(end.scope()));
+        seen.forEach(this::follow);
         if (decision == JoinTally.Decision.SKIP && leavesSkipToCases()) decision = JoinTally.Decision.RUN;
         return true;
+    }
+
+    private void follow(String id, NodeEnd end) {
+        scope.follow(end.scope());
+        if (!node.steps().contains(id)) return;
+        scope.earlierWork().dependOn(end.scope().earlierWork());
+        if (node.awaited().contains(id)) scope.earlierWork().waitFor(end.scope().earlierWork());
     }
 
     /** Whether this is a switch whose skipped dependencies may all belong to cases that it does not choose. */
@@ -124,7 +131,7 @@ final class NodeProgress {
         return path() + "!join";
     }
 
-    private String path() {
+    String path() {
         return StepPaths.child(scope.path(), node.options().name());
     }
 }
