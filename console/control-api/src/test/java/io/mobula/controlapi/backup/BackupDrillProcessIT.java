@@ -214,9 +214,10 @@ class BackupDrillProcessIT {
 
     /** The nodes lack the classes of this test, so the restored ones must take them from the backup. */
     private static Process start(Path dir, String... arguments) throws IOException {
-        String product = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        String classes = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.matches(".*(test-classes/?|-tests\\.jar)"))
                 .collect(Collectors.joining(File.pathSeparator));
+        String product = System.getProperty("tests.product", classes);
         var command = new ArrayList<>(JvmCommand.small(product).running(Main.class.getName(), List.of(arguments)));
         command.addAll(List.of("--dir", dir.toString()));
         return new ProcessBuilder(command).redirectErrorStream(true).start();
