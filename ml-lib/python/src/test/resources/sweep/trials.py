@@ -27,6 +27,18 @@ def from_zero(config, trial):
         trial.report(height=config["rate"] * step + config["rate"], checkpoint=step)
 
 
+def stateless(config, trial):
+    for step in range(trial.iteration, 4):
+        trial.report(height=config["rate"] * (step + 1), checkpoint=step)
+
+
+def forgetful(config, trial):
+    height = 0
+    for _ in range(trial.iteration, 4):
+        height += config["rate"]
+        trial.report(height=height, checkpoint=height)
+
+
 def top(checkpoint):
     return checkpoint[-1]
 

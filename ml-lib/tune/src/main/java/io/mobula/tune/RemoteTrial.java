@@ -38,8 +38,6 @@ final class RemoteTrial<M> implements Trial<M> {
     private int iteration;
     /** Whether the user's code has read the checkpoint. */
     private boolean hasAsked;
-    /** Whether the code has made its first report again, without reading the checkpoint of that report. */
-    private boolean hasRepeatedFirst;
 
     private Optional<CheckpointIgnored> ignored = Optional.empty();
 
@@ -89,9 +87,9 @@ final class RemoteTrial<M> implements Trial<M> {
         } catch (Exception | Error e) {
             // After a stop, exceptions of the user's code do not matter: the sweep has already recorded the trial's
             // end.
-            if (stopped.isEmpty() && ignored.isEmpty()) throw e;
+            if (stopped.isEmpty()) throw e;
         }
-        if (ignored.isPresent()) throw ignored.get(); // also if the user's code has caught it
+        if (ignored.isPresent()) throw ignored.get();
     }
 
     @Override
@@ -136,7 +134,7 @@ final class RemoteTrial<M> implements Trial<M> {
 
     @Override
     public <S> Optional<S> checkpoint(Class<S> type) {
-        hasAsked = !hasRepeatedFirst;
+        hasAsked = true;
         return switch (assignment.checkpoint()) {
             case TrialCheckpoint.None() -> Optional.empty();
             case TrialCheckpoint.State(var _, Object value) -> Optional.of(type.cast(value));
@@ -175,6 +173,7 @@ final class RemoteTrial<M> implements Trial<M> {
 
     @Override
     public void prune() {
+        throwUnlessResultsCount();
         var _ = request(new SweepRequest.Prune());
     }
 
@@ -198,18 +197,17 @@ final class RemoteTrial<M> implements Trial<M> {
         return worker.map(Worker::rank).orElse(0) == 0;
     }
 
-    private void report(M metrics, TrialCheckpoint checkpoint, boolean isLast) {
+    /** Ends code that continues without reading its checkpoint, because it may have forgotten its state. */
+    private void throwUnlessResultsCount() {
         throwIfStopped();
         // The other ranks may get the state from rank 0.
-        if (isFirstRank() && !hasAsked && assignment.iteration() > 0) {
-            // Code that reports only once needs no checkpoint. Its report has counted already.
-            if (assignment.iteration() == 1 && !hasRepeatedFirst && !isLast && worker.isEmpty()) {
-                hasRepeatedFirst = true;
-                return;
-            }
-            ignored = Optional.of(new CheckpointIgnored(id(), assignment.iteration()));
-        }
-        if (ignored.isPresent()) throw ignored.get();
+        if (hasAsked || assignment.iteration() == 0 || !isFirstRank()) return;
+        ignored = Optional.of(new CheckpointIgnored(id(), assignment.iteration()));
+        throw stop("it has not read its checkpoint, and runs again from its start");
+    }
+
+    private void report(M metrics, TrialCheckpoint checkpoint, boolean isLast) {
+        throwUnlessResultsCount();
         TrialMessage.Reported message = new TrialMessage.Reported(
                 assignment.trial(),
                 assignment.run(),
@@ -230,7 +228,7 @@ final class RemoteTrial<M> implements Trial<M> {
 
     @Override
     public void addCheckpoint(Object checkpoint) {
-        if (answered.isEmpty() && stopped.isEmpty() && !hasRepeatedFirst)
+        if (answered.isEmpty() && stopped.isEmpty())
             throw new IllegalStateException(id() + " has no report for this checkpoint. Call report(metrics) first");
         // A report that was interrupted has not counted, so its state belongs to no iteration.
         if (answered.isEmpty() || !isFirstRank()) return;

@@ -74,7 +74,7 @@ public interface Trial<M> {
     /**
      * Reports the metrics of one iteration, and waits until the sweep has decided whether the trial continues.
      *
-     * <p>Failure: throws {@link TrialStopped} if the trial must end; do not swallow it. All later reports throw it again. An exception of the objective function is thrown here, too. The trial fails if it continues from a {@link #checkpoint} and has not read it.
+     * <p>Failure: throws {@link TrialStopped} if the trial must end; do not swallow it. All later reports throw it again. An exception of the objective function is thrown here, too. If the trial continues from a {@link #checkpoint} and has not read it, the report does not count, and the trial runs again from its start.
      *
      * <p>Cost: a call to the sweep's process through an actor, which takes well under a millisecond on one machine. Other tasks can use the trial's CPU during the wait.
      */

@@ -2,7 +2,6 @@ package io.mobula.tune;
 
 import static io.mobula.tune.Sweeps.learning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -11,7 +10,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.Retry;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.exec.SearchDriver;
@@ -20,8 +18,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** The messages about a trial or a sweep that continues, and about a search that does less than expected. */
@@ -30,6 +26,10 @@ class ContinuationMessagesTest {
     private Path folder;
 
     private List<String> logged(Class<?> source, Consumer<Mobula> program) {
+        return logged(source.getName(), program);
+    }
+
+    private List<String> logged(String source, Consumer<Mobula> program) {
         var logger = (Logger) LoggerFactory.getLogger(source);
         var events = new ListAppender<ILoggingEvent>();
         events.start();
@@ -45,28 +45,15 @@ class ContinuationMessagesTest {
         return events.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aTrialThatIgnoresItsCheckpointFailsAndNoWorseTrialWins(boolean startsAtZero) {
-        var tuner = Sweeps.tuner()
-                .trials(4)
-                .concurrency(1)
-                .scheduler(Scheduler.asha(4, 1, 2))
-                .retry(Retry.times(3));
-        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
-            var sweep = tuner.start(mobula, "s", (config, trial) -> {
-                for (int epoch = startsAtZero ? 0 : trial.iteration(); epoch < 4; epoch++)
-                    trial.report(new Epoch(epoch, config.rate()), epoch);
-            });
-            var failure = assertThrows(SweepException.class, sweep::results);
-            assertTrue(failure.detail().contains("has not read the checkpoint"), failure::detail);
-            assertEquals(
-                    List.of(1, 1),
-                    sweep.soFar().stream()
-                            .filter(trial -> trial.status() == TrialStatus.FAILED)
-                            .map(Result::attempts)
-                            .toList());
-        }
+    @Test
+    void aSweepWarnsOnceOfTrialsThatRunFromTheirStart() {
+        var tuner = Sweeps.tuner().trials(4).scheduler(Scheduler.asha(4, 1, 2));
+        List<String> warnings = logged("io.mobula.tune.exec.UnreadCheckpoints", mobula -> {
+            tuner.fit(mobula, "reading", learning(4));
+            tuner.fit(mobula, "stateless", Sweeps.stateless(4));
+        });
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.getFirst().contains("of sweep stateless has not read its checkpoint"), warnings::toString);
     }
 
     @Test

@@ -55,6 +55,16 @@ abstract class SweepContract {
         });
     }
 
+    @Test
+    void trialsThatNeverReadTheirCheckpointHaveTheRightResults() {
+        everywhere(mobula -> {
+            var tuner = Sweeps.tuner().trials(4).scheduler(Scheduler.asha(4, 1, 2)).maxRetries(0);
+            var expected = Sweeps.outcome(tuner.fit(mobula, "reading", Sweeps.learning(4)));
+            assertEquals(expected, Sweeps.outcome(tuner.fit(mobula, "stateless", Sweeps.stateless(4))));
+            assertEquals(expected, Sweeps.outcome(tuner.fit(mobula, "forgetful", Sweeps.forgetful(4))));
+        });
+    }
+
     /** Programs rely on these results, so they never change. */
     @Test
     void halvingStopsTheSameTrialsInEveryRelease() {

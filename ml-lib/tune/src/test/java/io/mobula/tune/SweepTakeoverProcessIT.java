@@ -170,4 +170,14 @@ class SweepTakeoverProcessIT {
                         List.of(trial.status(), trial.attempts(), trial.cause()));
         }
     }
+
+    @Test
+    void aTrialThatHasForgottenItsStateRunsFromItsStartOnItsHost() throws Exception {
+        var tuner = Sweeps.tuner().trials(4).scheduler(Scheduler.asha(4, 1, 2));
+        try (Mobula mobula = cluster.connect()) {
+            assertEquals(
+                    Sweeps.outcome(tuner.fit(mobula, "reading", Sweeps.learning(4))),
+                    Sweeps.outcome(tuner.detached().fit(mobula, "forgetful", Sweeps.forgetful(4))));
+        }
+    }
 }

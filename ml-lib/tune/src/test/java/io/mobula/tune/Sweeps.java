@@ -22,6 +22,10 @@ final class Sweeps {
             return new Model(0, 0);
         }
 
+        static Model after(int steps, Config config) {
+            return steps == 0 ? empty() : after(steps - 1, config).step(config);
+        }
+
         Model step(Config config) {
             return new Model(steps + 1, knowledge + config.rate() * config.width() / (steps + 1));
         }
@@ -34,6 +38,27 @@ final class Sweeps {
             for (int epoch = trial.iteration(); epoch < epochs; epoch++) {
                 model = model.step(config);
                 trial.report(new Epoch(epoch, model.knowledge()), model);
+            }
+        };
+    }
+
+    /** Has the results of {@link #learning}, but computes each epoch from nothing. */
+    static Trainable<Config, Epoch> stateless(int epochs) {
+        return (config, trial) -> {
+            for (int epoch = trial.iteration(); epoch < epochs; epoch++) {
+                Model model = Model.after(epoch + 1, config);
+                trial.report(new Epoch(epoch, model.knowledge()), model);
+            }
+        };
+    }
+
+    /** Like {@link #learning}, but never reads its checkpoint. It trains a captured model in place. */
+    static Trainable<Config, Epoch> forgetful(int epochs) {
+        Model[] model = {Model.empty()};
+        return (config, trial) -> {
+            for (int epoch = trial.iteration(); epoch < epochs; epoch++) {
+                model[0] = model[0].step(config);
+                trial.report(new Epoch(epoch, model[0].knowledge()), model[0]);
             }
         };
     }

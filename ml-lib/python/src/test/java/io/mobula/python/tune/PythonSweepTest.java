@@ -178,24 +178,42 @@ class PythonSweepTest {
     }
 
     @Test
-    void aLoopFromZeroFailsItsSweepAlsoInMlflow() throws IOException {
+    void aLoopFromZeroHasTheRightReportsAndFinishesInMlflow() throws IOException {
         String experiment = TestMlflow.unique("sweep");
         try (var server = new TestMlflow()) {
             var code = CODE.trainable("trials:from_zero").mlflow(server.uri(), experiment);
-            var failure = assertThrows(
-                    SweepException.class,
-                    () -> over(2, 1)
-                            .concurrency(1)
-                            .scheduler(Scheduler.asha(4, 1, 2))
-                            .fit(mobula, "zero", code));
-            assertTrue(failure.detail().contains("has not read the checkpoint"), failure::detail);
-            assertEquals(
-                    List.of("trial-00 FAILED", "trial-01 FINISHED", "zero FAILED"),
-                    server.runs(experiment).stream()
-                            .map(run -> run.name() + " " + run.status())
-                            .sorted()
-                            .toList());
+            assertClimbsWithoutItsCheckpoint("zero", code);
+            assertEquals(List.of("trial-00 FINISHED", "trial-01 FINISHED", "zero FINISHED"), statuses(server, experiment));
         }
+    }
+
+    @Test
+    void aLoopFromItsIterationNeedNotReadItsCheckpoint() {
+        assertClimbsWithoutItsCheckpoint("stateless", CODE.trainable("trials:stateless"));
+        assertClimbsWithoutItsCheckpoint("forgetful", CODE.trainable("trials:forgetful"));
+    }
+
+    private static void assertClimbsWithoutItsCheckpoint(String name, PythonTrainable code) {
+        var best = over(2, 1).concurrency(1).scheduler(Scheduler.asha(4, 1, 2)).fit(mobula, name, code).best();
+        assertEquals("[{height=2}, {height=4}, {height=6}, {height=8}]", best.reports().toString());
+        assertEquals(1, best.attempts());
+    }
+
+    @Test
+    void aFailedSweepHasFailedInMlflow() throws IOException {
+        String experiment = TestMlflow.unique("sweep");
+        try (var server = new TestMlflow()) {
+            var code = CODE.trainable("trials:climb").mlflow(server.uri(), experiment);
+            assertThrows(SweepException.class, () -> over("text").fit(mobula, "failed", code));
+            assertEquals(List.of("failed FAILED", "trial-00 FAILED"), statuses(server, experiment));
+        }
+    }
+
+    private static List<String> statuses(TestMlflow server, String experiment) throws IOException {
+        return server.runs(experiment).stream()
+                .map(run -> run.name() + " " + run.status())
+                .sorted()
+                .toList();
     }
 
     @Test

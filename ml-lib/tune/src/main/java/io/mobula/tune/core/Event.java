@@ -80,6 +80,8 @@ public sealed interface Event {
         /** The task was lost, for example because its node died. */
         LOST,
         /** The task was lost with a node that was being drained, which is no fault of the trial. */
-        DRAINED
+        DRAINED,
+        /** The code has not read its checkpoint, and must run from its start. This counts as no attempt. */
+        CHECKPOINT_UNREAD
     }
 }

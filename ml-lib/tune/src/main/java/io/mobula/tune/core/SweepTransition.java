@@ -208,7 +208,7 @@ final class SweepTransition {
         TrialState state = switch (event.failure()) {
             case THREW, THREW_FINALLY -> before.failed();
             case LOST -> before.lost();
-            case DRAINED -> before;
+            case DRAINED, CHECKPOINT_UNREAD -> before;
         };
         OptionalLong again = again(trial, state, event.failure());
         put(trial, state);
@@ -232,7 +232,7 @@ final class SweepTransition {
         return switch (failure) {
             case LOST ->
                 state.losses() <= rules.limits().maxLosses() ? OptionalLong.of(nowNanos) : OptionalLong.empty();
-            case DRAINED -> OptionalLong.of(nowNanos);
+            case DRAINED, CHECKPOINT_UNREAD -> OptionalLong.of(nowNanos);
             case THREW_FINALLY -> OptionalLong.empty();
             case THREW -> {
                 RetryRule retry = rules.retry();

@@ -44,7 +44,7 @@ public final class Failures {
                 first.orElse(null));
     }
 
-    /** The scheduler lets the best trials continue. If those fail for that very reason, a worse one would win. */
+    /** In a sweep that release {@code bab90e384} has saved, the best trials may have failed only because they continued. A worse one must not win. */
     private static <C, M> void checkPromoted(SweepAccess access, String sweep, List<Result<C, M>> all) {
         if (all.stream().noneMatch(trial -> trial.status() == TrialStatus.STOPPED)) return;
         for (Result<C, M> trial : all)
@@ -52,7 +52,8 @@ public final class Failures {
                 throw access.exception(
                         SweepException.Code.SWEEP_FAILED,
                         sweep,
-                        "has no result, because its best trials have failed: " + cause(trial),
+                        "has no result, because its best trials have failed: " + cause(trial)
+                                + ". Run them again with retryFailed()",
                         null);
     }
 

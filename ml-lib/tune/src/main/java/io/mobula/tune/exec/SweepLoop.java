@@ -58,6 +58,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
     private final ObjectiveCheck<M> objectives;
     private final TaskNodes nodes;
+    private final UnreadCheckpoints unread;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
     /** Null if the sweep is not saved. */
     private final @Nullable SweepJournal<C, M> journal;
@@ -85,6 +86,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             @Nullable SweepJournal<C, M> journal,
             TrialRunner.Factory<C> runner) {
         this.setup = setup;
+        this.unread = new UnreadCheckpoints(setup.name());
         this.journal = journal;
 
         this.records = records;
@@ -230,7 +232,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         boolean current = isCurrent(task);
         // The result must count even if an earlier attempt has made more reports than this one.
         Report report =
-                current && sent.isLast() ? sent.withIteration(state.scores().size() + 1) : sent;
+                current && sent.isLast() ? sent.withIteration(state.scores().size() + 1) : unread.withoutOldCheckpoint(trial, state, sent);
         int iteration = report.iteration();
         if (journal == null
                 && report.checkpoint()
@@ -289,6 +291,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         lastErrors.put(run.trial(), failure.error());
         Event.Failure kind =
                 wasDrained && failure.kind() == Event.Failure.LOST ? Event.Failure.DRAINED : failure.kind();
+        if (current && unread.add(run.trial(), records.id(run.trial()), failure)) kind = Event.Failure.CHECKPOINT_UNREAD;
         apply(new Event.TrialFailed(run.trial(), run.run(), kind, failure.text(), nowNanos));
         TrialState after = records.state().trials().get(run.trial());
         if (after.attempt() > attempt && !(after.phase() instanceof Phase.Ended))
@@ -370,12 +373,14 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
             journal.addConfig(copy.trial());
         }
         records.replace(copy.trial(), checkpoint, copy.point());
+        unread.remove(copy.trial());
     }
 
     private void start(Effect.StartTrial start) {
         int trial = start.trial();
         TaskId run = new TaskId(trial, start.run());
-        Optional<Checkpoint> from = records.checkpoint(trial, start.fromIteration());
+        int iteration = unread.fromIteration(start);
+        Optional<Checkpoint> from = records.checkpoint(trial, iteration);
         runner.start(
                 run,
                 records.id(trial),
@@ -385,7 +390,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
                 search.proposals().atStart(records.config(trial)));
         running.put(run, OptionalLong.empty());
         notifyListeners(new SweepEvent.Started<>(
-                records.id(trial), records.config(trial), start.attempt(), start.fromIteration()));
+                records.id(trial), records.config(trial), start.attempt(), iteration));
     }
 
     private void answer(TaskId run, Optional<String> end) {

@@ -20,4 +20,8 @@ public record Report(
         return new Report(
                 other, score, metrics, checkpoint.map(saved -> new Checkpoint(other, saved.value())), isLast, mayMove);
     }
+
+    public Report withoutCheckpoint() {
+        return new Report(iteration, score, metrics, Optional.empty(), isLast);
+    }
 }
