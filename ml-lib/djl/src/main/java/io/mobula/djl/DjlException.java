@@ -12,9 +12,8 @@ public final class DjlException extends CodedException implements RestartAdvice 
     /** The kind of failure. Each kind has its own remedy. */
     public enum Code {
         /**
-         * The PyTorch engine is not on the class path, or its native library cannot be loaded or cannot use the rank's
-         * GPU. Remedy: Add the <a href="{@docRoot}/../djl.html#dependencies">three dependencies</a>, for the platform
-         * of the nodes. A GPU needs a <a href="{@docRoot}/../gpus.html#libraries">build with CUDA</a>.
+         * The PyTorch engine is not on the class path, or its native library cannot be loaded. Remedy: Add the
+         * <a href="{@docRoot}/../djl.html#dependencies">three dependencies</a>, for the platform of the nodes.
          */
         ENGINE_MISSING,
         /**

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The options of a {@link ParallelModel}. Get a builder from {@link ParallelModel#on}, and build one model with it. */
 public final class ModelBuilder {
@@ -131,10 +132,11 @@ public final class ModelBuilder {
         if (gpus.isEmpty()) return Device.cpu();
         if (Djl.engine().hasCapability(StandardCapabilities.CUDA))
             return Device.gpu(gpus.numbers().getFirst());
-        throw new DjlException(
-                Code.ENGINE_MISSING,
-                "The rank has reserved " + gpus + ", but this build of PyTorch cannot use it. Use a native library with"
-                        + " CUDA, and check the driver. To train on the CPU, reserve no GPU.");
+        LoggerFactory.getLogger(ModelBuilder.class)
+                .warn(
+                        "Training on the CPU, because this build of PyTorch cannot use {}. Use a native library with CUDA, and check the driver",
+                        gpus);
+        return Device.cpu();
     }
 
     private void initialise(Model model, Setup setup, Shape[] inputs, OptimizerFields fields) {

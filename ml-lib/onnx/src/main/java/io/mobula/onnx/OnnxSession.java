@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** A model in ONNX Runtime, which takes and gives the tensors of serving. Thread safety: any thread. */
 final class OnnxSession implements AutoCloseable {
@@ -87,9 +88,14 @@ final class OnnxSession implements AutoCloseable {
     private static void useGpu(OrtSession.SessionOptions options, Path file) throws IOException {
         Gpus gpus = Gpus.current();
         if (gpus.isEmpty()) return;
-        if (!OrtEnvironment.getAvailableProviders().contains(OrtProvider.CUDA))
-            throw new IOException("The replica of " + file.getFileName() + " has reserved " + gpus
-                    + ", but this build of ONNX Runtime cannot use it. Use onnxruntime_gpu, or reserve no GPU");
+        if (!OrtEnvironment.getAvailableProviders().contains(OrtProvider.CUDA)) {
+            LoggerFactory.getLogger(OnnxSession.class)
+                    .warn(
+                            "{} runs on the CPU, because this build of ONNX Runtime cannot use {}. Use onnxruntime_gpu",
+                            file.getFileName(),
+                            gpus);
+            return;
+        }
         try {
             options.addCUDA(gpus.numbers().getFirst());
         } catch (OrtException failure) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.slf4j.LoggerFactory;
 
 /** Sets XGBoost's parameter {@code device} to the GPU that the rank or the trial was given. */
 final class DeviceChoice {
@@ -30,11 +31,11 @@ final class DeviceChoice {
             chosen.put(DEVICE, List.of(device));
             return chosen;
         }
-        throw new BoostingException(
-                Code.XGBOOST_BAD_PARAMETER,
-                "This work has reserved a GPU, but this build of XGBoost cannot use " + device
-                        + ". Use xgboost4j-spark-gpu_2.12 in place of xgboost4j_2.12, and check the driver. To train on"
-                        + " the CPU, reserve no GPU, or set the parameter device to cpu.");
+        String why = "this build of XGBoost cannot use " + device
+                + ". Use xgboost4j-spark-gpu_2.12 in place of xgboost4j_2.12, and check the driver.";
+        if (!asked.isEmpty()) throw refused(asked, why);
+        LoggerFactory.getLogger(DeviceChoice.class).warn("Training on the CPU, because {}", why);
+        return parameters;
     }
 
     private static BoostingException refused(List<String> asked, String why) {

@@ -22,14 +22,13 @@ class DeviceChoiceTest {
     }
 
     @Test
-    void aBuildWithoutCudaUsesTheCpuOnlyIfThatIsAskedFor() {
+    void aBuildWithoutCudaUsesTheCpuUnlessCudaIsAskedFor() {
         assertEquals(device("cpu"), DeviceChoice.apply(device("cpu"), List.of(1), _ -> false));
-        for (var parameters : List.of(device("cuda"), Map.<String, List<String>>of())) {
-            String message = assertThrows(
-                            BoostingException.class, () -> DeviceChoice.apply(parameters, List.of(1), _ -> false))
-                    .getMessage();
-            assertTrue(message.contains("cannot use cuda:1"), message);
-        }
+        assertEquals(Map.of(), DeviceChoice.apply(Map.of(), List.of(1), _ -> false));
+        String message = assertThrows(
+                        BoostingException.class, () -> DeviceChoice.apply(device("cuda"), List.of(1), _ -> false))
+                .getMessage();
+        assertTrue(message.contains("cannot use cuda:1"), message);
     }
 
     @Test
