@@ -67,7 +67,8 @@ class SqliteNumbersTest extends SqliteFixture {
     void aDecimalThatATextColumnWouldSpellDifferentlyChangesNothing() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s REAL)", "INSERT INTO u VALUES (1.5), (2)");
         prepare("INSERT INTO t VALUES ('1.50'), ('2.5'), ('10')");
-        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)", "S BETWEEN 0 AND :v"))
+        for (String condition : List.of("s > :v", ":v < t.\"s\"", "S BETWEEN 0 AND :v", "1 * s <> :v", ":v <> s + 0", "s <> :v || ''",
+ "EXISTS (SELECT 1 FROM (SELECT 1.5 AS s) WHERE s <> :v)"))
             assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}", "turns into '1.5'");
         assertEquals("1.50 2.5 10", content("SELECT s FROM t"));
 
@@ -79,12 +80,42 @@ class SqliteNumbersTest extends SqliteFixture {
     @Test
     void aDecimalBesideTheTextOfAFunctionChangesNothing() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "INSERT INTO t VALUES (' 1.5'), ('2.5')");
-        for (String condition : List.of("trim(s) <> :v", ":v < LOWER(trim(s))", "replace(s, ' ', '') NOT IN (0, :v)"))
+        for (String condition : List.of("trim(s) > :v", ":v < LOWER(trim(s))", "trim(s) <> :v + 0", "replace(s, ' ', '') NOT IN (0, -:v)"))
             assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.5}", "smaller than every text");
 
         var _ = result("run: DELETE FROM t WHERE CAST(trim(s) AS REAL) > :v AND 1 * trim(s) > :v AND :v < trim(s) + 0"
                 + "\nwith: {v: 1.5}");
         assertEquals(" 1.5", content("SELECT s FROM t"));
+    }
+
+    @Test
+    void aDecimalEqualsTheTextThatItsInsertHasStored() throws Exception {
+        prepare("CREATE TABLE t (s TEXT)");
+        var _ = result("run: INSERT INTO t VALUES (:v)\nwith: {v: 1.50}");
+        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)", "NOT (s = :v AND :v < 1 + 1)",
+                "trim(s) <> :v", ":v != LOWER(trim(s))", "replace(s, ' ', '') NOT IN (0, :v)")) {
+            prepare("INSERT INTO t VALUES ('2.5')");
+            var _ = result("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}");
+            assertEquals("1.50", content("SELECT s FROM t"), condition);
+        }
+        var _ = result("run: UPDATE t SET s = :next WHERE s IN (:old)\nwith: {next: 2.10, old: [1.50, 3.00]}");
+        assertEquals("2.10", content("SELECT s FROM t"));
+    }
+
+    @Test
+    void aNameThatTwoTablesHaveIsNotTakenForTheTextColumn() throws Exception {
+        prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s)");
+        assertFails("run: SELECT 1 FROM t, u WHERE u.s = :v\nwith: {v: 1.50}", "turns into '1.5'");
+    }
+
+    @Test
+    void onlyAColumnForDoublesRoundsAnInsertedFraction() throws Exception {
+        prepare("CREATE TABLE t (r REAL, d DECIMAL(30,20))");
+        String third = "\nwith: {v: 0.33333333333333333333}";
+        var _ = result("run: INSERT INTO t (r) VALUES (:v)" + third);
+        assertFails("run: INSERT INTO t (d) VALUES (:v)" + third, "SQLite cannot hold");
+        assertFails("run: INSERT INTO t (r) VALUES (:v)\nwith: {v: 9223372036854775809}", "SQLite cannot hold");
+        assertEquals("1", content("SELECT r = 1.0 / 3 FROM t"));
     }
 
     @Test
@@ -110,7 +141,7 @@ class SqliteNumbersTest extends SqliteFixture {
         assertEquals("1.50 12345678901234567890.0123456789 7 100000000000000000000", content("SELECT s FROM t"));
 
         assertFails(
-                "run: DELETE FROM t; CREATE TEMP TABLE u (s TEXT); DELETE FROM u WHERE s <> :v\nwith: {v: 1.50}",
+                "run: DELETE FROM t; CREATE TEMP TABLE u (s TEXT); DELETE FROM u WHERE s > :v\nwith: {v: 1.50}",
                 "turns into '1.5'");
         assertEquals("4", content("SELECT count(*) FROM t"));
     }

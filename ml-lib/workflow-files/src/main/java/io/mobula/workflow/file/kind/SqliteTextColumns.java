@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps a column of the type {@code TEXT} from turning the number {@code 1.50} into '1.5'. SQLite does not tell the type
  * of a parameter's place, so this class reads it from the statement.
  *
- * <p>The column of an inserted value is certain, and gets the digits as a text. A name beside an operator is only
- * likely to be the column, and a text in the wrong place would be greater than every number. So there a decimal is
- * refused if SQLite spells it differently.
+ * <p>The column of an inserted value is certain, and gets the digits as a text. So does a {@linkplain SqliteEqualities
+ * plain equality}. Any other name beside an operator is only likely to be the column, and a text in the wrong place would
+ * be greater than every number. So there a decimal is refused if SQLite spells it differently.
  *
  * <p>An infinity has the opposite problem: rows carry it as a text, which a column for numbers would keep.
  */
@@ -37,7 +38,7 @@ final class SqliteTextColumns {
             + "(?:(?:not\\s++)?(?:in\\s*+\\([^()]*+|between\\s++\\S++\\s++and\\s*+:?)|" + OPERATOR + "\\s*+:)))";
     private static final Pattern COLUMN_BEFORE = Pattern.compile("(?iU)(?<![:\\w])(?<column>\\w++)" + OPERANDS);
     private static final Pattern COLUMN_AFTER =
-            Pattern.compile("(?iU)\\s*+" + OPERATOR + "\\s*+(?:\\w++\\s*+\\.\\s*+)*+(?<column>\\w++)");
+            Pattern.compile("(?iU)\\s*+" + OPERATOR + "\\s*+(?:\\w++\\s*+\\.\\s*+)*+(?<column>\\w++)(?!\\s*+[(.])");
 
     /** The call of a function that gives a text. Arithmetic beside the call makes a number of it. */
     private static final String TEXT_CALL = "\\b(?<function>[lr]?trim|lower|upper|substr(?:ing)?|replace|printf|format)"
@@ -52,6 +53,7 @@ final class SqliteTextColumns {
 
     private static final String IS_REAL = "upper(substr(c.type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB', 'NUME', 'DECI')";
 
+    private static final String IS_DOUBLE = "upper(substr(c.type, 1, 4)) IN ('REAL', 'FLOA', 'DOUB')";
     private static final Set<String> INFINITIES = Set.of("Infinity", "-Infinity");
 
     /** The tables are those whose names are words of the statement. */
@@ -64,12 +66,14 @@ final class SqliteTextColumns {
     /**
      * The parameters of a statement that meet a text column, each by its start.
      *
+     * @param texts the parameters whose place is certain to take a text
      * @param reals the parameters that are inserted into a column for fractions instead
+     * @param doubles the part of {@code reals} whose column is declared to round
      * @param neighbours the name of the column beside the parameter
      * @param calls the name of the function beside the parameter, if that gives a text
      */
     private record Places(
-            Set<Integer> inserted, Set<Integer> reals, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
+            Set<Integer> texts, Set<Integer> reals, Set<Integer> doubles, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
 
     /** Names in lower case. */
     private record Columns(List<String> all, Set<String> matching) {}
@@ -94,14 +98,21 @@ final class SqliteTextColumns {
             Places places = places(text);
             String neighbour = places.neighbours.get(source.start());
             String call = places.calls.get(source.start());
-            if (call != null)
+            if (places.texts.contains(source.start())) values.set(index, decimal.toString());
+            else if (places.doubles.contains(source.start()) && isFractionInRange(decimal))
+                values.set(index, decimal.doubleValue());
+            else if (call != null)
                 throw SqlFailure.lasting("the parameter :" + source.name() + " is the number " + decimal
                         + ", which SQLite takes for smaller than every text from " + call
                         + "(…). Pass it as a text, or compare numbers with CAST(" + call + "(…) AS REAL)");
-            if (places.inserted.contains(source.start())) values.set(index, decimal.toString());
             else if (neighbour != null) checkSpelling(decimal, source, neighbour);
         }
         return new Bound(bound.sql(), values, bound.sources());
+    }
+
+    private static boolean isFractionInRange(BigDecimal decimal) {
+        double magnitude = Math.abs(decimal.doubleValue());
+        return decimal.scale() > 0 && magnitude >= Double.MIN_NORMAL && Double.isFinite(magnitude);
     }
 
     /** For a change of the schema. */
@@ -112,10 +123,24 @@ final class SqliteTextColumns {
     private Places places(SqlText text) throws SQLException {
         Places places = placesByText.get(text.text());
         if (places == null) {
-            places = new Places(inserted(text, IS_TEXT), inserted(text, IS_REAL), neighbours(text), calls(text));
+            places = findPlaces(text);
             placesByText.put(text.text(), places);
         }
         return places;
+    }
+
+    private Places findPlaces(SqlText text) throws SQLException {
+        String spaced = " " + text.unquoted().toLowerCase(Locale.ROOT).replaceAll("(?U)\\W++", " ") + " ";
+        Columns columns = columns(COLUMNS_OF_STATEMENT, spaced);
+        Map<Integer, String> neighbours = neighbours(text, columns.matching);
+        Map<Integer, String> calls = calls(text);
+        var texts = new HashSet<>(inserted(text, IS_TEXT));
+        for (int start : SqliteEqualities.in(text)) {
+            String column = neighbours.get(start);
+            if (calls.containsKey(start) || (column != null && Collections.frequency(columns.all, column) == 1))
+                texts.add(start);
+        }
+        return new Places(texts, inserted(text, IS_REAL), inserted(text, IS_DOUBLE), neighbours, calls);
     }
 
     private Set<Integer> inserted(SqlText text, String condition) throws SQLException {
@@ -132,10 +157,8 @@ final class SqliteTextColumns {
         return starts;
     }
 
-    private Map<Integer, String> neighbours(SqlText text) throws SQLException {
+    private static Map<Integer, String> neighbours(SqlText text, Set<String> texts) {
         String words = text.unquoted();
-        String spaced = " " + words.toLowerCase(Locale.ROOT).replaceAll("(?U)\\W++", " ") + " ";
-        Set<String> texts = columns(COLUMNS_OF_STATEMENT, spaced).matching;
         var neighbours = new HashMap<Integer, String>();
         var starts = new TreeSet<Integer>();
         Matcher after = COLUMN_AFTER.matcher(words);
