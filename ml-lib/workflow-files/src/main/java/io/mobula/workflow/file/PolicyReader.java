@@ -107,19 +107,25 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
 
     private Change pool(YamlNode node) {
         Pool pool = poolSize(node);
-        if (values.problems().pools().stream()
-                .anyMatch(other -> other.name().equals(pool.name()) && !other.equals(pool)))
-            values.problems()
-                    .addUnlessStored(
-                            node.mistake(
-                                    "the pool " + Mistake.quote(pool.name())
-                                            + " has another size elsewhere in this workflow. Give it the same size everywhere; a name alone means 1 slot"));
+        checkSize(node, pool);
         values.problems().pools().add(pool);
         Optional<YamlNode> perKey = node.isMapping() ? node.find("slots-per-key") : Optional.empty();
         if (perKey.isEmpty()) return (options, _) -> options.pool(pool);
         int count = perKey.get().whole();
         if (count < 1) throw perKey.get().mistake("a key needs at least 1 slot");
         return (options, _) -> options.pool(pool).slotsPerKey(count);
+    }
+
+    /** Of two numbers of slots, the smaller one holds. Rates have no such rule. */
+    private void checkSize(YamlNode node, Pool pool) {
+        List<Pool> others = values.problems().pools().stream()
+                .filter(other -> other.name().equals(pool.name()) && !other.equals(pool))
+                .toList();
+        if (others.isEmpty()) return;
+        Mistake mistake = node.mistake("the pool " + Mistake.quote(pool.name())
+                + " has another size elsewhere in this workflow. Give it the same size everywhere; a name alone means 1 slot");
+        if (others.stream().allMatch(other -> other.interval().equals(pool.interval()))) values.problems().warn(mistake);
+        else values.problems().addUnlessStored(mistake);
     }
 
     private Pool poolSize(YamlNode node) {

@@ -84,6 +84,7 @@ class SlipsTest extends FileTests {
             {value: "${{ cause.state == 'error' or cause.state == 'failed' }}"} → is never "error"
             {value: "${{ cause.state == 'error' and cause.kind == 'run' }}"} → ✗ is never "error"
             {value: "${{ cause.kind == 'run' and cause.state == 'failed' }}"} → -
+            {steps: {x: {command: ls, pool: p}, y: {command: ls, pool: {name: p, slots: 2}}}} → has another size elsewhere
             {command: ls, cache: {for: 1d, files: [/data/*.csv]}} → Name the folder
             {command: [echo, "${{ secrets.token }}"]} → ✗ an expression cannot read secrets
             {command: ls, secrets: [token]} → ✗ as in {TOKEN: shop-token}

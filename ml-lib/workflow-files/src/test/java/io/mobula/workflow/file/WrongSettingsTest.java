@@ -60,7 +60,7 @@ class WrongSettingsTest extends FileTests {
             {command: ls, model: {folder: m, store: /s}} → must produce exactly one asset
             {command: ls, retry: {times: 1, on: java.lang.String}} → java.lang.String is not an exception
             {command: ls, pool: {name: p, slots: 2, slots-per-key: 0}} → a key needs at least 1 slot
-            {steps: {x: {command: ls, pool: p}, y: {command: ls, pool: {name: p, slots: 2}}}} → has another size elsewhere
+            {steps: {x: {command: ls, pool: p}, y: {command: ls, pool: {name: p, starts: 2, per: 1s}}}} → has another size elsewhere
             {command: ls, pool: {name: p, per: 1s}} → "starts" is missing
             {command: ls, cache: {for: 1d, files: in.csv}} → "in.csv" under "cache" must be absolute
             {command: ls, produces: [x, {asset: y, partitions: {names: [n]}}]} → need the same "partitions"
