@@ -56,6 +56,14 @@ class FileEdgesTest extends FormatFixture {
         assertTrue(refused.getMessage().contains("Write " + path("in") + "/*/** for"), refused.getMessage());
     }
 
+    @Test
+    void aPatternForAllFoldersReadsTheirFiles() throws IOException {
+        Path inner = Files.createDirectories(Path.of(path("tree/inner")));
+        Files.writeString(inner.resolve("a.txt"), "a");
+        Files.writeString(inner.resolveSibling("b.txt"), "b");
+        assertEquals(2, DataTable.files(path("tree") + "/**/").count(mobula));
+    }
+
     /** {@code RemoteFilesTest} has the storage of {@code folder://}. */
     @ParameterizedTest
     @ValueSource(strings = {"", "folder://"})
