@@ -155,6 +155,14 @@ class FeatureEncoderTest {
     }
 
     @Test
+    void wholeAmountsAreRoundedIfFewOfThemMeet() {
+        var cents = new Object[50];
+        for (int row = 0; row < cents.length; row++) cents[row] = row * 5_000_000L;
+        cents[0] = 80_000_001L;
+        assertEncodes(fit(Features.numbers("x"), cents), 80_000_001L, 8e7f);
+    }
+
+    @Test
     void datesAndEnumsMatchTheirTextInJson() {
         assertEncodes(fit(Features.categories("x"), LocalDate.of(2001, 2, 3), LocalDate.EPOCH), "2001-02-03", 1);
         assertEncodes(fit(Features.categories("x"), DayOfWeek.MONDAY, DayOfWeek.FRIDAY), "MONDAY", 1);
