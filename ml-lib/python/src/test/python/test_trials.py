@@ -159,6 +159,10 @@ def test_a_metric_in_the_dict_and_in_a_keyword_is_refused():
         Trial("trial-00", 1, 0, 0).report({"a": 1}, a=2)
 
 
+def test_a_metric_may_be_repeated_with_the_same_value(run):
+    assert run("def train(config, trial): trial.report({'a': 1, 'b': 2}, a=1)") == [("report", {"a": 1, "b": 2})]
+
+
 def test_a_user_attribute_with_several_values_is_reported_as_json(run):
     code = """
 import numpy as np

@@ -117,7 +117,8 @@ class Trial(Suggestions):
         merged: dict[str, object] = {}
         for part in (metrics, more, self._attr_metrics):
             for twice in merged.keys() & part.keys():
-                raise ValueError(f"The report has the metric {twice!r} twice")
+                if plain_metrics({twice: merged[twice]}) != plain_metrics({twice: part[twice]}):
+                    raise ValueError(f"The report has the metric {twice!r} twice")
             merged.update(part)
         state = [] if checkpoint is None or self.rank > 0 else [_saved(checkpoint)]
         self._stop_reason = ask(kind, plain_metrics(merged), *state)
