@@ -236,6 +236,6 @@ def test_a_misspelt_variable_is_refused_unless_the_right_one_is_set(server, monk
 
 
 def test_other_variables_with_the_prefix_are_the_users_own(server, monkeypatch):
-    for name, value in {"DIRS": "a", "PROJECT_ID": "7", "TOKENS": "tcp://tokens:80"}.items():
+    for name, value in {"DIRS": "a", "PROJECT_ID": "7", "PROJECT2": "b", "TOKENS": "tcp://tokens:80"}.items():
         monkeypatch.setenv(f"MOBULA_{name}", value)
     assert mobula.connect().url == server.url

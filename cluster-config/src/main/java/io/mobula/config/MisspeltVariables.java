@@ -49,7 +49,9 @@ public final class MisspeltVariables {
         return found;
     }
 
+    /** A numbered name is the user's own, as {@code MOBULA_ADDRESS2} is for a second cluster. */
     private static boolean isSlip(String name, String right) {
+        if (name.replaceAll("_?\\d", "").equals(right)) return false;
         return ClosestMatch.edits(name, right) <= Math.min(MAX_EDITS, right.length() / LETTERS_PER_EDIT);
     }
 

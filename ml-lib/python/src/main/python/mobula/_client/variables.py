@@ -1,5 +1,6 @@
 """Refuses a misspelt variable that would choose the cluster, as `MisspeltVariables` does in Java."""
 
+import re
 from collections.abc import Mapping
 
 from mobula._errors import MobulaError
@@ -13,6 +14,8 @@ def refuse_misspelt(environment: Mapping[str, str]) -> None:
     """Other names with the prefix may be the user's own. Kubernetes sets those with an address for its services."""
     for name, value in sorted(environment.items()):
         if not name.startswith(_PREFIX) or value.startswith(("tcp://", "udp://")):
+            continue
+        if re.sub(r"_?\d", "", name.removeprefix(_PREFIX)) in _KNOWN:  # as MOBULA_ADDRESS2 for a second cluster
             continue
         for right in _KNOWN:
             is_close = _is_within(name.removeprefix(_PREFIX), right, len(right) // _LETTERS_PER_EDIT)
