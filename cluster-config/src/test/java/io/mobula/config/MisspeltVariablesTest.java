@@ -36,7 +36,8 @@ class MisspeltVariablesTest {
             strings = {
                 "ADDRESS", "ASSET", "ASSETS", "ATTEMPT", "CA", "CACHE", "COMMAND", "CONFIG", "DASHBOARD_PORT", "DIR",
                 "FLAGS", "JDK", "JOB", "JOB_TOKEN", "LIB", "LOG_TO_DRIVER", "OUTCOME", "PARTITION", "PLACE", "PROJECT",
-                "TOKEN", "UPLOAD", "PORT", "SERVICE_HOST", "MY_OWN_SWITCH", "ADDRESS2", "TOKEN1", "NODE1_CPUS", "API_REQUIRE_TOKEN_2"
+                "TOKEN", "UPLOAD", "PORT", "SERVICE_HOST", "MY_OWN_SWITCH", "ADDRESS2", "TOKEN1", "NODE1_CPUS",
+                        "API_REQUIRE_TOKEN_2"
             })
     void otherVariablesOfMobulaAndOfTheUserPass(String name) {
         assertDoesNotThrow(() -> start(Map.of("MOBULA_" + name, "1")));

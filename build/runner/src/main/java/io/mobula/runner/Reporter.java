@@ -39,7 +39,10 @@ final class Reporter implements TestExecutionListener {
         if (!test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) return;
         log.printf(Locale.ROOT, "%s %.1f s %s%n", result.getStatus(), seconds, test.getLegacyReportingName());
         result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(log));
-        add(result.getStatus().name(), test, result.getThrowable().map(Throwable::toString).orElse("passed"));
+        add(
+                result.getStatus().name(),
+                test,
+                result.getThrowable().map(Throwable::toString).orElse("passed"));
     }
 
     private void add(String status, TestIdentifier test, String reason) {

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 /** All checks of a clone, and the selections that the options of {@code mobula verify} name. It needs no build. */
 final class Catalog {
     /** These tests read all classes or pages, and so name none of them. */
-    private static final String OF_EVERYTHING = "{*Architecture,Rooms,PublicApi,StoredClasses,RecordSchemas,ErrorsPage}Test";
+    private static final String OF_EVERYTHING =
+            "{*Architecture,Rooms,PublicApi,StoredClasses,RecordSchemas,ErrorsPage}Test";
 
     private final Checkout checkout;
     private final List<String> properties;
@@ -51,11 +52,13 @@ final class Catalog {
     }
 
     List<Check> full() throws IOException {
-        return join(usual(), slow(check -> check.parts().contains(Part.LINT) && !Checkout.isModelExample(check.module())));
+        return join(
+                usual(), slow(check -> check.parts().contains(Part.LINT) && !Checkout.isModelExample(check.module())));
     }
 
     List<Check> slowWithoutInstallations() throws IOException {
-        return slow(check -> check instanceof Check.Tests tests && Set.of(Need.RELEASE).containsAll(tests.setup().needs()));
+        return slow(check -> check instanceof Check.Tests tests
+                && Set.of(Need.RELEASE).containsAll(tests.setup().needs()));
     }
 
     private List<Check> slow(Predicate<Check> filter) throws IOException {
@@ -67,7 +70,8 @@ final class Catalog {
     }
 
     List<Check> needing(Need need) throws IOException {
-        return slow(check -> check instanceof Check.Tests tests && tests.setup().needs().contains(need));
+        return slow(check ->
+                check instanceof Check.Tests tests && tests.setup().needs().contains(need));
     }
 
     /** @param names the first words of methods of {@code ClientsIT} */
@@ -81,9 +85,12 @@ final class Catalog {
         List<Check> all = needing(Need.NATIVE_LIBRARIES);
         var checks = new ArrayList<>(names.isEmpty() ? all : List.of());
         for (String name : names)
-            if (!checks.addAll(all.stream().filter(check -> Path.of(check.module()).endsWith(name)).toList()))
-                throw Help.refusal("verify", "No module with models is named " + name);
-        return join(checks, checks.stream().map(Check::module).map(linters::ofModule).toList());
+            if (!checks.addAll(all.stream()
+                    .filter(check -> Path.of(check.module()).endsWith(name))
+                    .toList())) throw Help.refusal("verify", "No module with models is named " + name);
+        return join(
+                checks,
+                checks.stream().map(Check::module).map(linters::ofModule).toList());
     }
 
     /** The checks of every run of CI. */
@@ -93,7 +100,8 @@ final class Catalog {
 
     /** The slow checks that one run of CI adds to those. */
     List<Check> share(Changes changes, Times times) throws IOException {
-        long day = LocalDate.ofInstant(Changes.lastCommit(checkout), ZoneOffset.UTC).toEpochDay();
+        long day = LocalDate.ofInstant(Changes.lastCommit(checkout), ZoneOffset.UTC)
+                .toEpochDay();
         return new SlowShare(times, SlowShare.OF_CI)
                 .choose(
                         slow(check -> !check.parts().contains(Part.UPGRADE)),
@@ -105,7 +113,8 @@ final class Catalog {
     List<Check> nearest(Changes changes) throws IOException {
         Set<String> modules = changes.modules();
         Set<String> users = new Modules(checkout).withUsers(modules);
-        List<String> names = changes.files().stream().map(Catalog::nameInTests).distinct().toList();
+        List<String> names =
+                changes.files().stream().map(Catalog::nameInTests).distinct().toList();
         List<Check> tests = usualTests(test -> modules.contains(test.module())
                 || (users.contains(test.module()) && test.matches(OF_EVERYTHING))
                 || names.stream().anyMatch(test.source()::contains));

@@ -16,15 +16,20 @@ record Changes(Checkout checkout, List<String> files) {
     static Changes since(Checkout checkout, String revision) throws IOException {
         if (!git(checkout, "rev-parse", "--verify", revision + "^{commit}").succeeds(_ -> {}))
             throw Help.refusal("verify", "This clone has no commit " + revision);
-        String names = git(checkout, "diff", "-z", "--name-only", "--no-renames", revision, "--").output()
-                + git(checkout, "ls-files", "-z", "--others", "--exclude-standard").output();
-        return new Changes(checkout, Stream.of(names.split("\0", -1)).filter(name -> !name.isEmpty()).toList());
+        String names = git(checkout, "diff", "-z", "--name-only", "--no-renames", revision, "--")
+                        .output()
+                + git(checkout, "ls-files", "-z", "--others", "--exclude-standard")
+                        .output();
+        return new Changes(
+                checkout,
+                Stream.of(names.split("\0", -1)).filter(name -> !name.isEmpty()).toList());
     }
 
     /** A fresh clone does not know what was pushed last. So this takes the day before the last commit. */
     static Changes ofLastDay(Checkout checkout) throws IOException {
         Instant before = lastCommit(checkout).minus(Duration.ofDays(1));
-        String commit = git(checkout, "rev-list", "-1", "--first-parent", "--before=" + before, LastRelease.COMMIT + "..")
+        String commit = git(
+                        checkout, "rev-list", "-1", "--first-parent", "--before=" + before, LastRelease.COMMIT + "..")
                 .output();
         return since(checkout, commit.isEmpty() ? LastRelease.COMMIT : commit);
     }
@@ -49,7 +54,9 @@ record Changes(Checkout checkout, List<String> files) {
         var modules = new TreeSet<String>();
         for (String module : checkout.modules())
             if (Stream.of(module + "/src", module + "/pom.xml", Path.of(module).getName(0) + "/pom.xml")
-                    .anyMatch(this::touch) || touch("pom.xml") || touch("build/bom")) modules.add(module);
+                            .anyMatch(this::touch)
+                    || touch("pom.xml")
+                    || touch("build/bom")) modules.add(module);
         return modules;
     }
 

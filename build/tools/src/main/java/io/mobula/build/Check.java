@@ -40,7 +40,8 @@ sealed interface Check {
         /** The tests without the tag {@code slow}. No test is lost if that tag is hidden from us: it then runs here. */
         static Tests usual(TestClass test, List<String> properties) {
             String tags = test.hasTag("slow") ? "!slow" : ALL_TAGS;
-            return new Tests(test.title(), test, ALL_METHODS, tags, TestJvm.Setup.of(test, Set.of(), properties), Set.of());
+            return new Tests(
+                    test.title(), test, ALL_METHODS, tags, TestJvm.Setup.of(test, Set.of(), properties), Set.of());
         }
 
         static Tests all(TestClass test, List<String> properties) {

@@ -26,7 +26,8 @@ final class CheckQueue {
 
     CheckQueue(List<Check> checks, Times times) {
         this.times = times;
-        for (Check check : checks) batches.computeIfAbsent(batchOf(check), _ -> new ArrayDeque<>()).add(check);
+        for (Check check : checks)
+            batches.computeIfAbsent(batchOf(check), _ -> new ArrayDeque<>()).add(check);
     }
 
     /** Takes the next check of the same batch. */
@@ -44,7 +45,8 @@ final class CheckQueue {
 
     private Optional<Object> longest(Check.Load load, Predicate<Object> filter) {
         return batches.keySet().stream()
-                .filter(key -> !batches.get(key).isEmpty() && batches.get(key).element().load() == load)
+                .filter(key -> !batches.get(key).isEmpty()
+                        && batches.get(key).element().load() == load)
                 .filter(filter)
                 .max(Comparator.comparing(this::rest));
     }

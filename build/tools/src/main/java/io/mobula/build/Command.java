@@ -107,7 +107,10 @@ final class Command {
     }
 
     static boolean endsWithin(Process process, Duration time) {
-        return !process.onExit().completeOnTimeout(process, time.toNanos(), TimeUnit.NANOSECONDS).join().isAlive();
+        return !process.onExit()
+                .completeOnTimeout(process, time.toNanos(), TimeUnit.NANOSECONDS)
+                .join()
+                .isAlive();
     }
 
     /** Waits for the end of the process. */

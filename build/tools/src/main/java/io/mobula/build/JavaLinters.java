@@ -22,11 +22,17 @@ record JavaLinters(Checkout checkout) {
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{(.+?)}");
 
     Check ofModule(String module) {
-        return new Check.Program(module + " Error Prone", module, Check.Load.BACKGROUND, Set.of(Part.LINT), () -> errorProne(module, _ -> true));
+        return new Check.Program(
+                module + " Error Prone",
+                module,
+                Check.Load.BACKGROUND,
+                Set.of(Part.LINT),
+                () -> errorProne(module, _ -> true));
     }
 
     Check formatOfAll() {
-        return new Check.Program("format of all Java files", "build", Check.Load.BACKGROUND, Set.of(Part.LINT), () -> format(List.of()));
+        return new Check.Program(
+                "format of all Java files", "build", Check.Load.BACKGROUND, Set.of(Part.LINT), () -> format(List.of()));
     }
 
     List<Check> of(Changes changes) throws IOException {
@@ -36,10 +42,12 @@ record JavaLinters(Checkout checkout) {
                 .filter(Files::exists)
                 .toList();
         if (files.isEmpty()) return List.of();
-        String patterns = files.stream().map(file -> Pattern.quote(file.toString())).collect(Collectors.joining("|"));
+        String patterns =
+                files.stream().map(file -> Pattern.quote(file.toString())).collect(Collectors.joining("|"));
         List<String> selection = files.size() > MAX_NAMED_FILES ? List.of() : List.of("-DspotlessFiles=" + patterns);
         var checks = new ArrayList<Check>();
-        checks.add(new Check.Program("format of changed files", "build", Check.Load.BACKGROUND, Set.of(), () -> format(selection)));
+        checks.add(new Check.Program(
+                "format of changed files", "build", Check.Load.BACKGROUND, Set.of(), () -> format(selection)));
         for (String module : checkout.modules())
             if (files.stream().anyMatch(file -> file.startsWith(checkout.resolve(module + "/src"))))
                 checks.add(new Check.Program(

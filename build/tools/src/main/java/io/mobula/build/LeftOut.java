@@ -12,14 +12,16 @@ import java.util.stream.Collectors;
 record LeftOut(List<Check> chosen, Times times) {
     List<String> describeAll(List<Check> all) {
         var lines = new ArrayList<String>();
-        describe(having(all, check -> check.parts().isEmpty()), "that are not slow", "--full").ifPresent(lines::add);
+        describe(having(all, check -> check.parts().isEmpty()), "that are not slow", "--full")
+                .ifPresent(lines::add);
         List<Check> slow = having(all, check -> !check.parts().isEmpty());
         if (chosen.stream().allMatch(check -> check.parts().isEmpty())) {
             describe(slow, "that are slow", "--slow").ifPresent(lines::add);
             return lines;
         }
         for (Part part : EnumSet.complementOf(EnumSet.of(Part.DRILLS, Part.PIPELINE_DRILLS)))
-            describe(having(slow, check -> check.parts().contains(part)), "of a slow part", "--part " + part).ifPresent(lines::add);
+            describe(having(slow, check -> check.parts().contains(part)), "of a slow part", "--part " + part)
+                    .ifPresent(lines::add);
         List<Check> unmeasured = having(notChosen(slow), check -> !times.has(check));
         if (!unmeasured.isEmpty())
             lines.add("NOT RUN, and not in CI's turns until --record has given them a time: "
@@ -30,7 +32,8 @@ record LeftOut(List<Check> chosen, Times times) {
     Optional<String> describe(List<Check> checks, String which, String selection) {
         int count = notChosen(checks).size();
         if (count == 0) return Optional.empty();
-        return Optional.of("NOT RUN: %d of %d checks %s: ./mobula verify %s".formatted(count, checks.size(), which, selection));
+        return Optional.of(
+                "NOT RUN: %d of %d checks %s: ./mobula verify %s".formatted(count, checks.size(), which, selection));
     }
 
     private List<Check> notChosen(List<Check> checks) {

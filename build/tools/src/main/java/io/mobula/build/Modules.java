@@ -27,7 +27,11 @@ record Modules(Checkout checkout) {
     void compile(Collection<String> modules, Collection<String> options) {
         Command maven = new Maven(checkout)
                 .command("-T1C", "-P!python-tools", "-am", "-pl", RUNNER + "," + String.join(",", modules))
-                .with(List.copyOf(options), "-Dmdep.outputFile=" + CLASS_PATH, "test-compile", "dependency:build-classpath");
+                .with(
+                        List.copyOf(options),
+                        "-Dmdep.outputFile=" + CLASS_PATH,
+                        "test-compile",
+                        "dependency:build-classpath");
         if (!maven.succeeds(Modules::show)) throw Failure.printed("Maven", 1);
     }
 
@@ -35,14 +39,16 @@ record Modules(Checkout checkout) {
         Matcher begins = Jars.MODULE_BEGINS.matcher(line);
         if (begins.matches()) IO.println("  " + begins.group(1) + " " + begins.group(2));
         // Maven warns of the missing classes of ml-lib/all, which has none.
-        else if (!line.startsWith("[INFO]") && !line.contains("ml-lib/all/target/classes") && !line.isBlank()) IO.println(line);
+        else if (!line.startsWith("[INFO]") && !line.contains("ml-lib/all/target/classes") && !line.isBlank())
+            IO.println(line);
     }
 
     /** The class path of the module's tests. */
     List<String> classPath(String module) throws IOException {
         Path folder = checkout.resolve(module);
         var entries = new ArrayList<>(List.of(folder + "/target/test-classes", folder + "/target/classes"));
-        entries.addAll(List.of(Files.readString(folder.resolve(CLASS_PATH)).strip().split(File.pathSeparator, -1)));
+        entries.addAll(
+                List.of(Files.readString(folder.resolve(CLASS_PATH)).strip().split(File.pathSeparator, -1)));
         return entries;
     }
 

@@ -19,7 +19,10 @@ record Outcome(int passed, List<String> failed, List<String> aborted, List<Strin
     /** Reads the lines of {@code io.mobula.runner.Reporter}. */
     static Outcome parse(List<String> lines) {
         return new Outcome(
-                with("SUCCESSFUL", lines).size(), with("FAILED", lines), with("ABORTED", lines), with("DISABLED", lines));
+                with("SUCCESSFUL", lines).size(),
+                with("FAILED", lines),
+                with("ABORTED", lines),
+                with("DISABLED", lines));
     }
 
     private static List<String> with(String status, List<String> lines) {
@@ -31,7 +34,8 @@ record Outcome(int passed, List<String> failed, List<String> aborted, List<Strin
 
     /** For a machine that must have everything. */
     Outcome withAbortedAsFailed() {
-        return new Outcome(passed, Stream.concat(failed.stream(), aborted.stream()).toList(), List.of(), disabled);
+        return new Outcome(
+                passed, Stream.concat(failed.stream(), aborted.stream()).toList(), List.of(), disabled);
     }
 
     boolean hasFailed() {

@@ -25,45 +25,69 @@ record Programs(Checkout checkout) {
         if (Stream.of("mobula", "bin", ".ci").anyMatch(changes::touch)) checks.add(scripts());
         if (changes.haveEnding(".py", ".pyi", "pyproject.toml")) checks.add(pythonLinters());
         if (Stream.of(PYTHON, "build/site", "pyproject.toml").anyMatch(changes::touch)) checks.add(pytest());
-        if (changes.touch(DASHBOARD) || changes.touch("console/control-api/src/main/resources")) checks.add(dashboard());
+        if (changes.touch(DASHBOARD) || changes.touch("console/control-api/src/main/resources"))
+            checks.add(dashboard());
         if (changes.haveEnding(".md") || changes.touch("docs") || changes.touch("build/site")) checks.add(site());
         return checks;
     }
 
     Check pytest() {
-        return new Check.Program("pytest", PYTHON, Check.Load.SHARED, Set.of(), () -> List.of(python("pytest", "--quiet", "--durations=20")));
+        return new Check.Program(
+                "pytest",
+                PYTHON,
+                Check.Load.SHARED,
+                Set.of(),
+                () -> List.of(python("pytest", "--quiet", "--durations=20")));
     }
 
     Check browser() {
-        return new Check.Program("dashboard in a browser", DASHBOARD, Check.Load.SHARED, Set.of(Part.CONSOLE), () -> List.of(tool("dashboard", "browser")));
+        return new Check.Program(
+                "dashboard in a browser",
+                DASHBOARD,
+                Check.Load.SHARED,
+                Set.of(Part.CONSOLE),
+                () -> List.of(tool("dashboard", "browser")));
     }
 
     /** As a user runs it: with the command's own heap, and in an environment that uv builds. */
     Check fineTuning() {
-        return new Check.Program("example of fine-tuning in Python", PYTHON, Check.Load.ALONE, Set.of(Part.MODELS), () -> {
-            Command run = checkout.mobula("workflow", "run", "--local", "examples/python/fine-tune/fine-tune.yaml");
-            return List.of(TestCommands.withVariables(checkout, run)
-                    .in(checkout.root())
-                    .firstOnPath(Supplies.pythonWithModels(checkout).getParent())
-                    .variable("MOBULA_DIR", Cleanup.temporaryFolder("runs")));
-        });
+        return new Check.Program(
+                "example of fine-tuning in Python", PYTHON, Check.Load.ALONE, Set.of(Part.MODELS), () -> {
+                    Command run =
+                            checkout.mobula("workflow", "run", "--local", "examples/python/fine-tune/fine-tune.yaml");
+                    return List.of(TestCommands.withVariables(checkout, run)
+                            .in(checkout.root())
+                            .firstOnPath(Supplies.pythonWithModels(checkout).getParent())
+                            .variable("MOBULA_DIR", Cleanup.temporaryFolder("runs")));
+                });
     }
 
     private Check siteWithJavadoc() {
-        return new Check.Program("site with Javadoc", "build/site", Check.Load.ALONE, Set.of(Part.DELIVERY), () -> List.of(tool("site", "--java")));
+        return new Check.Program(
+                "site with Javadoc",
+                "build/site",
+                Check.Load.ALONE,
+                Set.of(Part.DELIVERY),
+                () -> List.of(tool("site", "--java")));
     }
 
     private Check scripts() {
         return linter("shell scripts", "bin", () -> {
             var scripts = new ArrayList<>(List.of(checkout.resolve("mobula"), checkout.resolve(".ci/run")));
             scripts.addAll(Folders.list(checkout.resolve("bin"), "*"));
-            if (Command.isOnPath("shellcheck")) return List.of(Command.of("shellcheck", "-x", "-P", checkout.root(), scripts));
-            return scripts.stream().map(script -> Command.of("bash", "-n", script)).toList();
+            if (Command.isOnPath("shellcheck"))
+                return List.of(Command.of("shellcheck", "-x", "-P", checkout.root(), scripts));
+            return scripts.stream()
+                    .map(script -> Command.of("bash", "-n", script))
+                    .toList();
         });
     }
 
     private Check pythonLinters() {
-        return linter("ruff and mypy", PYTHON, () -> List.of(python("ruff", "format", "--check", "."), python("ruff", "check", "."), python("mypy")));
+        return linter(
+                "ruff and mypy",
+                PYTHON,
+                () -> List.of(python("ruff", "format", "--check", "."), python("ruff", "check", "."), python("mypy")));
     }
 
     private Check dashboard() {

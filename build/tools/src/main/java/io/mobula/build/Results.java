@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 final class Results {
     private static final int MAX_REASON_CHARS = 300;
     private static final int MAX_LOG_LINES = 120;
-    private static final Pattern FRAME_OF_OTHERS = Pattern.compile("\\s+at (org\\.junit|java\\.base|io\\.mobula\\.runner).*");
+    private static final Pattern FRAME_OF_OTHERS =
+            Pattern.compile("\\s+at (org\\.junit|java\\.base|io\\.mobula\\.runner).*");
 
     /** What it means if a test finds that the machine lacks a program. */
     enum Missing {
@@ -62,7 +63,10 @@ final class Results {
 
     synchronized void end(Check check, Outcome reported) {
         Outcome outcome = missing == Missing.FAILS ? reported.withAbortedAsFailed() : reported;
-        if (!check.parts().isEmpty() && outcome.passed() == 0 && !outcome.hasFailed() && outcome.aborted().isEmpty())
+        if (!check.parts().isEmpty()
+                && outcome.passed() == 0
+                && !outcome.hasFailed()
+                && outcome.aborted().isEmpty())
             outcome = Outcome.failure("None of its slow tests has run. " + String.join(" ", outcome.disabled()));
         Stopwatch time = running.remove(check.name());
         ended.put(check, outcome);
@@ -110,7 +114,8 @@ final class Results {
     private void printLog(Check check, Outcome outcome) throws IOException {
         List<String> lines = new String(Files.readAllBytes(log(check)), UTF_8)
                 .lines()
-                .filter(line -> !line.startsWith("SUCCESSFUL ") && !FRAME_OF_OTHERS.matcher(line).matches())
+                .filter(line -> !line.startsWith("SUCCESSFUL ")
+                        && !FRAME_OF_OTHERS.matcher(line).matches())
                 .toList();
         int first = IntStream.range(0, lines.size())
                 .filter(i -> check instanceof Check.Tests && lines.get(i).startsWith("FAILED "))
@@ -124,7 +129,8 @@ final class Results {
         if (reasons.isEmpty()) return;
         out.printf("%s: %s. Its output is in %s%n", word, check.name(), log(check));
         for (String reason : reasons)
-            out.println("  " + (reason.length() > MAX_REASON_CHARS ? reason.substring(0, MAX_REASON_CHARS) + " ..." : reason));
+            out.println("  "
+                    + (reason.length() > MAX_REASON_CHARS ? reason.substring(0, MAX_REASON_CHARS) + " ..." : reason));
     }
 
     private Path log(Check check) {

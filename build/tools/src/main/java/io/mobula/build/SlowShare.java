@@ -25,8 +25,10 @@ record SlowShare(Times times, Duration size) {
         List<Check> turn = fromTurn(measured, day).getFirst();
         Duration left = size.minus(times.estimate(turn));
         var chosen = new LinkedHashSet<Check>();
-        for (List<Check> candidates : List.of(measured.stream().filter(isOfChangedModule).toList(), measured))
-            for (Check check : fromTurn(candidates, day).stream().flatMap(List::stream).toList())
+        for (List<Check> candidates :
+                List.of(measured.stream().filter(isOfChangedModule).toList(), measured))
+            for (Check check :
+                    fromTurn(candidates, day).stream().flatMap(List::stream).toList())
                 if (times.estimate(check).compareTo(left) <= 0 && !turn.contains(check) && chosen.add(check))
                     left = left.minus(times.estimate(check));
         chosen.addAll(turn);

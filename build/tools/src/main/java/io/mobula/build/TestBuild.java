@@ -39,7 +39,8 @@ record TestBuild(Checkout checkout) {
 
     private static boolean startsProduct(Check check) {
         return switch (check) {
-            case Check.Tests tests -> tests.test().isIntegrationTest() || !tests.parts().isEmpty();
+            case Check.Tests tests ->
+                tests.test().isIntegrationTest() || !tests.parts().isEmpty();
             case Check.Program program -> program.load() != Check.Load.BACKGROUND;
         };
     }

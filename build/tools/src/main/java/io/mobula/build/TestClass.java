@@ -26,7 +26,8 @@ record TestClass(String module, String className, String source) {
             for (Path file : Folders.walk(sources)) {
                 String path = sources.relativize(file).toString();
                 if (!path.endsWith("Test" + ENDING) && !path.endsWith("IT" + ENDING)) continue;
-                String className = path.substring(0, path.length() - ENDING.length()).replace('/', '.');
+                String className =
+                        path.substring(0, path.length() - ENDING.length()).replace('/', '.');
                 classes.add(new TestClass(module, className, withSuperclasses(file)));
             }
         }

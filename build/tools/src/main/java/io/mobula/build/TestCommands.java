@@ -32,7 +32,8 @@ final class TestCommands {
     /** @param options for the JVMs of all tests */
     TestCommands(Checkout checkout, List<String> options) throws IOException {
         this.checkout = checkout;
-        this.options = Stream.concat(checkout.jvmFlags().stream(), options.stream()).toList();
+        this.options =
+                Stream.concat(checkout.jvmFlags().stream(), options.stream()).toList();
         modules = new Modules(checkout);
         supplies = new Supplies(checkout);
         pythonTools = PythonEnvironment.tools(checkout);

@@ -39,7 +39,9 @@ final class TestJvm {
         }
 
         static List<String> withLongSizes(List<String> properties) {
-            return Stream.concat(Stream.of(LONG), properties.stream()).distinct().toList();
+            return Stream.concat(Stream.of(LONG), properties.stream())
+                    .distinct()
+                    .toList();
         }
 
         static boolean haveLongSizes(List<String> properties) {

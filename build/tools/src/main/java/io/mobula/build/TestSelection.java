@@ -39,7 +39,8 @@ final class TestSelection {
     private static List<Check> ofClasses(
             Checkout checkout, Optional<String> module, List<String> names, List<String> properties)
             throws IOException {
-        List<TestClass> classes = TestClass.in(checkout, module.isPresent() ? List.of(module.get()) : checkout.modules());
+        List<TestClass> classes =
+                TestClass.in(checkout, module.isPresent() ? List.of(module.get()) : checkout.modules());
         var checks = new ArrayList<Check>();
         for (String name : names) {
             String[] classAndMethod = name.split("#", 2);
@@ -56,6 +57,8 @@ final class TestSelection {
     }
 
     private static Check.Tests check(TestClass test, List<String> properties) {
-        return TestJvm.Setup.haveLongSizes(properties) ? Check.Tests.all(test, properties) : Check.Tests.usual(test, properties);
+        return TestJvm.Setup.haveLongSizes(properties)
+                ? Check.Tests.all(test, properties)
+                : Check.Tests.usual(test, properties);
     }
 }

@@ -38,7 +38,8 @@ record Times(Map<String, Duration> byName) {
     }
 
     Duration estimate(Check check) {
-        return byName.getOrDefault(check.name(), Duration.ofSeconds(check.parts().isEmpty() ? 1 : 60));
+        return byName.getOrDefault(
+                check.name(), Duration.ofSeconds(check.parts().isEmpty() ? 1 : 60));
     }
 
     Duration estimate(Collection<Check> checks) {
@@ -51,7 +52,8 @@ record Times(Map<String, Duration> byName) {
         merged.byName.putAll(byName);
         List<String> lines = existing.stream()
                 .filter(merged::has)
-                .filter(check -> !check.parts().isEmpty() || merged.estimate(check).compareTo(MIN_RECORDED) >= 0)
+                .filter(check ->
+                        !check.parts().isEmpty() || merged.estimate(check).compareTo(MIN_RECORDED) >= 0)
                 .sorted(Comparator.comparing(Check::name))
                 .map(check -> line(check.name(), merged.estimate(check)))
                 .distinct()

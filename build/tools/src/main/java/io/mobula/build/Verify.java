@@ -71,7 +71,8 @@ final class Verify {
         this.checkout = checkout;
         this.options = options;
         boolean isLong = options.mode() == Mode.LONG || options.mode() == Mode.ALL;
-        catalog = new Catalog(checkout, isLong ? TestJvm.Setup.withLongSizes(options.properties()) : options.properties());
+        catalog = new Catalog(
+                checkout, isLong ? TestJvm.Setup.withLongSizes(options.properties()) : options.properties());
         times = Times.read(checkout.resolve(Times.RECORDED));
         folder = checkout.resolve("target/verify");
     }
@@ -86,7 +87,8 @@ final class Verify {
         Times passed = options.has(Flag.RESUME) ? Times.read(Results.passedIn(folder)) : new Times(Map.of());
         List<Check> checks = chosen.stream().filter(check -> !passed.has(check)).toList();
         if (options.has(Flag.LIST)) {
-            for (Check check : checks) IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
+            for (Check check : checks)
+                IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
             return;
         }
         if (chosen.isEmpty()) {
@@ -96,13 +98,18 @@ final class Verify {
         if (!options.has(Flag.RESUME)) Folders.delete(folder);
         Results results = buildAndRun(checks);
         List<Check> all = Catalog.join(catalog.usual(), catalog.slow());
-        if (options.has(Flag.RECORD)) Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
+        if (options.has(Flag.RECORD))
+            Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
         results.printSummary();
-        if (checks.size() < chosen.size()) IO.println("Passed in an earlier run: " + (chosen.size() - checks.size()) + " checks.");
+        if (checks.size() < chosen.size())
+            IO.println("Passed in an earlier run: " + (chosen.size() - checks.size()) + " checks.");
         var leftOut = new LeftOut(chosen, times);
-        if (options.mode() == Mode.CHANGED) leftOut.describe(catalog.affected(changes()), "that the change can affect", "--affected --resume").ifPresent(IO::println);
+        if (options.mode() == Mode.CHANGED)
+            leftOut.describe(catalog.affected(changes()), "that the change can affect", "--affected --resume")
+                    .ifPresent(IO::println);
         leftOut.describeAll(all).forEach(IO::println);
-        if (results.haveFailure()) throw new Failure("Failed after " + time + ". To repeat only what has not passed, add: --resume");
+        if (results.haveFailure())
+            throw new Failure("Failed after " + time + ". To repeat only what has not passed, add: --resume");
         IO.println("Passed in " + time + ".");
     }
 
@@ -117,13 +124,17 @@ final class Verify {
             case LONG -> Catalog.join(catalog.full(), catalog.slowWithoutInstallations());
             case SLOW -> catalog.slow();
             case ALL -> Catalog.join(catalog.usual(), catalog.slow());
-            case PART -> names.isEmpty() ? catalog.share(changes(), times) : catalog.parts(names.stream().map(Part::named).toList());
+            case PART ->
+                names.isEmpty()
+                        ? catalog.share(changes(), times)
+                        : catalog.parts(names.stream().map(Part::named).toList());
             case DRILLS -> catalog.parts(Set.of(Part.UPGRADE, Part.DRILLS, Part.PIPELINE_DRILLS, Part.CONSOLE));
             case NETWORK -> catalog.needing(Need.NETWORK);
             case DELIVERY -> catalog.needing(Need.DELIVERY);
             case CLIENTS -> catalog.clients(names);
             case BROWSER -> List.of(new Programs(checkout).browser());
-            case PYTHON -> Catalog.join(catalog.needing(Need.PYTHON_MODELS), List.of(new Programs(checkout).fineTuning()));
+            case PYTHON ->
+                Catalog.join(catalog.needing(Need.PYTHON_MODELS), List.of(new Programs(checkout).fineTuning()));
             case MODELS -> catalog.javaModels(names);
         };
     }

@@ -15,14 +15,30 @@ import java.util.stream.Stream;
  * @param names the words after the mode
  * @param properties the arguments that begin with {@code -D}
  */
-record VerifyOptions(Mode mode, List<String> names, Set<Flag> flags, Optional<String> since, int jobs, List<String> properties) {
+record VerifyOptions(
+        Mode mode, List<String> names, Set<Flag> flags, Optional<String> since, int jobs, List<String> properties) {
     /** The first words of the methods of {@code ClientsIT}. */
     private static final List<String> CLIENTS =
             List.of("fuzz", "python", "ray", "traces", "exports", "lineage", "prometheus", "alerts");
 
     /** Chooses the checks. */
     enum Mode {
-        UNIT, CHANGED, AFFECTED, CI, FULL, LONG, SLOW, ALL, PART, DRILLS, NETWORK, DELIVERY, CLIENTS, BROWSER, PYTHON, MODELS
+        UNIT,
+        CHANGED,
+        AFFECTED,
+        CI,
+        FULL,
+        LONG,
+        SLOW,
+        ALL,
+        PART,
+        DRILLS,
+        NETWORK,
+        DELIVERY,
+        CLIENTS,
+        BROWSER,
+        PYTHON,
+        MODELS
     }
 
     enum Flag {
@@ -45,8 +61,10 @@ record VerifyOptions(Mode mode, List<String> names, Set<Flag> flags, Optional<St
             if (flag.isPresent()) flags.add(flag.get());
             else if (word.startsWith("-D")) properties.add(word);
             else if (word.equals("--since")) since = Optional.of(value(rest, "[^-].*", "--since needs a commit"));
-            else if (word.equals("--jobs")) jobs = Integer.parseInt(value(rest, "[1-9]\\d?", "--jobs needs a number from 1 to 99"));
-            else if (mode.isEmpty()) mode = Optional.of(named(Mode.values(), word).orElseThrow(() -> refusal("Unknown option " + word)));
+            else if (word.equals("--jobs"))
+                jobs = Integer.parseInt(value(rest, "[1-9]\\d?", "--jobs needs a number from 1 to 99"));
+            else if (mode.isEmpty())
+                mode = Optional.of(named(Mode.values(), word).orElseThrow(() -> refusal("Unknown option " + word)));
             else names.add(name(mode.get(), word));
         }
         var options = new VerifyOptions(mode.orElse(Mode.UNIT), names, flags, since, jobs, properties);
@@ -68,7 +86,8 @@ record VerifyOptions(Mode mode, List<String> names, Set<Flag> flags, Optional<St
     }
 
     private static String name(Mode mode, String word) {
-        if (word.startsWith("-") || !Set.of(Mode.PART, Mode.CLIENTS, Mode.MODELS).contains(mode))
+        if (word.startsWith("-")
+                || !Set.of(Mode.PART, Mode.CLIENTS, Mode.MODELS).contains(mode))
             throw refusal("Cannot use " + word + " after " + option(mode));
         if (mode == Mode.CLIENTS && !CLIENTS.contains(word)) throw refusal("There is no test of a client " + word);
         return mode == Mode.PART ? Part.named(word).toString() : word;
@@ -81,7 +100,9 @@ record VerifyOptions(Mode mode, List<String> names, Set<Flag> flags, Optional<St
     }
 
     private static <E extends Enum<E>> Optional<E> named(E[] constants, String word) {
-        return Stream.of(constants).filter(constant -> option(constant).equals(word)).findFirst();
+        return Stream.of(constants)
+                .filter(constant -> option(constant).equals(word))
+                .findFirst();
     }
 
     private static String option(Enum<?> constant) {

@@ -19,7 +19,9 @@ final class Watchdog implements AutoCloseable {
     /** Waits for the end of the process, and returns the rest of a sentence about it. */
     String describeEnd() {
         int code = Command.exitCode(process);
-        return hasKilled ? "was killed after " + limit.toSeconds() + " s." : "has ended with the exit code " + code + ".";
+        return hasKilled
+                ? "was killed after " + limit.toSeconds() + " s."
+                : "has ended with the exit code " + code + ".";
     }
 
     private void killLater() {

@@ -31,7 +31,8 @@ final class Xml {
     /** The text of each selected element, by its name. */
     static Map<String, String> elements(Path file, String xpath) throws IOException {
         var elements = new LinkedHashMap<String, String>();
-        for (Node node : evaluate(file, xpath, XPathNodes.class)) elements.put(node.getNodeName(), node.getTextContent());
+        for (Node node : evaluate(file, xpath, XPathNodes.class))
+            elements.put(node.getNodeName(), node.getTextContent());
         return elements;
     }
 

@@ -37,13 +37,17 @@ class CatalogTest {
 
     @Test
     void aClassInheritsTheSlowTestsOfItsContract() throws IOException {
-        assertTrue(Samples.names(catalog.parts(Set.of(Part.RUNTIME))).contains("runtime/tests cluster.RecoveryClusterIT (slow)"));
+        assertTrue(Samples.names(catalog.parts(Set.of(Part.RUNTIME)))
+                .contains("runtime/tests cluster.RecoveryClusterIT (slow)"));
     }
 
     /** In djl, only an annotation names the property. */
     @Test
     void theModulesWithModelsAreAllThatNeedNativeLibraries() throws IOException {
-        List<String> modules = catalog.javaModels(List.of()).stream().map(Check::module).distinct().toList();
+        List<String> modules = catalog.javaModels(List.of()).stream()
+                .map(Check::module)
+                .distinct()
+                .toList();
         assertEquals(List.of("ml-lib/djl", "ml-lib/onnx", "ml-lib/xgboost"), modules.subList(0, 3));
         assertTrue(modules.contains("examples/models/embeddings"));
     }
@@ -57,8 +61,10 @@ class CatalogTest {
                 "ml-lib/tune Error Prone for changed files",
                 "format of changed files",
                 "build/signatures compatibility.PublicApiTest")) assertTrue(nearest.contains(name), name);
-        Set<String> affected = catalog.affected(change).stream().map(Check::module).collect(Collectors.toSet());
-        assertTrue(affected.containsAll(List.of("ml-lib/python", "console/control-api", "examples")), affected::toString);
+        Set<String> affected =
+                catalog.affected(change).stream().map(Check::module).collect(Collectors.toSet());
+        assertTrue(
+                affected.containsAll(List.of("ml-lib/python", "console/control-api", "examples")), affected::toString);
         assertFalse(affected.contains("runtime/core") || affected.contains("ml-lib/workflow"), affected::toString);
     }
 

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CheckQueueTest {
     private final List<Check> checks = List.of(
-            Samples.slow("short", "AIT"), Samples.slow("long", "BIT"), Samples.slow("long", "CIT"), Samples.slow("long", "DIT"));
+            Samples.slow("short", "AIT"),
+            Samples.slow("long", "BIT"),
+            Samples.slow("long", "CIT"),
+            Samples.slow("long", "DIT"));
 
     @Test
     void theLongestBatchBeginsFirstAndGetsHelpOnlyWhileMuchIsLeft() {

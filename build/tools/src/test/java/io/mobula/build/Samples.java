@@ -14,7 +14,8 @@ final class Samples {
     }
 
     static Check slow(String module, String name) {
-        return Check.Tests.slow(new TestClass(module, name, "@Tag(\"slow\")"), List.of()).orElseThrow();
+        return Check.Tests.slow(new TestClass(module, name, "@Tag(\"slow\")"), List.of())
+                .orElseThrow();
     }
 
     static Times each(List<Check> checks, Duration time) {

@@ -36,7 +36,8 @@ class SlowShareTest {
 
     @Test
     void withoutChangesTheWholeShareGoesInTurn() {
-        assertEquals(Set.copyOf(slow.subList(3, 9)), Set.copyOf(new SlowShare(times, SHARE).choose(slow, _ -> false, 1)));
+        assertEquals(
+                Set.copyOf(slow.subList(3, 9)), Set.copyOf(new SlowShare(times, SHARE).choose(slow, _ -> false, 1)));
     }
 
     @Test

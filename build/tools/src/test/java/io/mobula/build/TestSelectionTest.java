@@ -47,7 +47,8 @@ class TestSelectionTest {
     void aClassFindsItsModulesAndKeepsItsMethod() throws IOException {
         List<Check> found = select("Sweep*#ends", "-Da=b c");
         assertEquals(List.of("lib/tune t.SweepIT#ends", "lib/tune t.SweepRaceTest#ends"), Samples.names(found));
-        assertEquals(List.of("-Da=b c"), ((Check.Tests) found.getFirst()).setup().properties());
+        assertEquals(
+                List.of("-Da=b c"), ((Check.Tests) found.getFirst()).setup().properties());
         assertEquals(List.of("api a.RefTest"), Samples.names(select("api", "RefTest")));
         assertEquals(List.of("api a.RefTest", "lib/tune t.RefTest"), Samples.names(select("RefTest")));
     }

@@ -31,7 +31,8 @@ class WorkerTest {
     }
 
     private static Check specimen(String methods) {
-        return Check.Tests.usual(new TestClass("build/tools", Specimens.class.getName(), ""), List.of()).only(methods);
+        return Check.Tests.usual(new TestClass("build/tools", Specimens.class.getName(), ""), List.of())
+                .only(methods);
     }
 
     private Results run(Results.Missing missing, Check... checks) throws IOException {
@@ -54,7 +55,8 @@ class WorkerTest {
     void eachFailureIsReportedAndTheOtherChecksGoOn() throws IOException {
         Check passing = specimen("pass*");
         Check linter = Samples.program("linter", "echo line 3 is wrong; exit 4");
-        assertTrue(run(Results.Missing.FAILS, specimen("exits"), specimen("fails+lacksAProgram"), passing, linter).haveFailure());
+        assertTrue(run(Results.Missing.FAILS, specimen("exits"), specimen("fails+lacksAProgram"), passing, linter)
+                .haveFailure());
         assertPrinted(
                 "The JVM of the tests has ended with the exit code 0.",
                 "expected: <1> but was: <2>",

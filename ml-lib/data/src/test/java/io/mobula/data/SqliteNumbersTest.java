@@ -67,8 +67,14 @@ class SqliteNumbersTest extends SqliteFixture {
     void aDecimalThatATextColumnWouldSpellDifferentlyChangesNothing() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s REAL)", "INSERT INTO u VALUES (1.5), (2)");
         prepare("INSERT INTO t VALUES ('1.50'), ('2.5'), ('10')");
-        for (String condition : List.of("s > :v", ":v < t.\"s\"", "S BETWEEN 0 AND :v", "1 * s <> :v", ":v <> s + 0", "s <> :v || ''",
- "EXISTS (SELECT 1 FROM (SELECT 1.5 AS s) WHERE s <> :v)"))
+        for (String condition : List.of(
+                "s > :v",
+                ":v < t.\"s\"",
+                "S BETWEEN 0 AND :v",
+                "1 * s <> :v",
+                ":v <> s + 0",
+                "s <> :v || ''",
+                "EXISTS (SELECT 1 FROM (SELECT 1.5 AS s) WHERE s <> :v)"))
             assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}", "turns into '1.5'");
         assertEquals("1.50 2.5 10", content("SELECT s FROM t"));
 
@@ -80,7 +86,8 @@ class SqliteNumbersTest extends SqliteFixture {
     @Test
     void aDecimalBesideTheTextOfAFunctionChangesNothing() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "INSERT INTO t VALUES (' 1.5'), ('2.5')");
-        for (String condition : List.of("trim(s) > :v", ":v < LOWER(trim(s))", "trim(s) <> :v + 0", "replace(s, ' ', '') NOT IN (0, -:v)"))
+        for (String condition : List.of(
+                "trim(s) > :v", ":v < LOWER(trim(s))", "trim(s) <> :v + 0", "replace(s, ' ', '') NOT IN (0, -:v)"))
             assertFails("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.5}", "smaller than every text");
 
         var _ = result("run: DELETE FROM t WHERE CAST(trim(s) AS REAL) > :v AND 1 * trim(s) > :v AND :v < trim(s) + 0"
@@ -92,8 +99,14 @@ class SqliteNumbersTest extends SqliteFixture {
     void aDecimalEqualsTheTextThatItsInsertHasStored() throws Exception {
         prepare("CREATE TABLE t (s TEXT)");
         var _ = result("run: INSERT INTO t VALUES (:v)\nwith: {v: 1.50}");
-        for (String condition : List.of("s <> :v", ":v IS NOT t.\"s\"", "[s] NOT IN (0, :v)", "NOT (s = :v AND :v < 1 + 1)",
-                "trim(s) <> :v", ":v != LOWER(trim(s))", "replace(s, ' ', '') NOT IN (0, :v)")) {
+        for (String condition : List.of(
+                "s <> :v",
+                ":v IS NOT t.\"s\"",
+                "[s] NOT IN (0, :v)",
+                "NOT (s = :v AND :v < 1 + 1)",
+                "trim(s) <> :v",
+                ":v != LOWER(trim(s))",
+                "replace(s, ' ', '') NOT IN (0, :v)")) {
             prepare("INSERT INTO t VALUES ('2.5')");
             var _ = result("run: DELETE FROM t WHERE " + condition + "\nwith: {v: 1.50}");
             assertEquals("1.50", content("SELECT s FROM t"), condition);

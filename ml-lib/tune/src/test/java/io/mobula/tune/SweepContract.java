@@ -58,7 +58,8 @@ abstract class SweepContract {
     @Test
     void trialsThatNeverReadTheirCheckpointHaveTheRightResults() {
         everywhere(mobula -> {
-            var tuner = Sweeps.tuner().trials(4).scheduler(Scheduler.asha(4, 1, 2)).maxRetries(0);
+            var tuner =
+                    Sweeps.tuner().trials(4).scheduler(Scheduler.asha(4, 1, 2)).maxRetries(0);
             var expected = Sweeps.outcome(tuner.fit(mobula, "reading", Sweeps.learning(4)));
             assertEquals(expected, Sweeps.outcome(tuner.fit(mobula, "stateless", Sweeps.stateless(4))));
             assertEquals(expected, Sweeps.outcome(tuner.fit(mobula, "forgetful", Sweeps.forgetful(4))));

@@ -26,7 +26,10 @@ public interface InputFile extends Serializable {
     /** Checks the pattern of a reader, and returns it in a form that means the same in every process. */
     static String absolutePattern(String pattern) {
         String absolute = absolute(pattern); // on a disk without its last slash, so it would select files
-        if (pattern.matches("(?s).*[*?].*/") && !pattern.endsWith("/**/") && !Location.of(pattern).isUrl() && !Files.exists(Path.of(absolute)))
+        if (pattern.matches("(?s).*[*?].*/")
+                && !pattern.endsWith("/**/")
+                && !Location.of(pattern).isUrl()
+                && !Files.exists(Path.of(absolute)))
             throw new IllegalArgumentException(
                     "The pattern %s ends with a slash, so it selects no files. Write %s** for the files in those folders"
                             .formatted(pattern, pattern));

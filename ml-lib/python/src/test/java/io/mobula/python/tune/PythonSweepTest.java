@@ -183,7 +183,8 @@ class PythonSweepTest {
         try (var server = new TestMlflow()) {
             var code = CODE.trainable("trials:from_zero").mlflow(server.uri(), experiment);
             assertClimbsWithoutItsCheckpoint("zero", code);
-            assertEquals(List.of("trial-00 FINISHED", "trial-01 FINISHED", "zero FINISHED"), statuses(server, experiment));
+            assertEquals(
+                    List.of("trial-00 FINISHED", "trial-01 FINISHED", "zero FINISHED"), statuses(server, experiment));
         }
     }
 
@@ -194,8 +195,14 @@ class PythonSweepTest {
     }
 
     private static void assertClimbsWithoutItsCheckpoint(String name, PythonTrainable code) {
-        var best = over(2, 1).concurrency(1).scheduler(Scheduler.asha(4, 1, 2)).fit(mobula, name, code).best();
-        assertEquals("[{height=2}, {height=4}, {height=6}, {height=8}]", best.reports().toString());
+        var best = over(2, 1)
+                .concurrency(1)
+                .scheduler(Scheduler.asha(4, 1, 2))
+                .fit(mobula, name, code)
+                .best();
+        assertEquals(
+                "[{height=2}, {height=4}, {height=6}, {height=8}]",
+                best.reports().toString());
         assertEquals(1, best.attempts());
     }
 

@@ -56,7 +56,9 @@ final class TaskCache {
         declaredFiles = Optional.empty();
         boolean hasFiles = !scope.options.files().isEmpty();
         if (scope.options.cache().isEmpty()) {
-            if (hasFiles) declaredFiles = Optional.of(KeyDigests.of(scope, Policy.NONE, code).declared());
+            if (hasFiles)
+                declaredFiles =
+                        Optional.of(KeyDigests.of(scope, Policy.NONE, code).declared());
             return;
         }
         var call = new CacheKey.Call(code.method(), code.arguments(), scope.options.files());

@@ -231,8 +231,9 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         TrialState state = records.state().trials().get(trial);
         boolean current = isCurrent(task);
         // The result must count even if an earlier attempt has made more reports than this one.
-        Report report =
-                current && sent.isLast() ? sent.withIteration(state.scores().size() + 1) : unread.withoutOldCheckpoint(trial, state, sent);
+        Report report = current && sent.isLast()
+                ? sent.withIteration(state.scores().size() + 1)
+                : unread.withoutOldCheckpoint(trial, state, sent);
         int iteration = report.iteration();
         if (journal == null
                 && report.checkpoint()
@@ -291,7 +292,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         lastErrors.put(run.trial(), failure.error());
         Event.Failure kind =
                 wasDrained && failure.kind() == Event.Failure.LOST ? Event.Failure.DRAINED : failure.kind();
-        if (current && unread.add(run.trial(), records.id(run.trial()), failure)) kind = Event.Failure.CHECKPOINT_UNREAD;
+        if (current && unread.add(run.trial(), records.id(run.trial()), failure))
+            kind = Event.Failure.CHECKPOINT_UNREAD;
         apply(new Event.TrialFailed(run.trial(), run.run(), kind, failure.text(), nowNanos));
         TrialState after = records.state().trials().get(run.trial());
         if (after.attempt() > attempt && !(after.phase() instanceof Phase.Ended))
@@ -389,8 +391,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
                 from,
                 search.proposals().atStart(records.config(trial)));
         running.put(run, OptionalLong.empty());
-        notifyListeners(new SweepEvent.Started<>(
-                records.id(trial), records.config(trial), start.attempt(), iteration));
+        notifyListeners(new SweepEvent.Started<>(records.id(trial), records.config(trial), start.attempt(), iteration));
     }
 
     private void answer(TaskId run, Optional<String> end) {

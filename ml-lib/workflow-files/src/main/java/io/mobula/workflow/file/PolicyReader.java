@@ -122,9 +122,11 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
                 .filter(other -> other.name().equals(pool.name()) && !other.equals(pool))
                 .toList();
         if (others.isEmpty()) return;
-        Mistake mistake = node.mistake("the pool " + Mistake.quote(pool.name())
-                + " has another size elsewhere in this workflow. Give it the same size everywhere; a name alone means 1 slot");
-        if (others.stream().allMatch(other -> other.interval().equals(pool.interval()))) values.problems().warn(mistake);
+        Mistake mistake = node.mistake(
+                "the pool " + Mistake.quote(pool.name())
+                        + " has another size elsewhere in this workflow. Give it the same size everywhere; a name alone means 1 slot");
+        if (others.stream().allMatch(other -> other.interval().equals(pool.interval())))
+            values.problems().warn(mistake);
         else values.problems().addUnlessStored(mistake);
     }
 

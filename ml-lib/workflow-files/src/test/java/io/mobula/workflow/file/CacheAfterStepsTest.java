@@ -91,7 +91,8 @@ class CacheAfterStepsTest extends FileTests {
         String file = write("staged", "France").toString();
         String flag = write("broken", "").toString();
         Workflow<Void, String> code = Workflow.durable(
-                "sales", (w, _) -> w.block("all").retry(Retry.times(1)).run(() -> {
+                "sales",
+                (w, _) -> w.block("all").retry(Retry.times(1)).run(() -> {
                     String counted = count(w, file);
                     w.task("overwrite", () -> stage(file, "Italy"));
                     boolean isBroken = w.task("check", () -> Files.deleteIfExists(Path.of(flag)));
@@ -157,7 +158,8 @@ class CacheAfterStepsTest extends FileTests {
         for (String revenue : List.of("100", "120", "100")) {
             write("stage.sh", inFolder("printf " + revenue + " >DIR/staged"));
             assertEquals(0, command(() -> mobula, "apply", file).exitCode());
-            assertEquals(RefreshStatus.State.SUCCEEDED, assets.refresh("revenue").state());
+            assertEquals(
+                    RefreshStatus.State.SUCCEEDED, assets.refresh("revenue").state());
             assertEquals(revenue, Files.readString(folder.resolve("report")));
             assertEquals(List.of(), assets.find("revenue").orElseThrow().reasons());
         }
@@ -186,7 +188,9 @@ class CacheAfterStepsTest extends FileTests {
         assertCount("France", false, start.apply("France"));
         Run<?> other = start.apply("Italy");
         assertCount("Italy", false, other);
-        assertEquals("cache miss: the work of the steps before it has changed", countStep(other).note());
+        assertEquals(
+                "cache miss: the work of the steps before it has changed",
+                countStep(other).note());
         assertCount("Italy", true, start.apply("Italy"));
     }
 

@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  */
 final class SqliteEqualities {
     private static final String START = "(?:[(,]|\\b(?:where|set|on|when|and|or|not)\\b)\\s*+";
-    private static final String END =
-            "\\s*+(?:[),;]|\\z|(?:and|or|then|from|where|group|order|limit|returning)\\b)";
+    private static final String END = "\\s*+(?:[),;]|\\z|(?:and|or|then|from|where|group|order|limit|returning)\\b)";
     private static final String NAME_OR_CALL =
             "\\w++(?:\\s*+\\.\\s*+\\w++)*+(?:\\s*+\\((?:[^():]++|\\([^():]*+\\))*+\\))?";
     private static final String EQUALS = "\\s*+(?:==?|!=|<>|is(?:\\s++not)?\\b)\\s*+";

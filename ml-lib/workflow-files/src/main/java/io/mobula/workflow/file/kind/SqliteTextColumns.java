@@ -73,7 +73,11 @@ final class SqliteTextColumns {
      * @param calls the name of the function beside the parameter, if that gives a text
      */
     private record Places(
-            Set<Integer> texts, Set<Integer> reals, Set<Integer> doubles, Map<Integer, String> neighbours, Map<Integer, String> calls) {}
+            Set<Integer> texts,
+            Set<Integer> reals,
+            Set<Integer> doubles,
+            Map<Integer, String> neighbours,
+            Map<Integer, String> calls) {}
 
     /** Names in lower case. */
     private record Columns(List<String> all, Set<String> matching) {}
