@@ -81,6 +81,36 @@ def test_calls_between_keys_count_once_although_the_worker_dies(accounts, tmp_pa
     assert get([accounts.of(key).add.remote(0) for key in ("payer", "called", "sent")]) == [7, 1, 2]
 
 
+def test_a_send_that_raises_is_undone_and_repeated(accounts, tmp_path):
+    def receive(self):
+        self.add(5)
+        if note(tmp_path / "runs") == 1:
+            raise KeyError
+
+    get(accounts.of("patient").do.remote(lambda _: accounts.of("raises").do.send(receive)))
+    until(lambda: len(noted(tmp_path / "runs")) == 2)
+    assert get(accounts.of("raises").add.remote(0)) == 5
+
+
+def test_a_timer_outlasts_a_key_that_raises_and_then_cannot_wake(tmp_path):
+    class Flaky(Account):
+        def restore(self, state):
+            if note(tmp_path / "wakes") == 1:
+                raise KeyError
+            super().restore(state)
+
+        def on_timer(self, name):
+            super().on_timer(name)
+            if note(tmp_path / "runs") == 1:
+                raise KeyError
+
+    flaky = by_key("flaky").define(Flaky)
+    get(flaky.of("a").do.remote(lambda _: get_runtime_context().set_timer("5", 0)))
+    until(lambda: len(noted(tmp_path / "runs")) == 2)
+    assert get(flaky.of("a").add.remote(0)) == 5
+    flaky.remove()
+
+
 def test_a_key_that_waits_for_itself_is_stopped(accounts):
     with pytest.raises(MobulaError, match="KEY_DEADLOCK"):
         get(accounts.of("circle").do.remote(lambda self: get(accounts.of(self.key).add.remote(1))))

@@ -25,7 +25,12 @@ public interface KeyHandle<A> {
     @CanIgnoreReturnValue
     ObjectRef<Void> run(ActorAction<? super A> action);
 
-    /** Calls a method without waiting for its end. If the call fails, this process logs the failure. A key sends the call when its own state is saved. */
+    /**
+     * Calls a method without waiting for its end. If the call fails, this process logs the failure.
+     *
+     * <p>Delivery: a key saves the call with its own state, and sends it then. If such a call fails, its changes are undone,
+     * and it is repeated with growing pauses until it succeeds. Later calls overtake it meanwhile.
+     */
     void send(ActorAction<? super A> action);
 
     /**

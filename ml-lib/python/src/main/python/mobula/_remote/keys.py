@@ -119,7 +119,7 @@ class KeyMethod(Constant):
         return ObjectRef(held, None, held)
 
     def send(self, /, *args: Any, **kwargs: Any) -> None:
-        """Calls the method, and only logs a failure. A key sends the call when its own state is saved."""
+        """Calls the method, and logs a failure. A key saves the call with its state, and repeats it if it fails."""
         self._call(0, args, kwargs)
 
     def stream(self, /, *args: Any, **kwargs: Any) -> ObjectRefGenerator:

@@ -14,6 +14,9 @@ public interface CodeAnalysis {
     /** See {@link CodeHash#ofOwnCode}. */
     long hash(Class<?> owner, BodyCode code);
 
+    /** See {@link CodeHash#ofLambda}. */
+    long hashLambda(Class<?> owner, BodyCode code);
+
     /** See {@link CodeHash#ofOverrides}. The classes have their internal names, and are sorted. */
     long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses);
 

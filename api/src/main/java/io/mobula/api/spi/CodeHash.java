@@ -28,6 +28,14 @@ public final class CodeHash {
     }
 
     /**
+     * The hash of a Java lambda's instructions. The methods that it calls count by name only. For any other body, it equals
+     * {@link #ofOwnCode}.
+     */
+    public static long ofLambda(Body body) {
+        return body.resolved().lambdaHash();
+    }
+
+    /**
      * The hash of the further methods that the body reaches if it gets objects of these classes, and calls them through
      * an interface or a superclass of the program; 0 if there are none.
      */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * another embedded program uses. Thread safety: any thread; methods block.
  */
 public interface KeyAdmin {
-    /** A {@link Key} lists at most this many saved maps, and as many timers. */
+    /** A {@link Key} lists at most this many saved maps, and as many timers and failed sends. */
     int MAX_PARTS = 100;
 
     static KeyAdmin of(Mobula session) {
@@ -70,6 +70,7 @@ public interface KeyAdmin {
      * @param snapshot with its secrets masked
      * @param maps the first saved maps that have entries, by name
      * @param timers the timers that are due first
+     * @param failedSends the oldest sends of this key that have failed and are still saved
      */
     record Key(
             String key,
@@ -80,7 +81,26 @@ public interface KeyAdmin {
             List<SavedMap> maps,
             long mapCount,
             List<Timer> timers,
-            long timerCount) {}
+            long timerCount,
+            List<FailedSend> failedSends,
+            long failedSendCount) {
+        /** A key without failed sends. */
+        public Key(
+                String key,
+                KeyState state,
+                Optional<String> node,
+                ValueOutline snapshot,
+                long snapshotBytes,
+                List<SavedMap> maps,
+                long mapCount,
+                List<Timer> timers,
+                long timerCount) {
+            this(key, state, node, snapshot, snapshotBytes, maps, mapCount, timers, timerCount, List.of(), 0);
+        }
+    }
+
+    /** The receiver of a saved send, and the error of its last attempt. */
+    record FailedSend(Name name, String key, String error) {}
 
     record SavedMap(String name, long entries) {}
 

@@ -41,6 +41,7 @@ final class ResolvedCode {
     private volatile @Nullable BodyFacts facts;
     private volatile @Nullable Class<?> returnType;
     private volatile @Nullable Long reachedHash;
+    private volatile @Nullable Long lambdaHash;
     private volatile @Nullable SetUse setUse;
     private volatile @Nullable List<String> statics;
     private final Map<List<String>, Long> overridesHashes = new ConcurrentHashMap<>(0);
@@ -125,6 +126,14 @@ final class ResolvedCode {
         if (known != null) return known;
         long found = InstalledAnalysis.get().hash(owner, code);
         if (!ClassFiles.ofJShell(code.owner())) reachedHash = found; // jshell changes the code of loaded classes
+        return found;
+    }
+
+    long lambdaHash() {
+        Long known = lambdaHash;
+        if (known != null) return known;
+        long found = InstalledAnalysis.get().hashLambda(owner, code);
+        if (!ClassFiles.ofJShell(code.owner())) lambdaHash = found;
         return found;
     }
 

@@ -64,6 +64,9 @@ public sealed interface ShardRequest {
     /** Tells that no request will come with these ids again. */
     record Release(List<String> ids) implements ShardRequest {}
 
+    /** Lets the request with this id run again, unless it has changed something. The answer is false if it has. */
+    record ForgetRead(String id) implements ShardRequest {}
+
     /** Runs a timer, if it is still set for this time. */
     record Fire(String key, String timer, long dueMillis) implements InTurn {}
 

@@ -17,6 +17,11 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     }
 
     @Override
+    public long hashLambda(Class<?> owner, BodyCode code) {
+        return ReachedCode.hashLambda(owner, code);
+    }
+
+    @Override
     public long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.hashOverrides(owner, code, objectClasses);
     }

@@ -106,6 +106,13 @@ final class ReachedCode {
         return reached.finish();
     }
 
+    /** See {@link CodeHash#ofLambda}. */
+    static long hashLambda(Class<?> owner, BodyCode code) {
+        var reached = new ReachedCode(ProgramClasses.around(owner), NONE);
+        reached.start(code);
+        return code.name().startsWith("lambda$") ? reached.hash : reached.finish();
+    }
+
     /** See {@link CodeHash#ofOverrides}. */
     static long hashOverrides(Class<?> owner, BodyCode code, List<String> objectClasses) {
         var reached = new ReachedCode(ProgramClasses.around(owner), NONE);

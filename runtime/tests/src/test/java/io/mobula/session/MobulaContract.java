@@ -32,6 +32,7 @@ abstract class MobulaContract
                 ActorOptionsContract,
                 KeysContract,
                 NestedKeysContract,
+                FailedSendsContract,
                 KeyAdminContract,
                 GroupsContract,
                 RunStorageContract,

@@ -21,6 +21,7 @@ import java.util.Optional;
  *   <li>{@code D}, a time, a key and a timer: all timers, in the order in which they are due.
  *   <li>{@code A}: the {@link SavedAnswers}.
  *   <li>{@code O} and a number: the open calls of the {@link Outbox}, in their order.
+ *   <li>{@code F} and an id: the last error of an open call, as a text.
  *   <li>{@code E}, a time and an id: the calls to other keys that have ended, for {@link ReceiptReleases}.
  *   <li>{@code R} and an id: the {@link Receipts}.
  * </ul>
@@ -29,6 +30,7 @@ final class KeyEntries {
     static final byte[] DUE_TIMERS = {'D'};
     static final byte[] ANSWERS = {'A'};
     static final byte[] OPEN_CALLS = {'O'};
+    static final byte[] CALL_ERRORS = {'F'};
     static final byte[] ENDED_CALLS = {'E'};
     static final byte[] RECEIPTS = {'R'};
     private static final byte[] ROOT = {};
@@ -54,6 +56,15 @@ final class KeyEntries {
 
     static byte[] openCall(long number) {
         return numbered(OPEN_CALLS, number);
+    }
+
+    static byte[] callError(String id) {
+        return EntryNames.leaf(ROOT, 'F', id);
+    }
+
+    /** The id of a {@link #callError} name. */
+    static String idIn(byte[] callError) {
+        return EntryNames.text(ROOT, callError);
     }
 
     static byte[] endedCall(long dueMillis, String id) {

@@ -1,6 +1,9 @@
 package io.mobula.session.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.KeyAdmin.FailedSend;
 import io.mobula.api.spi.KeyAdmin.KeyState;
 import io.mobula.api.spi.KeyAdmin.SavedMap;
 import io.mobula.api.spi.KeyAdmin.Timer;
@@ -50,6 +53,7 @@ final class KeyInspection {
         Part<Timer> timers = first(
                 store.withPrefix(KeyEntries.timer(key, "")).map(entry -> timer(parts, entry)),
                 Comparator.comparing(Timer::due).thenComparing(Timer::name));
+        List<FailedSend> sends = failedSends(store, key);
         return Optional.of(new KeyAdmin.Key(
                 key,
                 state,
@@ -59,7 +63,22 @@ final class KeyInspection {
                 maps.first,
                 maps.count,
                 timers.first,
-                timers.count));
+                timers.count,
+                sends.stream().limit(KeyAdmin.MAX_PARTS).toList(),
+                sends.size()));
+    }
+
+    private static List<FailedSend> failedSends(EntryStore store, String key) {
+        if (store.withPrefix(KeyEntries.CALL_ERRORS).findAny().isEmpty()) return List.of();
+        return store.withPrefix(KeyEntries.OPEN_CALLS)
+                .map(entry -> OutboxCall.parse(entry.value()).fields())
+                .filter(call -> call.getFromKey().equals(key))
+                .flatMap(call -> Stream.ofNullable(store.get(KeyEntries.callError(call.getId())))
+                        .map(error -> new FailedSend(
+                                new KeyAdmin.Name(call.getNamespace(), call.getName()),
+                                call.getKey(),
+                                new String(error, UTF_8))))
+                .toList();
     }
 
     private static ValueOutline outline(RunStorage storage, byte[] snapshot) {

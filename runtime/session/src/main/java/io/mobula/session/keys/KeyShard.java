@@ -152,6 +152,8 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
             case ShardRequest.Inspect(String key) ->
                 turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
             case ShardRequest.Release release -> turn.commit(Receipts.removal(release), turn.value(null));
+            case ShardRequest.ForgetRead(String id) ->
+                turn.commit(new Changes(), turn.value(parts.receipts().forgetRead(id)));
             default -> enter(turn, call, run);
         }
         if (!(request instanceof ShardRequest.InTurn) && hasEnded()) turn.answer(repeat());

@@ -19,6 +19,7 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.host.Invoker;
+import io.mobula.system.LazyLogger;
 import java.io.Serializable;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -27,9 +28,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** One request to a key, from its arrival at the shard until its answer. */
 final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
+    private static final Logger LOG = LazyLogger.of(KeyTurn.class);
+
     private final KeyShard shard;
     private final OpenShard open;
     private final HostedTask call;
@@ -91,6 +95,10 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         };
     }
 
+    private boolean isSavedSend() {
+        return request instanceof ShardRequest.Once once && CallIds.isSavedSend(once.id());
+    }
+
     static boolean isStream(ShardRequest request) {
         return request instanceof ShardRequest.Once once
                 ? isStream(once.request())
@@ -134,6 +142,8 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
             result = failed(notSaved);
             if (calls != null) calls().undo();
             if (calls != null && !(request instanceof ShardRequest.Once)) calls().releaseReceipts(changes);
+            boolean hasThrown = !run.isInterrupted() && result instanceof Outcome.Failed(Failure.Application _);
+            if (calls != null && isSavedSend() && hasThrown) calls().forgetLastReads();
             sleep();
         }
         if (deletesKey) sleep();
@@ -158,7 +168,10 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         String hash = open.receipts().hash(once.request(), session());
         Optional<Receipts.Result> earlier = open.receipts().find(once, hash, session());
         if (earlier.isPresent()) {
-            var _ = task.in(() -> setResult(earlier.get()));
+            // A send that has run must succeed, or its sender would repeat it for ever.
+            Throwable thrown = earlier.get().thrown();
+            if (isSavedSend() && thrown != null) LOG.warn("A send to {} has run before", shard.describe(key()), thrown);
+            var _ = task.in(() -> setResult(isSavedSend() ? Receipts.Result.NONE : earlier.get()));
             isInReceipt = true;
             return () -> {};
         }
@@ -212,6 +225,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         } catch (Throwable thrown) {
             // An interrupt can stop the body at any wait, so its changes may be half done.
             if (Objects.requireNonNull(body).isInterrupted()) throw thrown;
+            if (isSavedSend()) throw thrown; // it is repeated, so it must leave no change and no receipt (KEY-11)
             return new Receipts.Result(null, thrown);
         }
     }

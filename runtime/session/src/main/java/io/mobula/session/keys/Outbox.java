@@ -2,11 +2,13 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.CodeException;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
+import io.mobula.session.CellRef;
 import io.mobula.session.value.StrictPayloads;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
@@ -17,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
  * The calls to other keys that had not ended when their turns were saved. The next life sends them again (KEY-10).
+ * A send stays here until it has succeeded (KEY-11).
  *
  * <p>Thread safety: any thread.
  */
@@ -34,6 +38,7 @@ final class Outbox {
     private final ShardCommits commits;
     private final ReceiptReleases releases;
     private final OutboxEntries entries;
+    private final SendRetries retries = new SendRetries();
 
     /** For each key whose calls wait for a commit: completes when they are sent. */
     private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
@@ -59,7 +64,10 @@ final class Outbox {
         var _ = call.answered
                 .thenCompose(hasAnswer -> {
                     if (hasAnswer) return remove(number, call);
-                    entries.leave(number, call);
+                    Optional<Supplier<MobulaException>> failure = call.failure();
+                    if (failure.isPresent())
+                        return DONE.thenComposeAsync(_ -> repeatLater(number, call, failure.get()), THREADS);
+                    entries.leave(call.group(), number);
                     return DONE;
                 })
                 .whenComplete((_, _) -> shard.queues().nestedCallEnded(ShardActors.MAX_LEVEL));
@@ -67,7 +75,31 @@ final class Outbox {
 
     private CompletableFuture<Void> remove(long number, OutboxCall call) {
         if (shard.isProcessClosing()) return DONE; // the answer may only tell of that end
-        return commits.add(OutboxEntries.end(number, call, System.currentTimeMillis()));
+        retries.ended(number, call);
+        return commits.add(entries.end(number, call, System.currentTimeMillis()));
+    }
+
+    private CompletableFuture<Void> repeatLater(long number, OutboxCall call, Supplier<MobulaException> failure) {
+        if (shard.hasEnded()) return DONE; // the end has cancelled it, and the next life sends it
+        RuntimeException error = describe(failure);
+        CompletableFuture<Void> saved = saveError(call, String.valueOf(error.getMessage()));
+        retries.failed(number, call, System.nanoTime())
+                .ifPresent(pause -> LOG.warn(
+                        "{} failed. It stays saved, and is sent again in {} s", name(call), pause.toSeconds(), error));
+        return saved;
+    }
+
+    private static RuntimeException describe(Supplier<MobulaException> failure) {
+        try {
+            return failure.get();
+        } catch (RuntimeException unreadable) {
+            return unreadable;
+        }
+    }
+
+    private CompletableFuture<Void> saveError(OutboxCall call, String error) {
+        Changes changes = entries.setError(call, error);
+        return changes.isEmpty() ? DONE : commits.add(changes);
     }
 
     /** Runs the sends of a turn when it is saved, after those of the key's earlier turns. */
@@ -95,7 +127,7 @@ final class Outbox {
     void sendHeld(OutboxCall entry, KeyCall<?> call, int runningLevel) {
         try {
             sendLeftCalls(call.group());
-            shard.logFailure(shard.nestedCalls().send(entry, call, runningLevel));
+            var _ = shard.nestedCalls().send(entry, call, runningLevel);
         } catch (RuntimeException failure) {
             if (!shard.hasEnded()) LOG.warn("{} cannot be sent yet", name(entry), failure);
             entry.answered.complete(false);
@@ -116,7 +148,7 @@ final class Outbox {
             giveUp(number, entry, "it has a ref or a stream, which has ended with its process");
             return;
         }
-        read(entry).ifPresent(request -> {
+        read(number, entry).ifPresent(request -> {
             var call = new KeyCall<Object>(
                     shard.session(),
                     KeyClient.of(shard.session(), entry.group()),
@@ -124,17 +156,18 @@ final class Outbox {
                     Questions.nameOf(request),
                     entry.fields().getTimeoutNanos(),
                     ActorRoute::submit);
-            shard.logFailure(shard.nestedCalls().send(entry, call, ShardActors.TASK_LEVEL));
+            CellRef<?> ref = shard.nestedCalls().send(entry, call, ShardActors.TASK_LEVEL);
+            if (!entry.isSavedSend()) shard.logFailure(ref);
             removeAtEnd(number, entry);
         });
     }
 
     /** Empty if this version lacks the code. The entry then stays for another version. */
-    private Optional<ShardRequest.InTurn> read(OutboxCall entry) {
+    private Optional<ShardRequest.InTurn> read(long number, OutboxCall entry) {
         String why = "The code of its lambda has changed";
         try {
             var request = (ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), shard.session());
-            if (OutboxCall.lambdaHash(request) == entry.fields().getLambdaHash()) return Optional.of(request);
+            if (entry.hasLambdaOf(request)) return Optional.of(request);
         } catch (CodeException | ValueException unreadable) {
             why = unreadable.detail();
         }
@@ -142,6 +175,8 @@ final class Outbox {
                 "{} may not have run, and this version cannot send it again. It is kept: define the actors from the program that has made it. {}",
                 name(entry),
                 why);
+        retries.ended(number, entry);
+        var _ = saveError(entry, "It waits for a version that has its code. " + why);
         return Optional.empty();
     }
 
@@ -155,8 +190,9 @@ final class Outbox {
                 + call.group().describe(call.fields().getKey());
     }
 
-    /** Sends the left calls and the releases that are due, on another thread. */
+    /** Sends the left calls, and the failed sends and the releases that are due, on another thread. */
     void tend() {
+        retries.takeDue(System.nanoTime(), entries::leave);
         if (shard.isLeaving()
                 || (!releases.isDue() && entries.groupsWithLeftCalls().isEmpty())) return;
         if (!tending.compareAndSet(false, true)) return;

@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
@@ -9,16 +10,21 @@ import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.CellRef;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One call from a key to another. It drops its request and its result at its end, because a turn may make many. Thread safety: any thread. */
 final class OutboxCall {
-    /** Completes with false if the call could not be sent, or was given up with its job. */
+    /** Completes with false if the call could not be sent, was given up with its job, or is a saved send that has failed. */
     final CompletableFuture<Boolean> answered = new CompletableFuture<>();
 
     private volatile OutboxCallProto fields;
     private volatile @Nullable CellRef<?> open;
+    private volatile @Nullable Supplier<MobulaException> failure;
+    private volatile boolean wasSent;
 
     OutboxCall(OutboxCallProto fields) {
         this.fields = fields;
@@ -29,10 +35,30 @@ final class OutboxCall {
     }
 
     /** Zero unless the body is a lambda. Its name alone may mean another lambda in the next version. */
-    static long lambdaHash(ShardRequest.InTurn request) {
+    static long lambdaHash(ShardRequest.InTurn request, ToLongFunction<Body> hash) {
         if (!(request instanceof ShardRequest.Call call)) return 0;
         Body body = Body.of(call.body());
-        return body.isLambda() ? CodeHash.ofOwnCode(body) : 0;
+        return body.isLambda() ? hash.applyAsLong(body) : 0;
+    }
+
+    /** Whether the decoded request has the lambda that was saved. An entry may have either kind of hash. */
+    boolean hasLambdaOf(ShardRequest.InTurn request) {
+        return fields.getLambdaHash() == lambdaHash(request, CodeHash::ofLambda)
+                || fields.getLambdaHash() == lambdaHash(request, CodeHash::ofOwnCode);
+    }
+
+    OutboxCall asSavedSend() {
+        return new OutboxCall(
+                fields.toBuilder().setId(CallIds.ofSavedSend(fields.getId())).build());
+    }
+
+    boolean isSavedSend() {
+        return CallIds.isSavedSend(fields.getId());
+    }
+
+    /** Present if this is a saved send that has failed. The supplier may run code of the user. */
+    Optional<Supplier<MobulaException>> failure() {
+        return Optional.ofNullable(failure);
     }
 
     OutboxCallProto fields() {
@@ -44,10 +70,19 @@ final class OutboxCall {
         return new GroupName(fields.getNamespace(), fields.getName());
     }
 
+    boolean wasSent() {
+        return wasSent;
+    }
+
     void sent(CellRef<?> ref) {
+        wasSent = true;
         open = ref;
         ref.cell.onEnd(outcome -> {
             boolean hasAnswer = !(outcome instanceof Outcome.Failed(Failure.JobEnded _));
+            if (hasAnswer && isSavedSend() && outcome instanceof Outcome.Failed(Failure cause)) {
+                failure = () -> ref.session().exception(cause, ref.cell);
+                hasAnswer = false;
+            }
             open = null;
             answered.complete(hasAnswer);
             if (hasAnswer) fields = fields.toBuilder().clearRequest().build();

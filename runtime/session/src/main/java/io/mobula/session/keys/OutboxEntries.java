@@ -1,14 +1,18 @@
 package io.mobula.session.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
 import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.state.EntryNames;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,12 +30,16 @@ final class OutboxEntries {
     static final long RELEASE_DELAY_MILLIS = 30_000;
 
     private static final int MAX_RELEASES_AT_ONCE = 1_024;
+    private static final int MAX_ERROR_CHARS = 2_000;
 
     private final EntryStore store;
     private final AtomicLong lastNumber = new AtomicLong();
 
-    /** The numbers of the saved calls that could not be sent yet, or that an earlier life has left, for each called name. */
+    /** The numbers of the saved calls that could not be sent yet, that are due again, or that an earlier life has left, for each called name. */
     private final Map<GroupName, NavigableSet<Long>> left = new ConcurrentHashMap<>();
+
+    /** The ids of the calls that have a stored error. It spares the other calls a read at their end. */
+    private final Set<String> withError = ConcurrentHashMap.newKeySet();
 
     /** All ended calls before this name were released. */
     private volatile byte[] firstEnded = KeyEntries.ENDED_CALLS;
@@ -40,8 +48,9 @@ final class OutboxEntries {
         this.store = store;
         store.withPrefix(KeyEntries.OPEN_CALLS).forEach(entry -> {
             lastNumber.set(KeyEntries.numberIn(entry.name()));
-            leave(lastNumber.get(), OutboxCall.parse(entry.value()));
+            leave(OutboxCall.parse(entry.value()).group(), lastNumber.get());
         });
+        store.withPrefix(KeyEntries.CALL_ERRORS).forEach(entry -> withError.add(KeyEntries.idIn(entry.name())));
     }
 
     /** Adds the calls of a turn to its changes. Returns the calls that are still open, by their numbers. */
@@ -60,10 +69,22 @@ final class OutboxEntries {
         return open;
     }
 
+    /** The changes that store the last error of an open call. There are none if it has this error already. */
+    Changes setError(OutboxCall call, String error) {
+        byte[] name = KeyEntries.callError(call.fields().getId());
+        byte[] text = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)).getBytes(UTF_8);
+        withError.add(call.fields().getId());
+        var changes = new Changes();
+        if (!Arrays.equals(text, store.get(name))) changes.put(name, text);
+        return changes;
+    }
+
     /** The changes that end an open call. */
-    static Changes end(long number, OutboxCall call, long nowMillis) {
+    Changes end(long number, OutboxCall call, long nowMillis) {
         var changes = new Changes();
         changes.remove(KeyEntries.openCall(number));
+        String id = call.fields().getId();
+        if (withError.remove(id)) changes.remove(KeyEntries.callError(id));
         addEnded(call, nowMillis, changes);
         return changes;
     }
@@ -76,8 +97,8 @@ final class OutboxEntries {
     }
 
     /** Keeps an open call for {@link #takeLeft}. */
-    void leave(long number, OutboxCall call) {
-        left.computeIfAbsent(call.group(), _ -> new ConcurrentSkipListSet<>()).add(number);
+    void leave(GroupName group, long number) {
+        left.computeIfAbsent(group, _ -> new ConcurrentSkipListSet<>()).add(number);
     }
 
     List<GroupName> groupsWithLeftCalls() {

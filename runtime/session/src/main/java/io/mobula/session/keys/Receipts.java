@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
@@ -48,7 +49,7 @@ final class Receipts {
                 request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
         ClassLoader classes =
                 Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
-        @Nullable Object[] parts = {OutboxCall.lambdaHash(request), values};
+        @Nullable Object[] parts = {OutboxCall.lambdaHash(request, CodeHash::ofOwnCode), values};
         return shard.storage().digest(parts, classes, UnaryOperator.identity()).sha256();
     }
 
@@ -96,6 +97,13 @@ final class Receipts {
                 .ifPresent(receipt::setResult);
         changes.put(KeyEntries.receipt(call.id()), receipt.build().toByteArray());
         return receipt.hasResult();
+    }
+
+    /** Removes the receipt of a call that has changed nothing. Returns false if the call has effects. */
+    boolean forgetRead(String id) {
+        return commits.removeLaterUnless(
+                KeyEntries.receipt(id),
+                entry -> KeyEntries.parse(ReceiptProto.parser(), entry).getHasEffects());
     }
 
     static Changes removal(ShardRequest.Release release) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Commits the changes of a shard's calls, and holds back each answer until then (KEY-2). All calls that end during one
@@ -79,6 +80,14 @@ final class ShardCommits {
         var changes = new Changes();
         changes.remove(name);
         log.apply(changes);
+    }
+
+    /** Like {@link #removeLater}. No change comes between the test and the removal. Returns false if the entry stays. */
+    synchronized boolean removeLaterUnless(byte[] name, Predicate<byte[]> stays) {
+        byte[] value = store().get(name);
+        if (value != null && stays.test(value)) return false;
+        removeLater(name);
+        return true;
     }
 
     private void writeAll() {

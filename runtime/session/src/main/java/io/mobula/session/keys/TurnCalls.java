@@ -2,10 +2,14 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.proto.OutboxCallProto;
+import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
+import io.mobula.system.LazyLogger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * The calls that one turn makes to other keys. A turn that is repeated gives them the same ids again (KEY-9). Calls that
@@ -21,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: any thread.
  */
 final class TurnCalls {
+    private static final Logger LOG = LazyLogger.of(TurnCalls.class);
+    private static final Duration MAX_FORGETTING = Duration.ofSeconds(5);
+
     private record Receiver(GroupName group, String key) {}
 
     private final KeyTurn turn;
@@ -45,11 +53,12 @@ final class TurnCalls {
 
     /** Sends the call when the turn is saved. One that cannot be saved is sent now. */
     synchronized void send(KeyCall<?> call) {
-        OutboxCall entry = describe(call);
-        if (!entry.fields().hasRequest() || turn.hasRun()) {
-            shard.logFailure(sendNow(entry, call));
+        OutboxCall plain = describe(call);
+        if (!plain.fields().hasRequest() || turn.hasRun()) {
+            shard.logFailure(sendNow(plain, call));
             return;
         }
+        OutboxCall entry = plain.asSavedSend();
         checkSize(entry);
         // A copy, because the turn may go on to change the captured values.
         KeyCall<?> copy =
@@ -95,7 +104,7 @@ final class TurnCalls {
                 .setTimeoutNanos(call.timeoutNanos());
         if (!KeyTurn.isStream(request))
             shard.tryToEncode(request)
-                    .ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request)));
+                    .ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
         return new OutboxCall(fields.build());
     }
 
@@ -121,6 +130,26 @@ final class TurnCalls {
     synchronized void undo() {
         held.clear();
         OutboxCall.cancel(calls);
+    }
+
+    /**
+     * Lets the repeat of a failed send read other keys again, because an earlier result may be why it has failed. The reads
+     * before a change keep their results, so that the repeat asks for an equal change (KEY-11). Blocks.
+     */
+    synchronized void forgetLastReads() {
+        try {
+            for (OutboxCall call : calls.reversed()) if (call.wasSent() && !forgetRead(call)) return;
+        } catch (RuntimeException failure) {
+            LOG.debug("The repeat of a send to {} may get earlier results", shard.describe(turn.key()), failure);
+        }
+    }
+
+    private boolean forgetRead(OutboxCall call) {
+        ActorRoute route = KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
+        var request = new ShardRequest.ForgetRead(call.fields().getId());
+        return route.<Boolean>submit(
+                        Questions.call(shard.session(), ShardActors.QUESTIONS, request, MAX_FORGETTING.toNanos()))
+                .get();
     }
 
     /** For an undone turn that will not be repeated. */

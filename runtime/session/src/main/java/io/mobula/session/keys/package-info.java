@@ -8,7 +8,7 @@
  * changes to {@code ShardCommits}. A call to another key passes {@code TurnCalls} and the {@code Outbox}, and
  * leaves an entry in the {@code Receipts} of the called shard.
  *
- * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-10 in
+ * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-11 in
  * {@code docs/protocols.md}.
  */
 @NullMarked

@@ -207,7 +207,7 @@ class OutboxSimTest {
 
         private void sendSaved(long number, OutboxCall call) {
             unanswered.add(call);
-            var _ = call.answered.thenRun(() -> commit(OutboxEntries.end(number, call, nowMillis), () -> {}));
+            var _ = call.answered.thenRun(() -> commit(outbox.end(number, call, nowMillis), () -> {}));
         }
 
         /** Repeats the open calls in their order (CALL-6), and releases receipts. */
