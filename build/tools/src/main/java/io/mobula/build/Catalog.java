@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** All checks of a clone, and the selections that the options of {@code mobula verify} name. It needs no build. */
 final class Catalog {
@@ -71,7 +72,7 @@ final class Catalog {
 
     List<Check> needing(Need need) throws IOException {
         return slow(check ->
-                check instanceof Check.Tests tests && tests.setup().needs().contains(need));
+                check.needs().contains(need));
     }
 
     /** @param names the first words of methods of {@code ClientsIT} */
@@ -114,9 +115,10 @@ final class Catalog {
         Set<String> modules = changes.modules();
         Set<String> users = new Modules(checkout).withUsers(modules);
         List<String> names =
-                changes.files().stream().map(Catalog::nameInTests).distinct().toList();
+                changes.files().stream().flatMap(Catalog::namesInTests).distinct().toList();
         List<Check> tests = usualTests(test -> modules.contains(test.module())
                 || (users.contains(test.module()) && test.matches(OF_EVERYTHING))
+                || (changes.haveEnding(".md") && test.matches("LinksTest"))
                 || names.stream().anyMatch(test.source()::contains));
         return join(tests, linters.of(changes), programs.affectedBy(changes));
     }
@@ -131,10 +133,11 @@ final class Catalog {
                 ofLauncher || users.contains(programs.pytest().module()) ? List.of(programs.pytest()) : List.of());
     }
 
-    /** A test names a class in an import, and another file at the end of a text. */
-    private static String nameInTests(String file) {
-        if (!file.matches(".*/src/\\w+/java/.*\\.java")) return Path.of(file).getFileName() + "\"";
-        return file.replaceFirst(".*/src/\\w+/java/(.*)\\.java", "$1").replace('/', '.');
+    /** A test names a file by the end of its path, and a class also in an import. */
+    private static Stream<String> namesInTests(String file) {
+        String name = Path.of(file).getFileName().toString();
+        if (!name.contains(".")) return Stream.of(name + "\"");
+        return Stream.of(name, file.replaceFirst(".*/src/\\w+/java/(.*)\\.java", "$1").replace('/', '.'));
     }
 
     private List<Check> usualTests(Predicate<TestClass> filter) {

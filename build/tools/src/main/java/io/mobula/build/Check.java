@@ -10,9 +10,11 @@ import java.util.regex.Pattern;
 sealed interface Check {
     /** How a check shares the machine. */
     enum Load {
-        /** It has no deadlines, so it can use the CPU time that other checks leave. */
+        /** It waits for nothing, so it can use the CPU time that other checks leave. */
         BACKGROUND,
         SHARED,
+        /** It counts as two, because two such clusters on a small machine would miss their heartbeats. */
+        HEAVY,
         /** It builds in the clone, or fills the machine. */
         ALONE
     }
@@ -24,6 +26,10 @@ sealed interface Check {
     String module();
 
     Load load();
+
+    default Set<Need> needs() {
+        return Set.of();
+    }
 
     /** The slow parts that have this check. A check of every run is in none. */
     Set<Part> parts();
@@ -70,9 +76,16 @@ sealed interface Check {
         }
 
         @Override
+        public Set<Need> needs() {
+            return setup.needs();
+        }
+
+        @Override
         public Load load() {
-            if (setup.needs().stream().anyMatch(Need::takesTheMachine)) return Load.ALONE;
-            return test.isSearch() ? Load.BACKGROUND : Load.SHARED;
+            if (needs().stream().anyMatch(Need::takesTheMachine)) return Load.ALONE;
+            if (test.isSearch()) return Load.BACKGROUND;
+            boolean isHeavy = TestJvm.Setup.haveLongSizes(setup.properties()) || test.source().contains("@Isolated");
+            return isHeavy && test.isIntegrationTest() ? Load.HEAVY : Load.SHARED;
         }
     }
 

@@ -56,6 +56,6 @@ final class CheckQueue {
     }
 
     private static Object batchOf(Check check) {
-        return check instanceof Check.Tests tests ? tests.setup() : check.name();
+        return check instanceof Check.Tests tests ? List.of(tests.setup(), tests.load()) : check.name();
     }
 }

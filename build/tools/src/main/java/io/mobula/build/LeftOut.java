@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Writes the last lines of a run, which say what it has not checked. */
-record LeftOut(List<Check> chosen, Times times) {
+record LeftOut(List<Check> chosen) {
     List<String> describeAll(List<Check> all) {
         var lines = new ArrayList<String>();
         describe(having(all, check -> check.parts().isEmpty()), "that are not slow", "--full")
@@ -22,10 +22,6 @@ record LeftOut(List<Check> chosen, Times times) {
         for (Part part : EnumSet.complementOf(EnumSet.of(Part.DRILLS, Part.PIPELINE_DRILLS)))
             describe(having(slow, check -> check.parts().contains(part)), "of a slow part", "--part " + part)
                     .ifPresent(lines::add);
-        List<Check> unmeasured = having(notChosen(slow), check -> !times.has(check));
-        if (!unmeasured.isEmpty())
-            lines.add("NOT RUN, and not in CI's turns until --record has given them a time: "
-                    + unmeasured.stream().map(Check::name).collect(Collectors.joining(", ")));
         return lines;
     }
 

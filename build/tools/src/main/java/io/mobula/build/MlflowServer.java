@@ -12,6 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** A real server of MLflow on the loopback address. It ends with this JVM. */
 final class MlflowServer {
+    private static final Duration MAX_START = Duration.ofMinutes(10);
+
     private MlflowServer() {}
 
     /** Returns its address, once it answers. */
@@ -28,9 +30,10 @@ final class MlflowServer {
 
     private static String awaitAddress(Process server, int port, Path work) throws IOException {
         String address = "http://127.0.0.1:" + port;
+        var waited = new Stopwatch();
         while (!answers(address + "/health")) {
-            if (!server.isAlive())
-                throw new Failure("The MLflow server has ended:\n" + Files.readString(work.resolve("log")));
+            if (!server.isAlive() || waited.elapsed().compareTo(MAX_START) > 0)
+                throw new Failure("The MLflow server has not started:\n" + Files.readString(work.resolve("log")));
             LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
         return address;

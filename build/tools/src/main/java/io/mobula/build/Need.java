@@ -39,6 +39,6 @@ enum Need {
     }
 
     boolean takesTheMachine() {
-        return this == DELIVERY || this == IMAGES;
+        return this == DELIVERY || this == IMAGES || this == PYTHON_MODELS;
     }
 }

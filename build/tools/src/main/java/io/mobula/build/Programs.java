@@ -37,14 +37,14 @@ record Programs(Checkout checkout) {
                 PYTHON,
                 Check.Load.SHARED,
                 Set.of(),
-                () -> List.of(python("pytest", "--quiet", "--durations=20")));
+                () -> List.of(python("pytest", "--quiet", "-rsfE", "--durations=20")));
     }
 
     Check browser() {
         return new Check.Program(
                 "dashboard in a browser",
                 DASHBOARD,
-                Check.Load.SHARED,
+                Check.Load.HEAVY,
                 Set.of(Part.CONSOLE),
                 () -> List.of(tool("dashboard", "browser")));
     }

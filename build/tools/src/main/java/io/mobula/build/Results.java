@@ -74,10 +74,14 @@ final class Results {
         out.printf("%9s %-4s %9s  %s%n", ended.size() + "/" + total, word, time, check.name());
         try {
             if (outcome.hasFailed()) printLog(check, outcome);
-            else if (outcome.aborted().isEmpty()) notePassed(check, time.elapsed());
+            else if (outcome.passed() > 0 && outcome.aborted().isEmpty()) notePassed(check, time.elapsed());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    synchronized List<Check> checks() {
+        return List.copyOf(ended.keySet());
     }
 
     synchronized int passedTests() {
@@ -85,7 +89,7 @@ final class Results {
     }
 
     synchronized boolean haveFailure() {
-        return ended.size() < total || ended.values().stream().anyMatch(Outcome::hasFailed);
+        return ended.values().stream().anyMatch(Outcome::hasFailed);
     }
 
     /** Repeats the failures, which may be far above by now, and counts the tests. */

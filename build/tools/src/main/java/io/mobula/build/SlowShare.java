@@ -12,27 +12,27 @@ import java.util.function.Predicate;
  * commit gives the turn, so that the fix for a failure meets the checks that have failed.
  */
 record SlowShare(Times times, Duration size) {
-    /** The sum of the recorded times. Two workers need half as long. */
-    static final Duration OF_CI = Duration.ofMinutes(12);
+    static final Duration OF_CI = Duration.ofMinutes(6);
 
     /**
      * Half of the share is for the changed modules, and the other half goes through all checks in turn. A longer check
-     * is a turn by itself. A check without a recorded time is never chosen.
+     * is a turn by itself. A check that first installs something runs only in its turn.
      */
     List<Check> choose(List<Check> slow, Predicate<Check> isOfChangedModule, long day) {
-        List<Check> measured = slow.stream().filter(times::has).toList();
-        if (measured.isEmpty()) return List.of();
-        List<Check> turn = fromTurn(measured, day).getFirst();
+        List<Check> turn = fromTurn(slow, day).getFirst();
         Duration left = size.minus(times.estimate(turn));
         var chosen = new LinkedHashSet<Check>();
-        for (List<Check> candidates :
-                List.of(measured.stream().filter(isOfChangedModule).toList(), measured))
-            for (Check check :
-                    fromTurn(candidates, day).stream().flatMap(List::stream).toList())
-                if (times.estimate(check).compareTo(left) <= 0 && !turn.contains(check) && chosen.add(check))
-                    left = left.minus(times.estimate(check));
+        for (List<Check> candidates : List.of(slow.stream().filter(isOfChangedModule).toList(), slow))
+            for (Check check : fromTurn(candidates, day).stream().flatMap(List::stream).toList()) {
+                boolean fits = !installs(check) && times.estimate(check).compareTo(left) <= 0;
+                if (fits && !turn.contains(check) && chosen.add(check)) left = left.minus(times.estimate(check));
+            }
         chosen.addAll(turn);
         return List.copyOf(chosen);
+    }
+
+    private static boolean installs(Check check) {
+        return !check.needs().isEmpty() || check.load() == Check.Load.ALONE || Checkout.isModelExample(check.module());
     }
 
     /** Cuts the checks into turns of half the share, and begins with the turn of the day. */

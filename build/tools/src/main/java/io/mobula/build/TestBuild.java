@@ -20,6 +20,8 @@ record TestBuild(Checkout checkout) {
         if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules, options(checks)));
         if (!needsProduct) return new TestCommands(checkout, List.of());
         step("jars and AOT caches", this::buildProduct);
+        if (checks.stream().anyMatch(check -> check.needs().contains(Need.RELEASE)))
+            step("the last release", () -> LastRelease.classPath(checkout));
         // A test of this example calls `mobula --with xgboost`, which must not start Maven beside other tests.
         if (modules.contains("examples/models/flight-delays")) checkout.optionalJars(List.of("xgboost"));
         return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));

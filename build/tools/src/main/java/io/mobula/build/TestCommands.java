@@ -21,7 +21,7 @@ final class TestCommands {
 
     /** The search for races rewrites classes of java.util. Searches get only the CPU time that others leave. */
     private static final List<String> FOR_SEARCHES =
-            List.of("-XX:+EnableDynamicAgentLoading", "--add-opens=java.base/java.util=ALL-UNNAMED", TIMEOUT + "1800s");
+            List.of("-XX:+EnableDynamicAgentLoading", "--add-opens=java.base/java.util=ALL-UNNAMED", TIMEOUT + "1h");
 
     private final Checkout checkout;
     private final Modules modules;

@@ -16,7 +16,7 @@ final class TestSelection {
         var names = new ArrayList<String>();
         var properties = new ArrayList<String>();
         for (String word : words) {
-            if (word.startsWith("-D")) properties.add(word);
+            if (word.startsWith("-D")) properties.add(property("test", word));
             else if (word.startsWith("-")) throw Help.refusal("test", "Unknown option " + word);
             else if (module.isEmpty() && Files.exists(checkout.resolve(word + "/pom.xml")))
                 module = Optional.of(Path.of(word).normalize().toString());
@@ -25,6 +25,13 @@ final class TestSelection {
         if (!names.isEmpty()) return ofClasses(checkout, module, names, properties);
         return ofModule(
                 checkout, module.orElseThrow(() -> Help.refusal("test", "Name a module or a test class")), properties);
+    }
+
+    /** Reads an argument that begins with {@code -D} as Maven does. Refuses those that only Surefire would follow. */
+    static String property(String command, String word) {
+        if (word.matches("-D(test|groups|excludedGroups|argLine|jvm|skipTests|(maven\\.)?surefire\\..*)(=.*)?"))
+            throw Help.refusal(command, word + " has an effect only in ./mvnw test");
+        return word.contains("=") ? word : word + "=true";
     }
 
     private static List<Check> ofModule(Checkout checkout, String module, List<String> properties) throws IOException {

@@ -37,9 +37,16 @@ record Times(Map<String, Duration> byName) {
         return byName.containsKey(check.name());
     }
 
+    /** The checks that have no time here. */
+    List<Check> lacking(List<Check> checks) {
+        return checks.stream().filter(check -> !has(check)).toList();
+    }
+
+    /** Without a recorded time, this is a guess by the kind of the check. */
     Duration estimate(Check check) {
-        return byName.getOrDefault(
-                check.name(), Duration.ofSeconds(check.parts().isEmpty() ? 1 : 60));
+        if (has(check)) return byName.get(check.name());
+        if (check.parts().isEmpty()) return Duration.ofSeconds(1);
+        return Duration.ofMinutes(check.load() == Check.Load.HEAVY ? 2 : 1);
     }
 
     Duration estimate(Collection<Check> checks) {

@@ -3,7 +3,9 @@ package io.mobula.build;
 import io.mobula.build.VerifyOptions.Flag;
 import io.mobula.build.VerifyOptions.Mode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +23,7 @@ final class Verify {
               --affected   Like --changed, with all tests of the modules that use a changed module.
               --ci         All tests but the slow ones, the linters for the changed files, the upgrades, and a share of the
                            slow tests. A test that lacks a program fails. .ci/run installs the programs, and runs this.
-              --full       All tests but the slow ones, and the linters for all files.
+              --full       All tests but the slow ones, and the linters for all files outside examples/models.
               --long       Like --full, with longer searches, and the slow tests that need no large installation.
               --slow       All parts of the slow tests.
               --all        Like --long, with all parts. Run it before a release.
@@ -61,6 +63,12 @@ final class Verify {
               --continue      Go on after a failed check. This is the default.
             """;
 
+    /** CI stops a run after 90 minutes. The rest is for installations, and for times that are guessed wrongly. */
+    private static final Duration MAX_PLANNED_FOR_CI = Duration.ofMinutes(78);
+
+    private static final String PROPERTIES = "properties.txt";
+
+    private final Stopwatch time = new Stopwatch();
     private final Checkout checkout;
     private final VerifyOptions options;
     private final Catalog catalog;
@@ -70,9 +78,7 @@ final class Verify {
     private Verify(Checkout checkout, VerifyOptions options) throws IOException {
         this.checkout = checkout;
         this.options = options;
-        boolean isLong = options.mode() == Mode.LONG || options.mode() == Mode.ALL;
-        catalog = new Catalog(
-                checkout, isLong ? TestJvm.Setup.withLongSizes(options.properties()) : options.properties());
+        catalog = new Catalog(checkout, options.testProperties());
         times = Times.read(checkout.resolve(Times.RECORDED));
         folder = checkout.resolve("target/verify");
     }
@@ -82,35 +88,28 @@ final class Verify {
     }
 
     private void run() throws IOException {
-        var time = new Stopwatch();
-        List<Check> chosen = choose();
-        Times passed = options.has(Flag.RESUME) ? Times.read(Results.passedIn(folder)) : new Times(Map.of());
-        List<Check> checks = chosen.stream().filter(check -> !passed.has(check)).toList();
+        List<Check> fixed = choose();
+        List<Check> share = options.mode() == Mode.CI ? catalog.share(changes(), times) : List.of();
+        List<Check> chosen = Catalog.join(fixed, share);
+        Times passed = options.has(Flag.RESUME) ? passedEarlier() : new Times(Map.of());
         if (options.has(Flag.LIST)) {
-            for (Check check : checks)
+            for (Check check : passed.lacking(chosen))
                 IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
-            return;
-        }
-        if (chosen.isEmpty()) {
+        } else if (chosen.isEmpty()) {
             IO.println("There is nothing to check. For changes that are committed, add: --since COMMIT");
-            return;
+        } else {
+            if (!options.has(Flag.RESUME)) Folders.delete(folder);
+            Files.write(Files.createDirectories(folder).resolve(PROPERTIES), options.propertiesOfResults());
+            finish(buildAndRun(passed.lacking(fixed), passed.lacking(share)), chosen.stream().filter(passed::has).toList());
         }
-        if (!options.has(Flag.RESUME)) Folders.delete(folder);
-        Results results = buildAndRun(checks);
-        List<Check> all = Catalog.join(catalog.usual(), catalog.slow());
-        if (options.has(Flag.RECORD))
-            Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
-        results.printSummary();
-        if (checks.size() < chosen.size())
-            IO.println("Passed in an earlier run: " + (chosen.size() - checks.size()) + " checks.");
-        var leftOut = new LeftOut(chosen, times);
-        if (options.mode() == Mode.CHANGED)
-            leftOut.describe(catalog.affected(changes()), "that the change can affect", "--affected --resume")
-                    .ifPresent(IO::println);
-        leftOut.describeAll(all).forEach(IO::println);
-        if (results.haveFailure())
-            throw new Failure("Failed after " + time + ". To repeat only what has not passed, add: --resume");
-        IO.println("Passed in " + time + ".");
+    }
+
+    private Times passedEarlier() throws IOException {
+        Path file = folder.resolve(PROPERTIES);
+        if (Files.exists(file) && !Files.readAllLines(file).equals(options.propertiesOfResults()))
+            throw Help.refusal("verify", "Cannot resume the last run, because its tests had the properties %s, not %s"
+                    .formatted(Files.readAllLines(file), options.propertiesOfResults()));
+        return Times.read(Results.passedIn(folder));
     }
 
     private List<Check> choose() throws IOException {
@@ -119,7 +118,7 @@ final class Verify {
             case UNIT -> catalog.unitTests();
             case CHANGED -> catalog.nearest(changes());
             case AFFECTED -> catalog.affected(changes());
-            case CI -> Catalog.join(catalog.fixed(changes()), catalog.share(changes(), times));
+            case CI -> catalog.fixed(changes());
             case FULL -> catalog.full();
             case LONG -> Catalog.join(catalog.full(), catalog.slowWithoutInstallations());
             case SLOW -> catalog.slow();
@@ -145,12 +144,31 @@ final class Verify {
         return Changes.since(checkout, options.since().orElse("HEAD"));
     }
 
-    private Results buildAndRun(List<Check> checks) throws IOException {
+    private Results buildAndRun(List<Check> fixed, List<Check> share) throws IOException {
         var missing = options.mode() == Mode.CI ? Results.Missing.FAILS : Results.Missing.SKIPS;
-        var results = new Results(folder, checks.size(), missing, System.out);
-        if (checks.isEmpty()) return results;
-        TestCommands commands = new TestBuild(checkout).forChecks(checks);
-        Worker.runAll(new CheckQueue(checks, times), options.jobs(), commands, results);
+        var results = new Results(folder, fixed.size() + share.size(), missing, System.out);
+        TestCommands commands = new TestBuild(checkout).forChecks(Catalog.join(fixed, share));
+        Worker.runAll(new CheckQueue(fixed, times), options.jobs(), commands, results);
+        if (time.elapsed().plus(times.estimate(share)).compareTo(MAX_PLANNED_FOR_CI) <= 0)
+            Worker.runAll(new CheckQueue(share, times), options.jobs(), commands, results);
+        else if (!share.isEmpty())
+            IO.println("NOT RUN: the slow share, because the other checks took " + time + ": ./mobula verify --part");
         return results;
+    }
+
+    private void finish(Results results, List<Check> passedEarlier) throws IOException {
+        List<Check> all = Catalog.join(catalog.usual(), catalog.slow());
+        if (options.has(Flag.RECORD))
+            Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
+        results.printSummary();
+        if (!passedEarlier.isEmpty()) IO.println("Passed in an earlier run: " + passedEarlier.size() + " checks.");
+        var leftOut = new LeftOut(Catalog.join(results.checks(), passedEarlier));
+        if (options.mode() == Mode.CHANGED)
+            leftOut.describe(catalog.affected(changes()), "that the change can affect", "--affected --resume")
+                    .ifPresent(IO::println);
+        leftOut.describeAll(all).forEach(IO::println);
+        if (results.haveFailure())
+            throw new Failure("Failed after " + time + ". To repeat only what has not passed, add: --resume");
+        IO.println("Passed in " + time + ".");
     }
 }

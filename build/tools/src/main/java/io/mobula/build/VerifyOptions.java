@@ -59,7 +59,7 @@ record VerifyOptions(
             String word = rest.next();
             Optional<Flag> flag = named(Flag.values(), word);
             if (flag.isPresent()) flags.add(flag.get());
-            else if (word.startsWith("-D")) properties.add(word);
+            else if (word.startsWith("-D")) properties.add(TestSelection.property("verify", word));
             else if (word.equals("--since")) since = Optional.of(value(rest, "[^-].*", "--since needs a commit"));
             else if (word.equals("--jobs"))
                 jobs = Integer.parseInt(value(rest, "[1-9]\\d?", "--jobs needs a number from 1 to 99"));
@@ -69,6 +69,8 @@ record VerifyOptions(
         }
         var options = new VerifyOptions(mode.orElse(Mode.UNIT), names, flags, since, jobs, properties);
         if (since.isPresent() && !options.usesChanges()) throw refusal("--since is for --changed, --affected and --ci");
+        if (options.mode == Mode.CI && !options.has(Flag.LIST) && properties.stream().noneMatch(VerifyOptions::namesPostgres))
+            throw refusal("--ci needs the server of PostgreSQL and the programs that .ci/run provides. Run that script");
         return options;
     }
 
@@ -81,8 +83,22 @@ record VerifyOptions(
         return flags.contains(flag);
     }
 
+    /** The properties for all tests. */
+    List<String> testProperties() {
+        return mode == Mode.LONG || mode == Mode.ALL ? TestJvm.Setup.withLongSizes(properties) : properties;
+    }
+
+    /** Only a run with an equal list can be resumed. The port of PostgreSQL differs in each run. */
+    List<String> propertiesOfResults() {
+        return testProperties().stream().filter(property -> !namesPostgres(property)).toList();
+    }
+
+    private static boolean namesPostgres(String property) {
+        return property.startsWith("-Dtests.postgres=");
+    }
+
     private boolean usesChanges() {
-        return mode == Mode.CHANGED || mode == Mode.AFFECTED || mode == Mode.CI;
+        return mode == Mode.CHANGED || mode == Mode.AFFECTED || mode == Mode.CI || (mode == Mode.PART && names.isEmpty());
     }
 
     private static String name(Mode mode, String word) {

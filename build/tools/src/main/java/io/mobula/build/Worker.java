@@ -4,15 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Runs checks from the queue, one at a time. It keeps its JVM for the classes of one batch. */
 final class Worker {
-    private static final Duration MAX_CHECK = Duration.ofMinutes(40);
-
     private final CheckQueue queue;
     private final TestCommands commands;
     private final Results results;
@@ -24,16 +22,19 @@ final class Worker {
         this.results = results;
     }
 
-    /** Runs all checks with this many workers, and with one more for the checks in the background. */
+    /** Runs all checks: this many at a time, and one more in the background. */
     static void runAll(CheckQueue queue, int count, TestCommands commands, Results results) {
-        var workers = new ArrayList<CompletableFuture<Void>>();
-        for (int i = 0; i <= count; i++) {
-            var loads = i < count ? List.of(Check.Load.SHARED, Check.Load.BACKGROUND) : List.of(Check.Load.BACKGROUND);
-            var worker = new Worker(queue, commands, results);
-            workers.add(CompletableFuture.runAsync(() -> loads.forEach(worker::run), Thread.ofPlatform()::start));
-        }
-        workers.forEach(CompletableFuture::join);
-        new Worker(queue, commands, results).run(Check.Load.ALONE);
+        BiFunction<Check.Load, Integer, CompletableFuture<Void>> start = (load, workers) ->
+                CompletableFuture.allOf(Stream.generate(() -> new Worker(queue, commands, results))
+                        .limit(workers)
+                        .map(worker -> CompletableFuture.runAsync(() -> worker.run(load), Thread.ofPlatform()::start))
+                        .toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> background = start.apply(Check.Load.BACKGROUND, 1);
+        start.apply(Check.Load.SHARED, count).join();
+        start.apply(Check.Load.HEAVY, Math.ceilDiv(count, 2)).join();
+        start.apply(Check.Load.BACKGROUND, count).join();
+        background.join();
+        start.apply(Check.Load.ALONE, 1).join();
     }
 
     private void run(Check.Load load) {
@@ -70,18 +71,23 @@ final class Worker {
             Command java = withPriority(commands.java(tests.setup()), tests);
             jvm = Optional.of(TestJvm.start(java, commands.classPath(tests.setup())));
         }
-        return jvm.get().run(tests, log, MAX_CHECK);
+        return jvm.get().run(tests, log, limit(tests));
     }
 
     private static Outcome runProgram(Check.Program program, Path log) throws IOException {
         Outcome outcome = Outcome.PASSED;
         for (Command command : program.commands().prepare()) {
             Process process = withPriority(command, program).startWithLog(log);
-            try (var watchdog = new Watchdog(process, MAX_CHECK)) {
+            try (var watchdog = new Watchdog(process, limit(program))) {
                 if (Command.exitCode(process) != 0) outcome = Outcome.failure("A command " + watchdog.describeEnd());
             }
         }
         return outcome;
+    }
+
+    /** A check in the background may get hardly any CPU time until the others have ended. */
+    private static Duration limit(Check check) {
+        return Duration.ofMinutes(check.load() == Check.Load.BACKGROUND ? 120 : 40);
     }
 
     private static Command withPriority(Command command, Check check) {

@@ -21,8 +21,8 @@ class CheckQueueTest {
     @Test
     void theLongestBatchBeginsFirstAndGetsHelpOnlyWhileMuchIsLeft() {
         var queue = new CheckQueue(checks, Samples.each(checks, Duration.ofSeconds(20)));
-        for (int next : List.of(1, 0, 2)) assertEquals(Optional.of(checks.get(next)), queue.begin(Check.Load.SHARED));
-        assertEquals(Optional.empty(), queue.begin(Check.Load.SHARED));
+        for (int next : List.of(1, 0, 2)) assertEquals(Optional.of(checks.get(next)), queue.begin(Check.Load.HEAVY));
+        assertEquals(Optional.empty(), queue.begin(Check.Load.HEAVY));
         assertEquals(Optional.empty(), queue.after(checks.get(0)));
         assertEquals(Optional.of(checks.get(3)), queue.after(checks.get(1)));
     }

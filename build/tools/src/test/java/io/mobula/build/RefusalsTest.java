@@ -19,6 +19,8 @@ class RefusalsTest {
             --full --long           | Cannot use --long after --full
             --part --full           | Cannot use --full after --part
             --full runtime          | Cannot use runtime after --full
+            --ci                    | --ci needs the server of PostgreSQL
+            -Dgroups=slow           | -Dgroups=slow has an effect only in ./mvnw test
             --jobs 0                | --jobs needs a number
             --changed --since       | --since needs a commit
             --full --since HEAD     | --since is for --changed

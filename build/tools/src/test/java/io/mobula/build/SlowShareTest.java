@@ -2,6 +2,7 @@ package io.mobula.build;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.HashSet;
@@ -48,12 +49,15 @@ class SlowShareTest {
     }
 
     @Test
-    void theLastLinesCountWhatIsLeftOutAndNameWhatHasNoTime() {
-        times.byName().remove(slow.getLast().name());
+    void aCheckWithoutARecordedTimeGetsItsTurn() {
+        times.byName().remove(slow.getFirst().name());
+        assertTrue(choose(0).contains(slow.getFirst()));
+    }
+
+    @Test
+    void theLastLinesCountWhatIsLeftOut() {
         assertEquals(
-                List.of(
-                        "NOT RUN: 24 of 30 checks of a slow part: ./mobula verify --part console",
-                        "NOT RUN, and not in CI's turns until --record has given them a time: other Slow29IT (slow)"),
-                new LeftOut(choose(9), times).describeAll(slow));
+                List.of("NOT RUN: 24 of 30 checks of a slow part: ./mobula verify --part console"),
+                new LeftOut(choose(9)).describeAll(slow));
     }
 }

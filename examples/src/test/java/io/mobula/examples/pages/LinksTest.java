@@ -71,8 +71,8 @@ class LinksTest {
         Files.walkFileTree(top, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                boolean skipped = !folder.equals(top)
-                        && GENERATED.contains(folder.getFileName().toString());
+                String name = folder.getFileName().toString(); // Linters write their hidden folders meanwhile.
+                boolean skipped = !folder.equals(top) && (GENERATED.contains(name) || name.startsWith("."));
                 return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }
 
