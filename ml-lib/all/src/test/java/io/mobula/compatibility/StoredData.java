@@ -39,13 +39,13 @@ final class StoredData {
     }
 
     /** Starts the unpacked cluster. It keeps its ports, so it waits while another test happens to have one of them. */
-    static TestCluster startCluster(Path dir) throws Exception {
+    static TestCluster startCluster(Path dir, String... settings) throws Exception {
         Path cluster = dir.resolve("cluster");
         Matcher port = PORT.matcher(Files.readString(cluster.resolve("nodes/node-1.conf")));
         long endNanos = System.nanoTime() + MAX_PORT_WAIT.toNanos();
         while (port.find())
             while (isTaken(Integer.parseInt(port.group(1))) && System.nanoTime() - endNanos < 0) Thread.sleep(200);
-        return TestCluster.start(cluster, product(dir), 1);
+        return TestCluster.start(cluster, product(dir), 1, settings);
     }
 
     private static boolean isTaken(int port) {
