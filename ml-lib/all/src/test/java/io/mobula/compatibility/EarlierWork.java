@@ -1,5 +1,6 @@
 package io.mobula.compatibility;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +16,8 @@ import io.mobula.tune.Tuner;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,10 +32,11 @@ final class EarlierWork {
 
     private EarlierWork() {}
 
-    /** @param arguments nothing to register a workflow; a folder to start a sweep and a training run as well */
+    /** @param arguments nothing to register workflows; a folder to start a sweep and a training run as well */
     public static void main(String[] arguments) throws InterruptedException {
         try (Mobula mobula = Mobula.connect()) {
             Workflows.on(mobula).register(odd());
+            Workflows.on(mobula).register(Workflow.durable("revision", Integer.class, (_, _) -> engineRevision()));
             if (arguments.length == 0) return;
             String folder = arguments[0];
             startSweep(mobula, folder);
@@ -40,6 +44,15 @@ final class EarlierWork {
             while (!Files.exists(Path.of(folder, "trial waits")) || !Files.exists(Path.of(folder, "rank waits")))
                 if (watcher.join(Duration.ofMillis(100))) throw new AssertionError("The training run has ended");
             watcher.setUncaughtExceptionHandler((_, _) -> {}); // closing the session ends its wait with an exception
+        }
+    }
+
+    /** The revision of the libraries that run this code. Each release has a higher one. */
+    static int engineRevision() {
+        try (InputStream file = Workflow.class.getResourceAsStream("/io/mobula/run/revision.txt")) {
+            return Integer.parseInt(new String(file.readAllBytes(), US_ASCII).strip());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

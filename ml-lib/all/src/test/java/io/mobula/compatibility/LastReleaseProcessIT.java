@@ -8,11 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
-import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;
@@ -24,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,11 +62,6 @@ class LastReleaseProcessIT {
               report: {command: [echo, "${{ input.region }}:${{ steps.secret }}:${{ steps.answer }}"]}
             result: ${{ steps.report }}
             """;
-
-    private enum Format {
-        EARLIER,
-        SCHEMAS
-    }
 
     @TempDir
     private Path dir;
@@ -144,7 +135,7 @@ class LastReleaseProcessIT {
                     assertEquals(FILE_RESULT + "\n", report.text());
                 }
                 runOdd(mobula, NEW, "odd-1");
-                assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-1"));
+                assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-1"));
                 KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
             }
             assertEquals(List.of("ran", "ran"), Files.readAllLines(dir.resolve("effects")));
@@ -163,8 +154,10 @@ class LastReleaseProcessIT {
             runOdd(mobula, NEW, "odd-1");
             assertEquals(
                     2, Workflows.on(mobula).start(EarlierWaiter.DOUBLING, 1).result(LIMIT));
-            for (String id : List.of("odd-1", "doubling-1"))
-                assertEquals(Set.of(Format.EARLIER), formatsOf(mobula, id));
+            assertEnds(0, "doubling-1", programs.mobula(OLD, "runs", "show", "doubling-1"));
+            assertTrue(
+                    revisionOfDecider(mobula, "revision-1") < EarlierWork.engineRevision(),
+                    "Raise io/mobula/run/revision.txt after each release (ADR 60)");
         } finally {
             var _ = old.killAll();
         }
@@ -172,7 +165,7 @@ class LastReleaseProcessIT {
                 Mobula mobula = cluster.connect();
                 Serve serve = Serve.on(mobula)) {
             runOdd(mobula, NEW, "odd-2");
-            assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-2"));
+            assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-2"));
             assertOldProgramsReadNewRecords(cluster, mobula);
             EarlierWork.finish(mobula, dir);
             finish(Workflows.on(mobula).find("stored-1").orElseThrow());
@@ -230,12 +223,10 @@ class LastReleaseProcessIT {
                 Workflows.on(mobula).find(id).orElseThrow().result(LIMIT));
     }
 
-    /** The formats in which a run's commands and events are stored. That of the events shows the release of its decider. */
-    private static Set<Format> formatsOf(Mobula mobula, String id) {
-        return Stream.of(Streams.COMMANDS, Streams.EVENTS)
-                .flatMap(stream -> RunStorage.of(mobula).journal().read(stream.of(id), 0).stream())
-                .map(record -> RecordCodec.hasSchema(record) ? Format.SCHEMAS : Format.EARLIER)
-                .collect(Collectors.toSet());
+    /** Asks the decider of the workflows that {@link EarlierWork} has registered which engine it runs. */
+    private int revisionOfDecider(Mobula mobula, String id) throws Exception {
+        assertEnds(0, id, programs.mobula(NEW, "runs", "start", "revision", "0"));
+        return (Integer) Workflows.on(mobula).find(id).orElseThrow().result(LIMIT);
     }
 
     private static Map<String, String> address(TestCluster cluster) {

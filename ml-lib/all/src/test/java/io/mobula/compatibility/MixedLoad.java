@@ -3,6 +3,7 @@ package io.mobula.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.ActorsByKey;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
@@ -24,10 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Keeps tasks, a detached actor with state, a deployment and a run busy, and checks every result. */
+/** Keeps tasks, a detached actor with state, actors by key, a deployment and a run busy, and checks every result. */
 final class MixedLoad {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int TASKS_AT_ONCE = 6;
+    private static final int KEYS = 8;
 
     private final Path stop;
     private final Path steps;
@@ -44,6 +46,7 @@ final class MixedLoad {
                 .maxTaskRetries(20)
                 .detached()
                 .start(Tally::new);
+        ActorsByKey<Tally> tallies = mobula.byKey(Tally.class, "tallies").define(_ -> new Tally());
         Handle<Line> line = serve.deployment("line", Line.class)
                 .replicas(2)
                 .resources(Resources.cpus(0))
@@ -62,6 +65,9 @@ final class MixedLoad {
         });
         repeat(round ->
                 assertEquals(round + 1, tally.call(actor -> actor.add(1)).get(LIMIT)));
+        repeat(round -> assertEquals(
+                round / KEYS + 1,
+                tallies.of("key " + round % KEYS).call(key -> key.add(1)).get(LIMIT)));
         repeat(round ->
                 assertEquals(2.0 * round, line.call(model -> model.at(round)).get(LIMIT)));
     }
