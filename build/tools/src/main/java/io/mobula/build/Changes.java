@@ -29,9 +29,9 @@ record Changes(Checkout checkout, List<String> files) {
     static Changes ofLastDay(Checkout checkout) throws IOException {
         Instant before = lastCommit(checkout).minus(Duration.ofDays(1));
         String commit = git(
-                        checkout, "rev-list", "-1", "--first-parent", "--before=" + before, LastRelease.COMMIT + "..")
+                        checkout, "rev-list", "-1", "--first-parent", "--before=" + before, Release.LAST.commit() + "..")
                 .output();
-        return since(checkout, commit.isEmpty() ? LastRelease.COMMIT : commit);
+        return since(checkout, commit.isEmpty() ? Release.LAST.commit() : commit);
     }
 
     static Instant lastCommit(Checkout checkout) {

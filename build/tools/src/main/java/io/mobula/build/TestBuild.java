@@ -21,7 +21,7 @@ record TestBuild(Checkout checkout) {
         if (!needsProduct) return new TestCommands(checkout, List.of());
         step("jars and AOT caches", this::buildProduct);
         if (checks.stream().anyMatch(check -> check.needs().contains(Need.RELEASE)))
-            step("the last release", () -> LastRelease.classPath(checkout));
+            step("the last release", () -> Release.LAST.classPath(checkout));
         // A test of this example calls `mobula --with xgboost`, which must not start Maven beside other tests.
         if (modules.contains("examples/models/flight-delays")) checkout.optionalJars(List.of("xgboost"));
         return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));

@@ -29,7 +29,17 @@ import java.util.stream.IntStream;
 final class MixedLoad {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int TASKS_AT_ONCE = 6;
-    private static final int KEYS = 8;
+    private static final int FIRST_REVISION_WITH_KEYS = 2;
+
+    /** A class of its own, because a release without keys cannot load it. */
+    private static final class Keys {
+        private static final int COUNT = 8;
+
+        static IntConsumer define(Mobula mobula) {
+            ActorsByKey<Tally> tallies = mobula.byKey(Tally.class, "tallies").define(_ -> new Tally());
+            return round -> assertEquals(round / COUNT + 1, tallies.of("key " + round % COUNT).call(key -> key.add(1)).get(LIMIT));
+        }
+    }
 
     private final Path stop;
     private final Path steps;
@@ -46,7 +56,6 @@ final class MixedLoad {
                 .maxTaskRetries(20)
                 .detached()
                 .start(Tally::new);
-        ActorsByKey<Tally> tallies = mobula.byKey(Tally.class, "tallies").define(_ -> new Tally());
         Handle<Line> line = serve.deployment("line", Line.class)
                 .replicas(2)
                 .resources(Resources.cpus(0))
@@ -65,9 +74,7 @@ final class MixedLoad {
         });
         repeat(round ->
                 assertEquals(round + 1, tally.call(actor -> actor.add(1)).get(LIMIT)));
-        repeat(round -> assertEquals(
-                round / KEYS + 1,
-                tallies.of("key " + round % KEYS).call(key -> key.add(1)).get(LIMIT)));
+        if (EarlierWork.engineRevision() >= FIRST_REVISION_WITH_KEYS) repeat(Keys.define(mobula));
         repeat(round ->
                 assertEquals(2.0 * round, line.call(model -> model.at(round)).get(LIMIT)));
     }

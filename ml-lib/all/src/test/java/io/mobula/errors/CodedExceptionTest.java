@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-class CodedExceptionTest {
+public class CodedExceptionTest {
     private final CodedException nested = new TaskFailedException(
             ErrorCode.TASK_FAILED,
             "Task fire failed",
@@ -89,8 +89,13 @@ class CodedExceptionTest {
             matches = ".+",
             disabledReason = "Run it with: mobula verify --part upgrade")
     void theLastReleaseAndThisOneReadEachOthersExceptions() throws Exception {
+        assertExchangedWith(System.getProperty("tests.release"));
+    }
+
+    /** Sends an exception to the release with this class path, and back. */
+    public void assertExchangedWith(String classPath) throws Exception {
         var jars = new ArrayList<URL>();
-        for (String jar : System.getProperty("tests.release").split(File.pathSeparator, -1))
+        for (String jar : classPath.split(File.pathSeparator, -1))
             jars.add(Path.of(jar).toUri().toURL());
         try (var release = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Class<?> codecs = release.loadClass(ValueCodec.class.getName());

@@ -1,0 +1,43 @@
+package io.mobula.build;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** An earlier release, built from the history of the repository, once for each user. */
+record Release(String commit) {
+    static final Release THIRD = new Release("f9ca2fbd");
+    static final Release LAST = new Release("bab90e384");
+
+    String classPath(Checkout checkout) throws IOException {
+        if (!isBuilt()) build(checkout);
+        return checkout.classPathOf(folder().resolve("dist"));
+    }
+
+    private void build(Checkout checkout) throws IOException {
+        Path archive = Cleanup.temporaryFolder("release").resolve("source.tar");
+        if (!Command.of("git", "-C", checkout.root(), "archive", "--output", archive, commit)
+                .succeeds(System.err::println))
+            throw new Failure("This clone lacks the release " + commit + ". Run: git fetch --unshallow");
+        Folders.delete(folder());
+        Command.of("tar", "-x", "-f", archive, "-C", Files.createDirectories(folder()))
+                .run();
+        for (String wrapper : List.of("mvnw", ".mvn")) { // The third release's mvnw needs an installed Maven.
+            Folders.delete(folder().resolve(wrapper));
+            Folders.copy(checkout.resolve(wrapper), folder().resolve(wrapper));
+        }
+        Command.of(folder().resolve("bin/build-dist"))
+                .variable("MAVEN_OPTS", Maven.jvmOptions())
+                .run();
+    }
+
+    private boolean isBuilt() {
+        return Files.exists(folder().resolve("dist").resolve(Jars.STAMP));
+    }
+
+    private Path folder() {
+        return UserCache.folder().resolve("release-" + commit);
+    }
+}
