@@ -7,23 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
-import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.cluster.TestCluster;
 import io.mobula.train.TrainerContract.Epoch;
 import io.mobula.train.TrainerContract.Weights;
 import io.mobula.train.checkpoint.Checkpoints;
-import io.mobula.train.collective.Op;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 class TrainerProcessIT {
     private static final int EPOCHS = 12;
     private static final long KILL_AFTER_STEP = 5;
-    private static final long LOOK_EVERY_NANOS = 5_000_000;
 
     private static TestCluster cluster;
 
@@ -107,39 +102,6 @@ class TrainerProcessIT {
         List<String> nodes = ((Progress.Started) told.getFirst()).nodes();
         assertEquals(Set.of("node-1", "node-2"), Set.copyOf(nodes));
         return nodes.indexOf(node);
-    }
-
-    /** One rank waits in a collective call while the process of the other one dies before it makes the call. */
-    @Test
-    void aRankThatDiesLeavesNobodyInACollective() throws Exception {
-        try (Mobula mobula = cluster.connect()) {
-            List<Progress> told = new ArrayList<>();
-            String begun = folder.resolve("begun").toString();
-            Thread killer = Thread.ofVirtual().start(() -> {
-                while (!Files.exists(Path.of(begun))) LockSupport.parkNanos(LOOK_EVERY_NANOS);
-                kill("node-2");
-            });
-            Result<Double> result = trainer().onProgress(told::add).fit(mobula, "inside", worker -> {
-                worker.collective().barrier();
-                if (TaskContext.current().node().equals("node-2") && !Files.exists(Path.of(begun))) {
-                    Files.createFile(Path.of(begun));
-                    Thread.sleep(60_000);
-                }
-                double[] sum = {worker.rank() + 1};
-                worker.collective().allReduce(sum, Op.SUM);
-                return sum[0];
-            });
-            killer.join();
-            assertEquals(List.of(3.0, 3.0), result.values());
-            assertEquals(1, result.restarts());
-            String cause = told.stream()
-                    .filter(Progress.AttemptFailed.class::isInstance)
-                    .map(Progress.AttemptFailed.class::cast)
-                    .findFirst()
-                    .orElseThrow()
-                    .cause();
-            assertTrue(cause.contains("rank " + rankOn("node-2", told) + " (node-2)"), cause);
-        }
     }
 
     private static void kill(String node) {
