@@ -17,12 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs all workloads side by side on one cluster. In each {@link Round}, the test waits until all work stands at its
  * {@link Gate}, kills processes, opens the gates, and waits for the results. So each kill hits work in progress, however
  * slow the machine is.
  */
+@Isolated
 class MixedWorkloadProcessIT {
     private final List<Workload> workloads = new ArrayList<>();
     private final Set<Gate> lostAnExecutor = new HashSet<>();
