@@ -2,11 +2,9 @@ package io.mobula.cli.hosts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.mobula.api.spi.ShellWords;
 import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -14,12 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Follows one cluster through its life, on hosts with a real sshd. Each case continues where the last one has ended. */
 @Tag("slow")
 @Tag("machines")
-@EnabledIfSystemProperty(named = "tests.product", matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
 class HostsProcessIT {
@@ -36,17 +32,12 @@ class HostsProcessIT {
             }
             """;
 
+    @AutoClose
     private static SshLab lab;
 
     @BeforeAll
-    static void start() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "sshd needs root");
-        lab = new SshLab(System.getProperty("tests.product"));
-    }
-
-    @AfterAll
-    static void stop() throws InterruptedException {
-        if (lab != null) lab.end();
+    static void start() throws IOException {
+        lab = SshLab.start("a", "b", "c", "d");
     }
 
     @Test
@@ -79,7 +70,7 @@ class HostsProcessIT {
         lab.fails(UP, "a: copied", "c: could not copy Mobula", "free, and Mobula needs");
 
         lab.succeeds(
-                "on c umount -l /home/ada; on b /usr/sbin/sshd -f $LAB/sshd.conf -p 7401 -o PidFile=$LAB/other.pid");
+                "on c umount -l /home/ada; on b /usr/sbin/sshd -p 7401 -o PidFile=none");
         lab.fails(UP, "c: copied", "b: could not open the node's ports", "Port 7401 is already in use");
 
         String output = lab.succeeds(
@@ -92,7 +83,8 @@ class HostsProcessIT {
     @Order(3)
     void addsAHostOfAnotherProcessorWithItsOwnJava() throws IOException {
         String nodeBefore = lab.succeeds(pidOfNode("a"));
-        lab.succeeds("only-ssh; on d umount /usr/lib/jvm || true; on d ln -s $JAVA_HOME/bin/java /bin/java");
+        lab.allowOnlySsh();
+        lab.installJava("d");
 
         String output = lab.succeeds("mobula cluster up --hosts d", "4 nodes, 4 CPUs", "through SSH tunnels");
 
@@ -109,10 +101,8 @@ class HostsProcessIT {
     void tunnelsComeBackAfterARebootOfTheLaptop() throws IOException {
         lab.succeeds("kill -9 $(for p in /proc/[0-9]*; do [ ! $p/cwd -ef .mobula/ssh ] || echo ${p#/proc/}; done)");
 
-        lab.succeeds(
-                "echo " + ShellWords.quote(PROGRAM) + " >First.java; mobula run First.java",
-                "runs as ada",
-                "bytes: 3000000");
+        lab.save("First.java", PROGRAM);
+        lab.succeeds("mobula run First.java", "runs as ada", "bytes: 3000000");
         lab.succeeds("mobula ui --no-open", "https://127.0.0.1:", "#login=");
     }
 
