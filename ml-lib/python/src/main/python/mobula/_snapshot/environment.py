@@ -1,4 +1,4 @@
-"""Makes the environment of a project with requirements fit for the code that this program pickles."""
+"""Makes the environment of a project fit for the code that this program pickles."""
 
 import io
 import zipfile

@@ -83,6 +83,8 @@ public record PackedProject(String code, Environment environment, List<String> p
                     interpreter.isEmpty() ? Requirements.find(project, files) : Optional.empty();
             Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty() ? around.requirements() : Optional.empty();
             if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), files, variables, System.err::println);
+            Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
+            added.forEach((name, bytes) -> files.putIfAbsent(name, new Archive.File(bytes, false)));
             if (wanted.isEmpty()) {
                 Archive archive = Archive.of(files);
                 Optional<String> named =
@@ -90,7 +92,6 @@ public record PackedProject(String code, Environment environment, List<String> p
                 var own = new Environment(named.orElse("python3"), Optional.empty());
                 return new PackedProject(archive.sha256(), own, List.of(), archive);
             }
-            program.files().forEach((name, bytes) -> files.putIfAbsent(name, new Archive.File(bytes, false)));
             String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + project : "";
             String file = wanted.get().name() + place;
             System.err.println("Resolving the packages of " + file + " with uv");

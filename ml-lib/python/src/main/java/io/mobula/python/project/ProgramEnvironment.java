@@ -9,16 +9,36 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files that a project with requirements needs to load the code that a Python program has pickled: the program's version
+ * The files that a project needs to load the code that a Python program has pickled: the program's version
  * of Python, and its cloudpickle. {@code mobula._snapshot.environment} makes them.
  */
 public interface ProgramEnvironment {
+    String CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip";
+
+    /** The files for a project with requirements. */
     Map<String, byte[]> files() throws IOException;
 
+    /** The files for a project without requirements. An upload gets none, because saved sweeps compare its files. */
+    default Map<String, byte[]> filesWithoutRequirements() {
+        return Map.of();
+    }
+
+    /** The environment of a program with remote functions, whose cloudpickle always travels. */
     static ProgramEnvironment ofBase64(Map<String, String> encoded) {
         var files = new HashMap<String, byte[]>();
         encoded.forEach((name, text) -> files.put(name, Base64.getDecoder().decode(text)));
-        return () -> files;
+        return new ProgramEnvironment() {
+            @Override
+            public Map<String, byte[]> files() {
+                return files;
+            }
+
+            @Override
+            public Map<String, byte[]> filesWithoutRequirements() {
+                byte[] cloudpickle = files.get(CLOUDPICKLE_FILE);
+                return cloudpickle == null ? Map.of() : Map.of(CLOUDPICKLE_FILE, cloudpickle);
+            }
+        };
     }
 
     /** Has no files unless the project is an upload with pickled code. */
