@@ -53,8 +53,14 @@ public sealed interface ShardRequest {
      * A request from another key. It runs once, however often it is sent with this id (KEY-9).
      *
      * @param level how deeply the call is nested in others (KEY-6)
+     * @param isSavedSend the sender repeats it after a failure, so an exception undoes it (KEY-11). A node that skips this
+     *     field saves the exception in a receipt, which keeps the repeats from running
      */
-    record Once(String id, int level, InTurn request) implements InTurn {
+    record Once(String id, int level, InTurn request, @AddedField boolean isSavedSend) implements InTurn {
+        public Once(String id, int level, InTurn request) {
+            this(id, level, request, false);
+        }
+
         @Override
         public String key() {
             return request.key();

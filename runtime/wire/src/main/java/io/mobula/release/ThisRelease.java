@@ -17,6 +17,6 @@ public final class ThisRelease {
     }
 
     public static int newestProtocol() {
-        return 6;
+        return 7;
     }
 }

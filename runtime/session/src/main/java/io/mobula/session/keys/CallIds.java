@@ -9,9 +9,6 @@ import java.util.UUID;
 
 /** Gives ids to the calls that one turn makes to other keys. A repeat of the turn gets the same ids (KEY-9). Not thread-safe. */
 final class CallIds {
-    /** Ids are stored, so it must not change. */
-    private static final String SAVED_SEND = "send-";
-
     private final String turnId;
 
     /** The number of calls for each key and code. So a further call of a repeated turn shifts no ids but those of its kind. */
@@ -23,15 +20,6 @@ final class CallIds {
 
     static String of(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
-    }
-
-    /** A saved send has an id of its own kind, because both shards treat its failure differently (KEY-11). */
-    static String ofSavedSend(String id) {
-        return SAVED_SEND + id;
-    }
-
-    static boolean isSavedSend(String id) {
-        return id.startsWith(SAVED_SEND);
     }
 
     String next(GroupName group, String key, Body body) {

@@ -96,7 +96,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
     }
 
     private boolean isSavedSend() {
-        return request instanceof ShardRequest.Once once && CallIds.isSavedSend(once.id());
+        return request instanceof ShardRequest.Once once && once.isSavedSend();
     }
 
     static boolean isStream(ShardRequest request) {
@@ -167,11 +167,15 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         if (Objects.requireNonNull(body).isInterrupted()) throw new InterruptedException();
         String hash = open.receipts().hash(once.request(), session());
         Optional<Receipts.Result> earlier = open.receipts().find(once, hash, session());
+        if (isSavedSend() && earlier.isPresent() && earlier.get().thrown() != null) {
+            // A node of an earlier release saves a send that throws. It may run again only if it has changed nothing.
+            if (open.receipts().forgetRead(once.id())) earlier = Optional.empty();
+            else LOG.warn("A send to {} has run before", shard.describe(key()), earlier.get().thrown());
+        }
         if (earlier.isPresent()) {
             // A send that has run must succeed, or its sender would repeat it for ever.
-            Throwable thrown = earlier.get().thrown();
-            if (isSavedSend() && thrown != null) LOG.warn("A send to {} has run before", shard.describe(key()), thrown);
-            var _ = task.in(() -> setResult(isSavedSend() ? Receipts.Result.NONE : earlier.get()));
+            Receipts.Result end = isSavedSend() ? Receipts.Result.NONE : earlier.get();
+            var _ = task.in(() -> setResult(end));
             isInReceipt = true;
             return () -> {};
         }

@@ -45,7 +45,7 @@ final class NestedCalls {
         sending.readLock().lock();
         try {
             if (closed) throw new IllegalStateException("This copy of the key has ended, and its call is repeated");
-            ref = call.with(new ShardRequest.Once(entry.fields().getId(), level, call.request()))
+            ref = call.with(new ShardRequest.Once(entry.fields().getId(), level, call.request(), entry.isSavedSend()))
                     .submit(level);
             entry.sent(ref);
             sent.put(ref.cell, entry);

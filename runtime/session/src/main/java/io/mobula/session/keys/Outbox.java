@@ -50,6 +50,7 @@ final class Outbox {
         this.commits = commits;
         this.entries = new OutboxEntries(commits.store());
         this.releases = new ReceiptReleases(shard, commits, entries);
+        entries.removeUnusedErrors(commits::removeLater);
     }
 
     /** The caller must apply the changes to the store, and then run the result. */
@@ -143,12 +144,13 @@ final class Outbox {
         entries.takeLeft(group, this::sendAgain);
     }
 
-    private void sendAgain(long number, OutboxCall entry) {
-        if (!entry.fields().hasRequest()) {
-            giveUp(number, entry, "it has a ref or a stream, which has ended with its process");
+    private void sendAgain(long number, OutboxCall stored) {
+        if (!stored.fields().hasRequest()) {
+            giveUp(number, stored, "it has a ref or a stream, which has ended with its process");
             return;
         }
-        read(number, entry).ifPresent(request -> {
+        read(number, stored).ifPresent(request -> {
+            OutboxCall entry = stored.fields().hasSavedSend() ? stored : upgrade(number, stored, request);
             var call = new KeyCall<Object>(
                     shard.session(),
                     KeyClient.of(shard.session(), entry.group()),
@@ -160,6 +162,13 @@ final class Outbox {
             if (!entry.isSavedSend()) shard.logFailure(ref);
             removeAtEnd(number, entry);
         });
+    }
+
+    /** Saves the new fields, so that a version with a fixed method still accepts the lambda. */
+    private OutboxCall upgrade(long number, OutboxCall stored, ShardRequest.InTurn request) {
+        OutboxCall entry = stored.upgraded(request);
+        var _ = commits.add(OutboxEntries.replace(number, entry));
+        return entry;
     }
 
     /** Empty if this version lacks the code. The entry then stays for another version. */

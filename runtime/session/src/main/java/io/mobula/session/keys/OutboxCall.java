@@ -1,5 +1,6 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.ActorAction;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
@@ -41,19 +42,27 @@ final class OutboxCall {
         return body.isLambda() ? hash.applyAsLong(body) : 0;
     }
 
-    /** Whether the decoded request has the lambda that was saved. An entry may have either kind of hash. */
+    /** Whether the decoded request has the lambda that was saved. */
     boolean hasLambdaOf(ShardRequest.InTurn request) {
-        return fields.getLambdaHash() == lambdaHash(request, CodeHash::ofLambda)
-                || fields.getLambdaHash() == lambdaHash(request, CodeHash::ofOwnCode);
+        return fields.hasInstructionsHash()
+                ? fields.getInstructionsHash() == lambdaHash(request, CodeHash::ofLambda)
+                : fields.getLambdaHash() == lambdaHash(request, CodeHash::ofOwnCode);
+    }
+
+    /** Adds the fields that release bab90e384 did not store. It stored an open {@code run} like a send, so both count as sends. */
+    OutboxCall upgraded(ShardRequest.InTurn request) {
+        return new OutboxCall(fields.toBuilder()
+                .setSavedSend(request instanceof ShardRequest.Call call && call.body() instanceof ActorAction<?>)
+                .setInstructionsHash(lambdaHash(request, CodeHash::ofLambda))
+                .build());
     }
 
     OutboxCall asSavedSend() {
-        return new OutboxCall(
-                fields.toBuilder().setId(CallIds.ofSavedSend(fields.getId())).build());
+        return new OutboxCall(fields.toBuilder().setSavedSend(true).build());
     }
 
     boolean isSavedSend() {
-        return CallIds.isSavedSend(fields.getId());
+        return fields.getSavedSend();
     }
 
     /** Present if this is a saved send that has failed. The supplier may run code of the user. */

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The stored part of the {@link Outbox} in one life of a shard: the open calls in their order, and the ended calls whose
@@ -46,11 +47,24 @@ final class OutboxEntries {
 
     OutboxEntries(EntryStore store) {
         this.store = store;
+        Set<String> failed = idsWithError();
         store.withPrefix(KeyEntries.OPEN_CALLS).forEach(entry -> {
+            OutboxCall call = OutboxCall.parse(entry.value());
             lastNumber.set(KeyEntries.numberIn(entry.name()));
-            leave(OutboxCall.parse(entry.value()).group(), lastNumber.get());
+            leave(call.group(), lastNumber.get());
+            if (failed.contains(call.fields().getId())) withError.add(call.fields().getId());
         });
-        store.withPrefix(KeyEntries.CALL_ERRORS).forEach(entry -> withError.add(KeyEntries.idIn(entry.name())));
+    }
+
+    private Set<String> idsWithError() {
+        return store.withPrefix(KeyEntries.CALL_ERRORS)
+                .map(entry -> KeyEntries.idIn(entry.name()))
+                .collect(Collectors.toSet());
+    }
+
+    /** A node of an earlier release ends a call without removing its error. */
+    void removeUnusedErrors(Consumer<byte[]> remove) {
+        for (String id : idsWithError()) if (!withError.contains(id)) remove.accept(KeyEntries.callError(id));
     }
 
     /** Adds the calls of a turn to its changes. Returns the calls that are still open, by their numbers. */
@@ -67,6 +81,13 @@ final class OutboxEntries {
             }
         }
         return open;
+    }
+
+    /** The changes that store other fields for an open call. */
+    static Changes replace(long number, OutboxCall call) {
+        var changes = new Changes();
+        changes.put(KeyEntries.openCall(number), call.fields().toByteArray());
+        return changes;
     }
 
     /** The changes that store the last error of an open call. There are none if it has this error already. */

@@ -101,10 +101,13 @@ final class TurnCalls {
                 .setNamespace(call.group().namespace())
                 .setName(call.group().name())
                 .setKey(request.key())
-                .setTimeoutNanos(call.timeoutNanos());
+                .setTimeoutNanos(call.timeoutNanos())
+                .setSavedSend(false);
         if (!KeyTurn.isStream(request))
             shard.tryToEncode(request)
-                    .ifPresent(bytes -> fields.setRequest(bytes).setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
+                    .ifPresent(bytes -> fields.setRequest(bytes)
+                            .setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofOwnCode))
+                            .setInstructionsHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
         return new OutboxCall(fields.build());
     }
 
