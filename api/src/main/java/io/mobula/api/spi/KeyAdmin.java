@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * another embedded program uses. Thread safety: any thread; methods block.
  */
 public interface KeyAdmin {
-    /** A {@link Key} lists at most this many saved maps, and as many timers and failed sends. */
+    /** A {@link Key} lists at most this many saved maps, and as many timers. It also limits {@link FailedSends}. */
     int MAX_PARTS = 100;
 
     static KeyAdmin of(Mobula session) {
@@ -70,7 +70,6 @@ public interface KeyAdmin {
      * @param snapshot with its secrets masked
      * @param maps the first saved maps that have entries, by name
      * @param timers the timers that are due first
-     * @param failedSends the oldest sends of this key that have failed and are still saved
      */
     record Key(
             String key,
@@ -81,30 +80,17 @@ public interface KeyAdmin {
             List<SavedMap> maps,
             long mapCount,
             List<Timer> timers,
-            long timerCount,
-            List<FailedSend> failedSends,
-            long failedSendCount) {
-        /** A key without failed sends. */
-        public Key(
-                String key,
-                KeyState state,
-                Optional<String> node,
-                ValueOutline snapshot,
-                long snapshotBytes,
-                List<SavedMap> maps,
-                long mapCount,
-                List<Timer> timers,
-                long timerCount) {
-            this(key, state, node, snapshot, snapshotBytes, maps, mapCount, timers, timerCount, List.of(), 0);
-        }
-    }
-
-    /** The receiver of a saved send, and the error of its last attempt. */
-    record FailedSend(Name name, String key, String error) {}
+            long timerCount) {}
 
     record SavedMap(String name, long entries) {}
 
     record Timer(String name, Instant due) {}
+
+    /** The receiver of a saved send, and the error of its last attempt. */
+    record FailedSend(Name name, String key, String error) {}
+
+    /** @param count includes the sends that are not listed */
+    record FailedSends(List<FailedSend> oldest, long count) {}
 
     /** The names in all namespaces, sorted. */
     List<Name> names();
@@ -121,6 +107,13 @@ public interface KeyAdmin {
 
     /** Empty if the key has no state. This neither wakes the key nor waits for its calls. */
     Optional<Key> inspect(Name name, String key);
+
+    /**
+     * The sends of this key that have failed and are still saved. A deleted key may have some, too.
+     *
+     * @return empty if its node cannot be asked, because the cluster does not speak protocol version 7 yet
+     */
+    Optional<FailedSends> failedSends(Name name, String key);
 
     /** Deletes the key after its earlier calls. Returns false if it has no state. */
     boolean delete(Name name, String key);

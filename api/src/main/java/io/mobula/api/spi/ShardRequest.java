@@ -82,6 +82,9 @@ public sealed interface ShardRequest {
     /** Asks for an {@code Optional<KeyAdmin.Key>}. */
     record Inspect(String key) implements ShardRequest {}
 
+    /** Asks for {@link KeyAdmin.FailedSends}. Since protocol version 7. */
+    record ListFailedSends(String key) implements ShardRequest {}
+
     /** Asks what holds up a call at its key. The answer is a {@link Wait}, or null if the call does not wait for a key. */
     record FindWait(Wait of) implements ShardRequest {}
 

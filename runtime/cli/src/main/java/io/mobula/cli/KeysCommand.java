@@ -1,5 +1,6 @@
 package io.mobula.cli;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyAdmin.Name;
 import io.mobula.api.spi.PrintableText;
@@ -142,6 +143,8 @@ final class KeysCommand extends Subcommand implements Runnable {
 
     @Command(name = "show", description = "Show the state, the saved maps and the timers of a key, without waking it.")
     static final class Show extends Action {
+        private record Details(@JsonUnwrapped KeyAdmin.Key found, Optional<KeyAdmin.FailedSends> failedSends) {}
+
         @Parameters(index = "0", paramLabel = "NAME", description = NAME)
         private String name;
 
@@ -154,9 +157,19 @@ final class KeysCommand extends Subcommand implements Runnable {
         @Override
         public void run() {
             use(admin -> {
-                KeyAdmin.Key found = admin.inspect(named(name), key).orElseThrow(() -> unknown(named(name), key));
-                if (json) printJson(found);
-                else KeysReport.key(named(name), found, console);
+                Optional<KeyAdmin.Key> found = admin.inspect(named(name), key);
+                Optional<KeyAdmin.FailedSends> sends = admin.failedSends(named(name), key);
+                if (json) {
+                    found.ifPresent(state -> printJson(new Details(state, sends)));
+                } else {
+                    found.ifPresent(state -> KeysReport.key(named(name), state, console));
+                    sends.ifPresent(failed -> KeysReport.failedSends(failed, console)); // they outlive a deleted key
+                    if (found.isPresent() && sends.isEmpty()) {
+                        say("");
+                        say("Failed sends are listed only after all nodes are upgraded.");
+                    }
+                }
+                if (found.isEmpty()) throw unknown(named(name), key);
             });
         }
     }

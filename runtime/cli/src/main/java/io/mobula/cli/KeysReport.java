@@ -58,18 +58,17 @@ final class KeysReport {
         var timers = new Table(Column.word("TIMER"), Column.word("DUE"));
         key.timers().forEach(timer -> timers.row(timer.name(), TIME.format(timer.due())));
         part(timers, key.timerCount(), console);
-        failedSends(key, console);
     }
 
     /** Not a table, which would cut the errors. */
-    private static void failedSends(KeyAdmin.Key key, Console console) {
-        for (KeyAdmin.FailedSend send : key.failedSends()) {
+    static void failedSends(KeyAdmin.FailedSends sends, Console console) {
+        for (KeyAdmin.FailedSend send : sends.oldest()) {
             console.line("");
             console.line(PrintableText.of("  A send to key '%s' of %s has failed, and stays saved:"
                     .formatted(send.key(), send.name().text())));
             send.error().lines().forEach(line -> console.line("    " + PrintableText.of(line)));
         }
-        long more = key.failedSendCount() - key.failedSends().size();
+        long more = sends.count() - sends.oldest().size();
         if (more > 0) console.line("  and " + more + " more");
     }
 

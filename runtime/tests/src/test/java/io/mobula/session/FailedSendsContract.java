@@ -24,9 +24,9 @@ interface FailedSendsContract extends ContractBase {
 
     private List<KeyAdmin.FailedSend> failedSends(String name, KeyHandle<?> sender) {
         return KeyAdmin.of(mobula())
-                .inspect(new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name), sender.key())
+                .failedSends(new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name), sender.key())
                 .orElseThrow()
-                .failedSends();
+                .oldest();
     }
 
     private void awaitFailedSends(int count, KeyHandle<?> sender) {

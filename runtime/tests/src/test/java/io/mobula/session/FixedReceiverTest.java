@@ -15,9 +15,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Failed sends, as the next versions of an embedded program find them. */
 class FixedReceiverTest {
@@ -64,9 +67,11 @@ class FixedReceiverTest {
         }
     }
 
-    private String show(String key) {
+    private String show(String... arguments) {
         var printed = new StringWriter();
-        String[] line = {"keys", "show", "--local", "--dir", dir.toString(), "accounts", key};
+        String[] line = Stream.concat(
+                        Stream.of("keys", "show", "--local", "--dir", dir.toString(), "accounts"), Stream.of(arguments))
+                .toArray(String[]::new);
         var _ = Main.run(Services.installed(), Console.plain(printed, printed), line);
         return printed.toString();
     }
@@ -76,6 +81,10 @@ class FixedReceiverTest {
         program(SOURCE.replace("+= n;", "+= n; throw new IllegalStateException(\"a bug\");"), accounts -> {
             accounts.of("payer").run(payer -> ((Runnable) payer).run()).get();
             until("the error is shown", () -> show("payer").contains("a bug"));
+            JsonNode json = JsonMapper.shared().readTree(show("payer", "--json"));
+            assertEquals("payer", json.at("/key").asString());
+            assertEquals("payee", json.at("/failedSends/oldest/0/key").asString());
+            accounts.of("payer").delete().get();
         });
         program(
                 SOURCE.replace("a.receive(n)", "a.receive(-n)"),

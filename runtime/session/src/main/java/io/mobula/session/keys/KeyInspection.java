@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyAdmin.FailedSend;
+import io.mobula.api.spi.KeyAdmin.FailedSends;
 import io.mobula.api.spi.KeyAdmin.KeyState;
 import io.mobula.api.spi.KeyAdmin.SavedMap;
 import io.mobula.api.spi.KeyAdmin.Timer;
@@ -53,7 +54,6 @@ final class KeyInspection {
         Part<Timer> timers = first(
                 store.withPrefix(KeyEntries.timer(key, "")).map(entry -> timer(parts, entry)),
                 Comparator.comparing(Timer::due).thenComparing(Timer::name));
-        List<FailedSend> sends = failedSends(store, key);
         return Optional.of(new KeyAdmin.Key(
                 key,
                 state,
@@ -63,14 +63,12 @@ final class KeyInspection {
                 maps.first,
                 maps.count,
                 timers.first,
-                timers.count,
-                sends.stream().limit(KeyAdmin.MAX_PARTS).toList(),
-                sends.size()));
+                timers.count));
     }
 
-    private static List<FailedSend> failedSends(EntryStore store, String key) {
-        if (store.withPrefix(KeyEntries.CALL_ERRORS).findAny().isEmpty()) return List.of();
-        return store.withPrefix(KeyEntries.OPEN_CALLS)
+    static FailedSends failedSends(EntryStore store, String key) {
+        if (store.withPrefix(KeyEntries.CALL_ERRORS).findAny().isEmpty()) return new FailedSends(List.of(), 0);
+        List<FailedSend> all = store.withPrefix(KeyEntries.OPEN_CALLS)
                 .map(entry -> OutboxCall.parse(entry.value()).fields())
                 .filter(call -> call.getFromKey().equals(key))
                 .flatMap(call -> Stream.ofNullable(store.get(KeyEntries.callError(call.getId())))
@@ -79,6 +77,7 @@ final class KeyInspection {
                                 call.getKey(),
                                 new String(error, UTF_8))))
                 .toList();
+        return new FailedSends(all.stream().limit(KeyAdmin.MAX_PARTS).toList(), all.size());
     }
 
     private static ValueOutline outline(RunStorage storage, byte[] snapshot) {

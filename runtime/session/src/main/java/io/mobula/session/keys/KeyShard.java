@@ -151,6 +151,8 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
                 turn.commit(new Changes(), turn.value(KeyEntries.keys(parts.store(), page)));
             case ShardRequest.Inspect(String key) ->
                 turn.commit(new Changes(), turn.value(KeyInspection.of(this, parts.store(), key)));
+            case ShardRequest.ListFailedSends(String key) ->
+                turn.commit(new Changes(), turn.value(KeyInspection.failedSends(parts.store(), key)));
             case ShardRequest.Release release -> turn.commit(Receipts.removal(release), turn.value(null));
             case ShardRequest.ForgetRead(String id) ->
                 turn.commit(new Changes(), turn.value(parts.receipts().forgetRead(id)));

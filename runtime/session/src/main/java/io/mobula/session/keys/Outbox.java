@@ -29,6 +29,9 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread.
  */
 final class Outbox {
+    /** The protocol version from which all shards know the requests about failed sends. */
+    static final int FAILED_SENDS_SINCE_PROTOCOL = 7;
+
     private static final Logger LOG = LazyLogger.of(Outbox.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
     private static final Executor THREADS =

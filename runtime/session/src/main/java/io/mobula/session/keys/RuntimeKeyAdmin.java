@@ -108,6 +108,18 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
     }
 
     @Override
+    public Optional<FailedSends> failedSends(Name name, String key) {
+        Definition definition = definition(name);
+        int shard = shardOf(definition, key);
+        if (shard(definition, shard).filter(RuntimeKeyAdmin::isAlive).isEmpty())
+            return Optional.of(KeyInspection.failedSends(stored(definition, shard).read(), key));
+        if (!storage().hasProtocol(Outbox.FAILED_SENDS_SINCE_PROTOCOL)) return Optional.empty();
+        CellRef<FailedSends> answer =
+                send(definition, shard, ShardActors.QUESTIONS, new ShardRequest.ListFailedSends(key));
+        return Optional.of(answer.get());
+    }
+
+    @Override
     public boolean delete(Name name, String key) {
         while (inspect(name, key).isPresent()) {
             Definition definition = definition(name);
