@@ -56,7 +56,11 @@ public sealed interface ShardRequest {
      * @param isSavedSend the sender repeats it after a failure, so an exception undoes it (KEY-11). A node that skips this
      *     field saves the exception in a receipt, which keeps the repeats from running
      */
-    record Once(String id, int level, InTurn request, @AddedField boolean isSavedSend) implements InTurn {
+    record Once(
+            String id,
+            int level,
+            InTurn request,
+            @AddedField boolean isSavedSend) implements InTurn {
         public Once(String id, int level, InTurn request) {
             this(id, level, request, false);
         }

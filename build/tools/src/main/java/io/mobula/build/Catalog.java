@@ -71,8 +71,7 @@ final class Catalog {
     }
 
     List<Check> needing(Need need) throws IOException {
-        return slow(check ->
-                check.needs().contains(need));
+        return slow(check -> check.needs().contains(need));
     }
 
     /** @param names the first words of methods of {@code ClientsIT} */
@@ -114,8 +113,10 @@ final class Catalog {
     List<Check> nearest(Changes changes) throws IOException {
         Set<String> modules = changes.modules();
         Set<String> users = new Modules(checkout).withUsers(modules);
-        List<String> names =
-                changes.files().stream().flatMap(Catalog::namesInTests).distinct().toList();
+        List<String> names = changes.files().stream()
+                .flatMap(Catalog::namesInTests)
+                .distinct()
+                .toList();
         List<Check> tests = usualTests(test -> modules.contains(test.module())
                 || (users.contains(test.module()) && test.matches(OF_EVERYTHING))
                 || (changes.haveEnding(".md") && test.matches("LinksTest"))
@@ -137,7 +138,8 @@ final class Catalog {
     private static Stream<String> namesInTests(String file) {
         String name = Path.of(file).getFileName().toString();
         if (!name.contains(".")) return Stream.of(name + "\"");
-        return Stream.of(name, file.replaceFirst(".*/src/\\w+/java/(.*)\\.java", "$1").replace('/', '.'));
+        return Stream.of(
+                name, file.replaceFirst(".*/src/\\w+/java/(.*)\\.java", "$1").replace('/', '.'));
     }
 
     private List<Check> usualTests(Predicate<TestClass> filter) {

@@ -29,7 +29,12 @@ record Changes(Checkout checkout, List<String> files) {
     static Changes ofLastDay(Checkout checkout) throws IOException {
         Instant before = lastCommit(checkout).minus(Duration.ofDays(1));
         String commit = git(
-                        checkout, "rev-list", "-1", "--first-parent", "--before=" + before, Release.LAST.commit() + "..")
+                        checkout,
+                        "rev-list",
+                        "-1",
+                        "--first-parent",
+                        "--before=" + before,
+                        Release.LAST.commit() + "..")
                 .output();
         return since(checkout, commit.isEmpty() ? Release.LAST.commit() : commit);
     }

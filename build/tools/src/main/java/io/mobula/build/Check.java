@@ -84,7 +84,8 @@ sealed interface Check {
         public Load load() {
             if (needs().stream().anyMatch(Need::takesTheMachine)) return Load.ALONE;
             if (test.isSearch()) return Load.BACKGROUND;
-            boolean isHeavy = TestJvm.Setup.haveLongSizes(setup.properties()) || test.source().contains("@Isolated");
+            boolean isHeavy = TestJvm.Setup.haveLongSizes(setup.properties())
+                    || test.source().contains("@Isolated");
             return isHeavy && test.isIntegrationTest() ? Load.HEAVY : Load.SHARED;
         }
     }

@@ -22,8 +22,10 @@ record SlowShare(Times times, Duration size) {
         List<Check> turn = fromTurn(slow, day).getFirst();
         Duration left = size.minus(times.estimate(turn));
         var chosen = new LinkedHashSet<Check>();
-        for (List<Check> candidates : List.of(slow.stream().filter(isOfChangedModule).toList(), slow))
-            for (Check check : fromTurn(candidates, day).stream().flatMap(List::stream).toList()) {
+        for (List<Check> candidates :
+                List.of(slow.stream().filter(isOfChangedModule).toList(), slow))
+            for (Check check :
+                    fromTurn(candidates, day).stream().flatMap(List::stream).toList()) {
                 boolean fits = !installs(check) && times.estimate(check).compareTo(left) <= 0;
                 if (fits && !turn.contains(check) && chosen.add(check)) left = left.minus(times.estimate(check));
             }

@@ -100,15 +100,19 @@ final class Verify {
         } else {
             if (!options.has(Flag.RESUME)) Folders.delete(folder);
             Files.write(Files.createDirectories(folder).resolve(PROPERTIES), options.propertiesOfResults());
-            finish(buildAndRun(passed.lacking(fixed), passed.lacking(share)), chosen.stream().filter(passed::has).toList());
+            finish(
+                    buildAndRun(passed.lacking(fixed), passed.lacking(share)),
+                    chosen.stream().filter(passed::has).toList());
         }
     }
 
     private Times passedEarlier() throws IOException {
         Path file = folder.resolve(PROPERTIES);
         if (Files.exists(file) && !Files.readAllLines(file).equals(options.propertiesOfResults()))
-            throw Help.refusal("verify", "Cannot resume the last run, because its tests had the properties %s, not %s"
-                    .formatted(Files.readAllLines(file), options.propertiesOfResults()));
+            throw Help.refusal(
+                    "verify",
+                    "Cannot resume the last run, because its tests had the properties %s, not %s"
+                            .formatted(Files.readAllLines(file), options.propertiesOfResults()));
         return Times.read(Results.passedIn(folder));
     }
 

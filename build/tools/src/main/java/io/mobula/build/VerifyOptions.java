@@ -69,8 +69,11 @@ record VerifyOptions(
         }
         var options = new VerifyOptions(mode.orElse(Mode.UNIT), names, flags, since, jobs, properties);
         if (since.isPresent() && !options.usesChanges()) throw refusal("--since is for --changed, --affected and --ci");
-        if (options.mode == Mode.CI && !options.has(Flag.LIST) && properties.stream().noneMatch(VerifyOptions::namesPostgres))
-            throw refusal("--ci needs the server of PostgreSQL and the programs that .ci/run provides. Run that script");
+        if (options.mode == Mode.CI
+                && !options.has(Flag.LIST)
+                && properties.stream().noneMatch(VerifyOptions::namesPostgres))
+            throw refusal(
+                    "--ci needs the server of PostgreSQL and the programs that .ci/run provides. Run that script");
         return options;
     }
 
@@ -90,7 +93,9 @@ record VerifyOptions(
 
     /** Only a run with an equal list can be resumed. The port of PostgreSQL differs in each run. */
     List<String> propertiesOfResults() {
-        return testProperties().stream().filter(property -> !namesPostgres(property)).toList();
+        return testProperties().stream()
+                .filter(property -> !namesPostgres(property))
+                .toList();
     }
 
     private static boolean namesPostgres(String property) {
@@ -98,7 +103,10 @@ record VerifyOptions(
     }
 
     private boolean usesChanges() {
-        return mode == Mode.CHANGED || mode == Mode.AFFECTED || mode == Mode.CI || (mode == Mode.PART && names.isEmpty());
+        return mode == Mode.CHANGED
+                || mode == Mode.AFFECTED
+                || mode == Mode.CI
+                || (mode == Mode.PART && names.isEmpty());
     }
 
     private static String name(Mode mode, String word) {

@@ -24,8 +24,8 @@ final class Worker {
 
     /** Runs all checks: this many at a time, and one more in the background. */
     static void runAll(CheckQueue queue, int count, TestCommands commands, Results results) {
-        BiFunction<Check.Load, Integer, CompletableFuture<Void>> start = (load, workers) ->
-                CompletableFuture.allOf(Stream.generate(() -> new Worker(queue, commands, results))
+        BiFunction<Check.Load, Integer, CompletableFuture<Void>> start =
+                (load, workers) -> CompletableFuture.allOf(Stream.generate(() -> new Worker(queue, commands, results))
                         .limit(workers)
                         .map(worker -> CompletableFuture.runAsync(() -> worker.run(load), Thread.ofPlatform()::start))
                         .toArray(CompletableFuture<?>[]::new));

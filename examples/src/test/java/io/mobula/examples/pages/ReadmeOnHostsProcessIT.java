@@ -54,14 +54,19 @@ class ReadmeOnHostsProcessIT {
         String printed = lab.succeeds("cd clone; " + command.line() + " >~/output; cat ~/output");
 
         assertEquals(command.output(), printed.lines().toList());
-        assertEquals(CALLS, newTasks().stream().filter(ReadmeOnHostsProcessIT::hasFinishedOnAHost).count());
+        assertEquals(
+                CALLS,
+                newTasks().stream()
+                        .filter(ReadmeOnHostsProcessIT::hasFinishedOnAHost)
+                        .count());
     }
 
     /** Returns the tasks and actor calls that the nodes have recorded since the last call of this method. */
     private static List<JsonNode> newTasks() throws IOException {
         lab.await("mobula list tasks --json >tasks.json && grep -qF '\"silent\" : [ ]' tasks.json");
         var tasks = new ArrayList<JsonNode>();
-        for (JsonNode task : JsonMapper.shared().readTree(lab.succeeds("cat tasks.json")).path("rows"))
+        for (JsonNode task :
+                JsonMapper.shared().readTree(lab.succeeds("cat tasks.json")).path("rows"))
             if (earlierTasks.add(task.path("id").asString())) tasks.add(task);
         return tasks;
     }

@@ -37,7 +37,9 @@ final class MixedLoad {
 
         static IntConsumer define(Mobula mobula) {
             ActorsByKey<Tally> tallies = mobula.byKey(Tally.class, "tallies").define(_ -> new Tally());
-            return round -> assertEquals(round / COUNT + 1, tallies.of("key " + round % COUNT).call(key -> key.add(1)).get(LIMIT));
+            return round -> assertEquals(
+                    round / COUNT + 1,
+                    tallies.of("key " + round % COUNT).call(key -> key.add(1)).get(LIMIT));
         }
     }
 

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
+import io.mobula.run.log.Streams;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;
@@ -22,18 +25,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts work with the jars of an earlier release, and finishes it with this build. */
@@ -147,7 +145,7 @@ abstract class ReleaseUpgradeContract {
                 }
                 runOdd(mobula, NEW, "odd-1");
                 assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-1"));
-assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-1"));
+                assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-1"));
                 KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
             }
             assertEquals(List.of("ran", "ran"), Files.readAllLines(dir.resolve("effects")));
@@ -166,7 +164,8 @@ assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-1
             runOdd(mobula, NEW, "odd-1");
             assertEquals(
                     2, Workflows.on(mobula).start(EarlierWaiter.DOUBLING, 1).result(LIMIT));
-for (String id : List.of("odd-1", "doubling-1")) assertEquals(Set.of(formatOfRelease), formatsOf(mobula, id));
+            for (String id : List.of("odd-1", "doubling-1"))
+                assertEquals(Set.of(formatOfRelease), formatsOf(mobula, id));
             assertEnds(0, "doubling-1", programs.mobula(release, "runs", "show", "doubling-1"));
             assertTrue(
                     revisionOfDecider(mobula, "revision-1") < EarlierWork.engineRevision(),
@@ -179,7 +178,7 @@ for (String id : List.of("odd-1", "doubling-1")) assertEquals(Set.of(formatOfRel
                 Serve serve = Serve.on(mobula)) {
             runOdd(mobula, NEW, "odd-2");
             assertEquals(Set.of(Format.SCHEMAS), formatsOf(mobula, "odd-2"));
-assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-2"));
+            assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-2"));
             assertOldProgramsReadNewRecords(cluster, mobula);
             EarlierWork.finish(mobula, dir);
             finish(Workflows.on(mobula).find("stored-1").orElseThrow());
@@ -279,6 +278,7 @@ assertEquals(EarlierWork.engineRevision(), revisionOfDecider(mobula, "revision-2
     private void awaitSignalStep(Process program) throws Exception {
         await(
                 program,
-                () -> output(programs.mobula(release, "runs", "show", "approval-1")).contains("waits for signal answer"));
+                () -> output(programs.mobula(release, "runs", "show", "approval-1"))
+                        .contains("waits for signal answer"));
     }
 }

@@ -22,7 +22,11 @@ final class ActorWorkload implements Workload {
     ActorWorkload(Mobula mobula, Path folder) throws IOException {
         gate = Gate.in(folder.resolve("actors"), NODES);
         for (int i = 0; i < NODES; i++)
-            actors.add(mobula.actor().name("ledger#" + i).maxRestarts(-1).maxRetries(RETRIES).start(Ledger::new));
+            actors.add(mobula.actor()
+                    .name("ledger#" + i)
+                    .maxRestarts(-1)
+                    .maxRetries(RETRIES)
+                    .start(Ledger::new));
     }
 
     @Override
@@ -55,7 +59,9 @@ final class ActorWorkload implements Workload {
     @Override
     public void check() {
         for (ActorHandle<Ledger> actor : actors)
-            assertEquals(Ledger.after(2 * Round.ALL.size()), actor.call(Ledger::snapshot).get(LIMIT));
+            assertEquals(
+                    Ledger.after(2 * Round.ALL.size()),
+                    actor.call(Ledger::snapshot).get(LIMIT));
         gate.assertNoFinishedRoundWasRepeated();
     }
 }

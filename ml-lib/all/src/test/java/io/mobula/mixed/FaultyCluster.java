@@ -34,7 +34,8 @@ final class FaultyCluster implements AutoCloseable {
 
     FaultyCluster() throws Exception {
         folder = new ClusterFolder(Files.createTempDirectory("mobula-mixed"));
-        var settings = new ArrayList<>(List.of("tls.mode=on", "node.unix-socket=off", "api.port=off", "executor.spares=0"));
+        var settings =
+                new ArrayList<>(List.of("tls.mode=on", "node.unix-socket=off", "api.port=off", "executor.spares=0"));
         // A slow process must not count as dead. The end of a process is noticed without these limits.
         settings.addAll(List.of("control.node-timeout=20 s", "driver.grace=3 min"));
         settings.add("node.resources." + REPLICA + "=1");
@@ -61,7 +62,8 @@ final class FaultyCluster implements AutoCloseable {
     /** Waits until all nodes have the control log, and makes the victim of {@link Round#LEADER} its leader. */
     private void awaitWhole() throws Exception {
         String leader = Round.LEADER.victim().orElseThrow();
-        var target = new Target(node(leader).address(), Files.readString(folder.token()).strip(), folder.ca());
+        var target = new Target(
+                node(leader).address(), Files.readString(folder.token()).strip(), folder.ca());
         Until.value("the control log is whole", LIMIT, () -> obstacle(target, leader), Optional::isEmpty);
     }
 
@@ -78,7 +80,11 @@ final class FaultyCluster implements AutoCloseable {
 
     /** The executors and Python workers of a node. */
     Set<Long> processesOf(String node) {
-        return ProcessHandle.of(node(node).pid()).orElseThrow().descendants().map(ProcessHandle::pid).collect(Collectors.toSet());
+        return ProcessHandle.of(node(node).pid())
+                .orElseThrow()
+                .descendants()
+                .map(ProcessHandle::pid)
+                .collect(Collectors.toSet());
     }
 
     /** Kills these processes, with their node if the round says so. That node stays away until the result is closed. */
@@ -96,12 +102,17 @@ final class FaultyCluster implements AutoCloseable {
     void printLogs() throws IOException {
         for (SupervisorState.Node node : cluster.nodes()) {
             List<String> lines = Files.readAllLines(Path.of(node.log()), StandardCharsets.ISO_8859_1);
-            lines.stream().skip(Math.max(0, lines.size() - 100)).forEach(line -> System.out.println(node.name() + ": " + line));
+            lines.stream()
+                    .skip(Math.max(0, lines.size() - 100))
+                    .forEach(line -> System.out.println(node.name() + ": " + line));
         }
     }
 
     private SupervisorState.Node node(String name) {
-        return cluster.nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+        return cluster.nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Override

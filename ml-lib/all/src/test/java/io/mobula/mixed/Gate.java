@@ -33,7 +33,9 @@ record Gate(String folder, int members) {
 
     /** Notes the arrival without waiting. */
     void arrive(Round round, int member) throws IOException {
-        new Trace(folder).note(round.number() + " " + member + " " + ProcessHandle.current().pid());
+        new Trace(folder)
+                .note(round.number() + " " + member + " "
+                        + ProcessHandle.current().pid());
     }
 
     /** Notes the arrival, and waits until the round is open. */
@@ -65,7 +67,8 @@ record Gate(String folder, int members) {
     /** Checks that each member has gone through all rounds, and has never returned to an earlier one. */
     void assertNoFinishedRoundWasRepeated() {
         Map<Integer, List<Integer>> byMember = arrivals().stream()
-                .collect(Collectors.groupingBy(Arrival::member, Collectors.mapping(Arrival::round, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        Arrival::member, Collectors.mapping(Arrival::round, Collectors.toList())));
         assertEquals(members, byMember.size(), toString());
         for (List<Integer> rounds : byMember.values()) {
             assertEquals(rounds.stream().sorted().toList(), rounds, toString());

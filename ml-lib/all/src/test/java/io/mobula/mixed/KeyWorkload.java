@@ -39,7 +39,11 @@ final class KeyWorkload implements Workload {
         while (!isOver) {
             int entry = calls++;
             for (int key = 0; key < KEYS; key++) {
-                assertEquals(entry, ledgers.of("steady-" + key).call(ledger -> ledger.append(entry)).get(LIMIT));
+                assertEquals(
+                        entry,
+                        ledgers.of("steady-" + key)
+                                .call(ledger -> ledger.append(entry))
+                                .get(LIMIT));
                 Thread.sleep(PAUSE_MILLIS);
             }
         }
@@ -61,7 +65,9 @@ final class KeyWorkload implements Workload {
         int entry = round.number();
         return ledgers.of("held-" + key).call(ledger -> {
             int own = ledger.append(entry);
-            int called = ledgers.of("called-" + key).call(other -> other.append(entry)).get();
+            int called = ledgers.of("called-" + key)
+                    .call(other -> other.append(entry))
+                    .get();
             ledgers.of("sent-" + key).send(other -> other.append(entry));
             gate.pass(round, key);
             return List.of(own, called);

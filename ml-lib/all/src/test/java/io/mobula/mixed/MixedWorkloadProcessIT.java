@@ -94,6 +94,7 @@ class MixedWorkloadProcessIT {
     }
 
     private static void log(long beginNanos, String event) {
-        System.out.println(Duration.ofNanos(System.nanoTime() - beginNanos).toSeconds() + " s into the round: " + event);
+        System.out.println(
+                Duration.ofNanos(System.nanoTime() - beginNanos).toSeconds() + " s into the round: " + event);
     }
 }

@@ -31,18 +31,24 @@ final class PythonWorkload implements Workload, AutoCloseable {
         // A copy, because Mobula's own pyproject.toml lies above the original.
         Path script = Files.createDirectory(folder.resolve("project")).resolve("program.py");
         Files.copy(Path.of("src/test/resources/mixed/program.py"), script);
-        var builder = new ProcessBuilder("python3", script.toString(), folder.toString(), Integer.toString(NODES), Integer.toString(KEYS));
+        var builder = new ProcessBuilder(
+                "python3", script.toString(), folder.toString(), Integer.toString(NODES), Integer.toString(KEYS));
         Map<String, String> variables = builder.environment();
         variables.remove("MOBULA_ADDRESS");
         variables.put("MOBULA_DIR", cluster.toString());
         variables.put("PYTHONDONTWRITEBYTECODE", "1");
-        variables.put("PYTHONPATH", Path.of("../python/src/main/python").toRealPath().toString());
-        program = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        variables.put(
+                "PYTHONPATH", Path.of("../python/src/main/python").toRealPath().toString());
+        program = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
     }
 
     /** The Python workers that wait at the gates. */
     Set<Long> workers(Round round) {
-        return gates.stream().flatMap(gate -> gate.processes(round).values().stream()).collect(Collectors.toSet());
+        return gates.stream()
+                .flatMap(gate -> gate.processes(round).values().stream())
+                .collect(Collectors.toSet());
     }
 
     @Override

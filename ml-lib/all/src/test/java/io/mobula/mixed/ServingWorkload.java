@@ -29,7 +29,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class ServingWorkload implements Workload, AutoCloseable {
     private static final long PAUSE_MILLIS = 250;
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<Future<?>> answers = new ArrayList<>();
     private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
     private final Gate calls;
@@ -96,7 +97,10 @@ final class ServingWorkload implements Workload, AutoCloseable {
                 "all replicas are ready",
                 LIMIT,
                 () -> serve.status().deployments().getFirst().replicas(),
-                replicas -> replicas.stream().filter(replica -> replica.state().equals("READY")).count() == NODES);
+                replicas -> replicas.stream()
+                                .filter(replica -> replica.state().equals("READY"))
+                                .count()
+                        == NODES);
     }
 
     /** A client cannot choose its replica, so this asks until each replica holds a question. */
@@ -118,14 +122,17 @@ final class ServingWorkload implements Workload, AutoCloseable {
     }
 
     private void call(Question question) {
-        assertEquals(new Answer(question.y()), handle.call(model -> model.call(question)).get());
+        assertEquals(
+                new Answer(question.y()),
+                handle.call(model -> model.call(question)).get());
     }
 
     /** Repeats the request only if its connection breaks. The new listener may answer 503 until it knows the replicas. */
     private void post(Question question) throws InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString("{\"round\":\"" + question.round() + "\",\"x\":" + question.x() + "}"))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        "{\"round\":\"" + question.round() + "\",\"x\":" + question.x() + "}"))
                 .build();
         for (boolean isRepeat = false; ; isRepeat = true) {
             try {

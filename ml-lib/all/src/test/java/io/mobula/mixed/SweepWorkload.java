@@ -43,12 +43,18 @@ final class SweepWorkload implements Workload {
 
     /** A sweep on the node that loses only its executors. */
     static SweepWorkload plain(Mobula mobula, Path folder) throws IOException {
-        return new SweepWorkload(mobula, folder.resolve("trials"), tuner("node=" + Round.EXECUTORS.victim().orElseThrow()));
+        return new SweepWorkload(
+                mobula,
+                folder.resolve("trials"),
+                tuner("node=" + Round.EXECUTORS.victim().orElseThrow()));
     }
 
     /** A saved sweep on the two nodes that are killed. */
     static SweepWorkload saved(Mobula mobula, Path folder) throws IOException {
-        return new SweepWorkload(mobula, folder.resolve("saved-trials"), tuner("node!=" + Round.EXECUTORS.victim().orElseThrow()).resume());
+        return new SweepWorkload(
+                mobula,
+                folder.resolve("saved-trials"),
+                tuner("node!=" + Round.EXECUTORS.victim().orElseThrow()).resume());
     }
 
     private static Tuner<Config, Score> tuner(String selector) {
@@ -80,7 +86,11 @@ final class SweepWorkload implements Workload {
 
     @Override
     public void finish(Round round, Set<Long> killed) throws Exception {
-        Until.value("all " + gate + " report", LIMIT, sweep::soFar, trials -> trials.stream().allMatch(trial -> trial.reports().size() > round.number()));
+        Until.value(
+                "all " + gate + " report",
+                LIMIT,
+                sweep::soFar,
+                trials -> trials.stream().allMatch(trial -> trial.reports().size() > round.number()));
     }
 
     @Override
@@ -92,7 +102,11 @@ final class SweepWorkload implements Workload {
         for (var trial : results.all()) {
             assertEquals(TrialStatus.COMPLETED, trial.status(), trial.cause());
             assertEquals(
-                    Stream.iterate(1.0, trial.config()::next).skip(1).limit(Round.ALL.size()).map(Score::new).toList(),
+                    Stream.iterate(1.0, trial.config()::next)
+                            .skip(1)
+                            .limit(Round.ALL.size())
+                            .map(Score::new)
+                            .toList(),
                     trial.reports());
             assertTrue(trial.last().value() <= best.last().value());
         }

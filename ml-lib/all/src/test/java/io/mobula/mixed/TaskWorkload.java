@@ -50,10 +50,14 @@ final class TaskWorkload implements Workload {
 
     private ObjectRef<long[]> submit(Gate gate, Round round, int chain) {
         ObjectRef<long[]> input = blocks.get(chain);
-        return mobula.task().cpus(0.1).preferNode(FaultyCluster.nodeName(chain)).maxRetries(RETRIES).submit(() -> {
-            gate.pass(round, chain);
-            return next(input.get(), round);
-        });
+        return mobula.task()
+                .cpus(0.1)
+                .preferNode(FaultyCluster.nodeName(chain))
+                .maxRetries(RETRIES)
+                .submit(() -> {
+                    gate.pass(round, chain);
+                    return next(input.get(), round);
+                });
     }
 
     /** Fetches only hashes, because a copy in this process would survive the next kill. */
@@ -67,6 +71,7 @@ final class TaskWorkload implements Workload {
 
     @Override
     public void check() {
-        for (int chain = 0; chain < NODES; chain++) assertArrayEquals(expected.get(chain), blocks.get(chain).get(LIMIT));
+        for (int chain = 0; chain < NODES; chain++)
+            assertArrayEquals(expected.get(chain), blocks.get(chain).get(LIMIT));
     }
 }

@@ -100,13 +100,15 @@ final class TrainingWorkload implements Workload {
 
     private static void assertRestarted(Round round, List<Progress> events) {
         int start = events.indexOf(new Progress.Committed(round.number()));
-        List<Progress.AttemptFailed> failures = only(Progress.AttemptFailed.class, events.subList(start, events.indexOf(commit(round))));
+        List<Progress.AttemptFailed> failures =
+                only(Progress.AttemptFailed.class, events.subList(start, events.indexOf(commit(round))));
         assertFalse(failures.isEmpty(), events::toString);
         // Until a new leader has declared the old one dead, further attempts may fail.
         if (round == Round.LEADER) return;
         assertEquals(1, failures.size(), events::toString);
         String victim = round.victim().orElseThrow();
-        List<String> nodes = only(Progress.Started.class, events.subList(0, start)).getLast().nodes();
+        List<String> nodes =
+                only(Progress.Started.class, events.subList(0, start)).getLast().nodes();
         assertTrue(Set.copyOf(nodes).size() > 1, events::toString);
         assertTrue(
                 IntStream.range(0, RANKS)
@@ -126,8 +128,14 @@ final class TrainingWorkload implements Workload {
     @Override
     public void check() throws Exception {
         Result<Weight> result = training.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-        List<Weight> expected = Stream.iterate(Weight.FIRST.next(), Weight::next).limit(Round.ALL.size()).toList();
-        assertEquals(expected, result.reports().stream().map(report -> report.first(Weight.class)).toList());
+        List<Weight> expected = Stream.iterate(Weight.FIRST.next(), Weight::next)
+                .limit(Round.ALL.size())
+                .toList();
+        assertEquals(
+                expected,
+                result.reports().stream()
+                        .map(report -> report.first(Weight.class))
+                        .toList());
         assertEquals(Collections.nCopies(RANKS, expected.getLast()), result.values());
         assertEquals(expected.getLast(), result.newest().orElseThrow().load(Weight.class));
         assertEquals(only(Progress.AttemptFailed.class, events).size(), result.restarts());

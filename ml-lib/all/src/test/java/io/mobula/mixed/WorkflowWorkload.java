@@ -34,10 +34,13 @@ final class WorkflowWorkload implements Workload {
             for (Round round : Round.ALL) {
                 int input = value;
                 List<Integer> parts = w.map("round-" + round.number(), ITEMS)
-                        .each(item -> w.task("part").resources(place(round, item)).retry(Retry.none()).run(() -> {
-                            gate.pass(round, item);
-                            return input + item;
-                        }));
+                        .each(item -> w.task("part")
+                                .resources(place(round, item))
+                                .retry(Retry.none())
+                                .run(() -> {
+                                    gate.pass(round, item);
+                                    return input + item;
+                                }));
                 value = parts.hashCode();
             }
             return value;
@@ -46,7 +49,8 @@ final class WorkflowWorkload implements Workload {
 
     /** Spreads the steps over the nodes. If a whole node may die, each step has a choice of two. */
     private static Resources place(Round round, int item) {
-        return Resources.cpus(0.1).where((round == Round.EXECUTORS ? "node=" : "node!=") + FaultyCluster.nodeName(item));
+        return Resources.cpus(0.1)
+                .where((round == Round.EXECUTORS ? "node=" : "node!=") + FaultyCluster.nodeName(item));
     }
 
     @Override
@@ -58,18 +62,33 @@ final class WorkflowWorkload implements Workload {
     @Override
     public void finish(Round round, Set<Long> killed) throws Exception {
         if (round == Round.ALL.getLast()) run.result(LIMIT);
-        else Until.value("the run reaches its next round", LIMIT, gate::arrivals, all -> all.stream().filter(arrival -> arrival.round() > round.number()).count() >= NODES);
-        List<Gate.Arrival> attempts = gate.arrivals().stream().filter(arrival -> arrival.round() == round.number()).toList();
+        else
+            Until.value(
+                    "the run reaches its next round",
+                    LIMIT,
+                    gate::arrivals,
+                    all -> all.stream()
+                                    .filter(arrival -> arrival.round() > round.number())
+                                    .count()
+                            >= NODES);
+        List<Gate.Arrival> attempts = gate.arrivals().stream()
+                .filter(arrival -> arrival.round() == round.number())
+                .toList();
         assertEquals(
                 ITEMS,
-                attempts.stream().filter(attempt -> !killed.contains(attempt.pid())).map(Gate.Arrival::member).sorted().toList(),
+                attempts.stream()
+                        .filter(attempt -> !killed.contains(attempt.pid()))
+                        .map(Gate.Arrival::member)
+                        .sorted()
+                        .toList(),
                 attempts + ", killed " + killed);
     }
 
     @Override
     public void check() {
         int expected = 1;
-        for (Round _ : Round.ALL) expected = List.of(expected, expected + 1, expected + 2).hashCode();
+        for (Round _ : Round.ALL)
+            expected = List.of(expected, expected + 1, expected + 2).hashCode();
         assertEquals(expected, run.result(LIMIT));
         gate.assertNoFinishedRoundWasRepeated();
         assertEquals(gate.arrivals().stream().distinct().toList(), gate.arrivals(), "a process runs a step once");

@@ -69,8 +69,7 @@ class HostsProcessIT {
         lab.succeeds("on c mount -t tmpfs -o size=10m small /home/ada");
         lab.fails(UP, "a: copied", "c: could not copy Mobula", "free, and Mobula needs");
 
-        lab.succeeds(
-                "on c umount -l /home/ada; on b /usr/sbin/sshd -p 7401 -o PidFile=none");
+        lab.succeeds("on c umount -l /home/ada; on b /usr/sbin/sshd -p 7401 -o PidFile=none");
         lab.fails(UP, "c: copied", "b: could not open the node's ports", "Port 7401 is already in use");
 
         String output = lab.succeeds(

@@ -170,7 +170,11 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         if (isSavedSend() && earlier.isPresent() && earlier.get().thrown() != null) {
             // A node of an earlier release saves a send that throws. It may run again only if it has changed nothing.
             if (open.receipts().forgetRead(once.id())) earlier = Optional.empty();
-            else LOG.warn("A send to {} has run before", shard.describe(key()), earlier.get().thrown());
+            else
+                LOG.warn(
+                        "A send to {} has run before",
+                        shard.describe(key()),
+                        earlier.get().thrown());
         }
         if (earlier.isPresent()) {
             // A send that has run must succeed, or its sender would repeat it for ever.

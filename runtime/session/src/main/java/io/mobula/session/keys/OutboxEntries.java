@@ -52,7 +52,8 @@ final class OutboxEntries {
             OutboxCall call = OutboxCall.parse(entry.value());
             lastNumber.set(KeyEntries.numberIn(entry.name()));
             leave(call.group(), lastNumber.get());
-            if (failed.contains(call.fields().getId())) withError.add(call.fields().getId());
+            if (failed.contains(call.fields().getId()))
+                withError.add(call.fields().getId());
         });
     }
 
@@ -93,7 +94,8 @@ final class OutboxEntries {
     /** The changes that store the last error of an open call. There are none if it has this error already. */
     Changes setError(OutboxCall call, String error) {
         byte[] name = KeyEntries.callError(call.fields().getId());
-        byte[] text = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)).getBytes(UTF_8);
+        byte[] text =
+                error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)).getBytes(UTF_8);
         withError.add(call.fields().getId());
         var changes = new Changes();
         if (!Arrays.equals(text, store.get(name))) changes.put(name, text);

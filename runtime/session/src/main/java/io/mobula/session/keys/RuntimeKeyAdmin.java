@@ -112,7 +112,8 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         Definition definition = definition(name);
         int shard = shardOf(definition, key);
         if (shard(definition, shard).filter(RuntimeKeyAdmin::isAlive).isEmpty())
-            return Optional.of(KeyInspection.failedSends(stored(definition, shard).read(), key));
+            return Optional.of(
+                    KeyInspection.failedSends(stored(definition, shard).read(), key));
         if (!storage().hasProtocol(Outbox.FAILED_SENDS_SINCE_PROTOCOL)) return Optional.empty();
         CellRef<FailedSends> answer =
                 send(definition, shard, ShardActors.QUESTIONS, new ShardRequest.ListFailedSends(key));

@@ -22,7 +22,8 @@ final class SendRetries {
 
     private record Pair(String fromKey, GroupName group, String key) {
         static Pair of(OutboxCall call) {
-            return new Pair(call.fields().getFromKey(), call.group(), call.fields().getKey());
+            return new Pair(
+                    call.fields().getFromKey(), call.group(), call.fields().getKey());
         }
     }
 

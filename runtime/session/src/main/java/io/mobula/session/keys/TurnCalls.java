@@ -149,7 +149,8 @@ final class TurnCalls {
 
     private boolean forgetRead(OutboxCall call) {
         if (!shard.storage().hasProtocol(Outbox.FAILED_SENDS_SINCE_PROTOCOL)) return false;
-        ActorRoute route = KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
+        ActorRoute route =
+                KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
         var request = new ShardRequest.ForgetRead(call.fields().getId());
         return route.<Boolean>submit(
                         Questions.call(shard.session(), ShardActors.QUESTIONS, request, MAX_FORGETTING.toNanos()))
