@@ -38,8 +38,8 @@ record Modules(Checkout checkout) {
     private static void show(String line) {
         Matcher begins = Jars.MODULE_BEGINS.matcher(line);
         if (begins.matches()) IO.println("  " + begins.group(1) + " " + begins.group(2));
-        // Maven warns of the missing classes of ml-lib/all, which has none.
-        else if (!line.startsWith("[INFO]") && !line.contains("ml-lib/all/target/classes") && !line.isBlank())
+        // Maven warns of the missing classes of a module that has only tests.
+        else if (!line.startsWith("[INFO]") && !line.contains("reading dependency state") && !line.isBlank())
             IO.println(line);
     }
 
