@@ -35,6 +35,14 @@ public final class TestCluster implements AutoCloseable {
     private static final Duration DRAIN = Duration.ofMinutes(2);
     private static final long LOOK_EVERY_MILLIS = 20;
 
+    /**
+     * These nodes end before the optimising compiler would pay for itself. Without that compiler, Java does not use the
+     * processor's instructions for AES, so ChaCha20 is several times as fast.
+     */
+    private static final String NODE_FLAGS = """
+            node.flags=["-XX:TieredStopAtLevel=1", \
+            "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
+
     /** The jars that are delivered, if {@code tests.product} names them; else the build's folders, without this library. */
     public static final String CLASS_PATH = System.getProperty("tests.product", withoutThisLibrary());
 
@@ -80,8 +88,7 @@ public final class TestCluster implements AutoCloseable {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(options);
-        // These nodes end before the optimising compiler would pay for itself.
-        arguments.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
+        arguments.addAll(List.of("--set", NODE_FLAGS));
         for (String setting : settings) arguments.addAll(List.of("--set", setting));
         var builder = new ProcessBuilder(JvmCommand.small(classPath).running(Main.class.getName(), arguments));
         builder.environment().putAll(variables);
