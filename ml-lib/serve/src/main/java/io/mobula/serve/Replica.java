@@ -180,13 +180,7 @@ final class Replica implements AutoCloseable {
                         return route.run(body, out);
                     }
                 });
-        endStream(failure, out);
-    }
-
-    /** A stream is also cancelled when its replica is killed. If its call then succeeded, the client would take the answer for complete. */
-    private static void endStream(Optional<Answer> last, Emitter<Object> out) {
-        if (RunningActor.cancellation().getAsBoolean()) throw new CancellationException("The stream was cancelled");
-        last.ifPresent(out::emit);
+        failure.ifPresent(out::emit);
     }
 
     /** Passes a request on to the server of this replica. See {@link RunningServer#forward}; the last element may be an {@link Answer}. */
@@ -200,7 +194,7 @@ final class Replica implements AutoCloseable {
                 1,
                 end -> end.hasFailed() ? 1 : 0,
                 () -> server.forward(how, request, socket, out));
-        endStream(ending.last(), out);
+        ending.last().ifPresent(out::emit);
     }
 
     boolean sendToSocket(long socket, byte[] bytes) {
@@ -293,6 +287,9 @@ final class Replica implements AutoCloseable {
         try (var _ = running.begin(kind)) {
             R result = work.call();
             failed = failures.applyAsInt(result);
+            // A kill of the replica also cancels its calls. If they then succeeded, no other replica would get their
+            // requests, and a client would take a stream for complete.
+            if (RunningActor.cancellation().getAsBoolean()) throw new CancellationException("The call was cancelled");
             return result;
         } catch (Exception e) {
             throw Sneaky.rethrown(e);

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.serve.Adder.Point;
 import java.net.http.HttpClient;
@@ -35,12 +36,15 @@ abstract class ServeFixture {
                 .toList();
     }
 
-    void killFirstReplica() {
+    ActorHandle<Replica> firstReplica() {
         String id = replicas().getFirst().id();
-        mobula.withNamespace(Serve.NAMESPACE)
+        return mobula.withNamespace(Serve.NAMESPACE)
                 .find(Replica.class, "replica " + id)
-                .orElseThrow()
-                .kill();
+                .orElseThrow();
+    }
+
+    void killFirstReplica() {
+        firstReplica().kill();
     }
 
     @BeforeEach
