@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster of node JVMs under their supervisor, as {@code mobula cluster up} starts it. The nodes have no class of the tests: the driver sends them. */
-final class LocalCluster implements AutoCloseable {
+public final class LocalCluster implements AutoCloseable {
     static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
     private static final int STOP_SECONDS = 20;
@@ -56,7 +56,7 @@ final class LocalCluster implements AutoCloseable {
         return start(new ClusterFolder(Files.createTempDirectory("mobula-cluster")), nodes, keepers, settings);
     }
 
-    static LocalCluster start(ClusterFolder folder, int nodes, int keepers, List<String> settings) throws Exception {
+    public static LocalCluster start(ClusterFolder folder, int nodes, int keepers, List<String> settings) throws Exception {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(List.of("--control", Integer.toString(keepers)));
@@ -108,7 +108,7 @@ final class LocalCluster implements AutoCloseable {
                 .toString();
     }
 
-    ConnectOptions options() {
+    public ConnectOptions options() {
         return ConnectOptions.to(addresses()).withDirectory(dir());
     }
 

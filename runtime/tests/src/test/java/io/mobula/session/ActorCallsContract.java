@@ -319,9 +319,10 @@ interface ActorCallsContract extends ContractBase {
 
     @Test
     default void aTasksContextIsThereInACall() {
-        ActorHandle<Counter> counter = mobula().start(Counter::new);
+        String node = mobula().cluster().nodes().getLast().name();
+        ActorHandle<Counter> counter = mobula().actor().onNode(node).start(Counter::new);
         assertEquals(
-                "1 true " + mobula().cluster().nodes().getFirst().name(),
+                "1 true " + node,
                 counter.withTimeout(Duration.ofMinutes(1))
                         .call(_ -> {
                             TaskContext context = TaskContext.current();

@@ -50,7 +50,7 @@ abstract class MobulaContract
     void startCluster() throws Exception {}
 
     /** Called after the last session is closed. */
-    void stopCluster() {}
+    void stopCluster() throws Exception {}
 
     @BeforeAll
     void openSession() throws Exception {
@@ -59,7 +59,7 @@ abstract class MobulaContract
     }
 
     @AfterAll
-    void closeSession() {
+    void closeSession() throws Exception {
         mobula.close();
         stopCluster();
     }

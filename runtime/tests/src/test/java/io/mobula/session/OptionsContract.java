@@ -102,16 +102,18 @@ interface OptionsContract extends ContractBase {
     default void theUrgentOnesGoFirst() throws Exception {
         // Short tasks of other tests enlarge a session's window, and an urgent task cannot pass those that were sent.
         try (Mobula session = another()) {
+            // All tasks have one shape, whose credits the filler uses. On several nodes, they would run at once.
+            String node = session.cluster().nodes().getFirst().name();
+            var same = session.task().cpus(cpusOfNode()).onNode(node);
             Gate full = gate();
-            var fillers = fill(session, full);
+            ObjectRef<Void> filler = same.submit(() -> full.pass("full"));
+            full.until("full");
             Gate gate = gate();
-            var same = session.task().cpus(cpusOfNode()); // same shape as the fillers, which have used its credits
             ObjectRef<Void> low = same.priority(Priority.LOW).submit(() -> gate.tell("low"));
             ObjectRef<Void> normal = same.submit(() -> gate.tell("normal"));
             ObjectRef<Void> high = same.priority(Priority.HIGH).submit(() -> gate.tell("high"));
             full.open();
-            session.getAll(fillers);
-            session.getAll(List.of(low, normal, high));
+            session.getAll(List.of(filler, low, normal, high));
             assertEquals(List.of("high", "normal", "low"), gate.told());
         }
     }

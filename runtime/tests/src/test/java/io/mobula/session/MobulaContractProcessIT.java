@@ -1,0 +1,78 @@
+package io.mobula.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cluster.LocalCluster;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The contract on two node processes with TLS, which start an executor for each job. */
+class MobulaContractProcessIT extends MobulaContract {
+    /** Without the optimising compiler, ChaCha20 is several times as fast as AES. */
+    private static final String NODE_FLAGS = """
+            node.flags=["-XX:TieredStopAtLevel=1", \
+            "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
+
+    private ClusterFolder place;
+    private LocalCluster cluster;
+
+    @Override
+    void startCluster() throws Exception {
+        // Too long for the path of a Unix socket. Over such sockets, the processes of one machine would not use TLS.
+        place = new ClusterFolder(Files.createTempDirectory("mobula-contract-" + "x".repeat(80)));
+        List<String> settings = List.of(
+                NODE_FLAGS,
+                "tls.mode=on",
+                "api.port=off",
+                "executor.heap=256 MiB",
+                "store.memory=512 MiB",
+                "control.node-timeout=20s",
+                "placement.infeasible-grace=200 ms");
+        cluster = LocalCluster.start(place, 2, 1, settings);
+    }
+
+    @Override
+    void stopCluster() throws IOException {
+        cluster.close();
+    }
+
+    @Override
+    ConnectOptions options() {
+        return cluster.options();
+    }
+
+    /** The cluster's folder has the token and the certificate of the authority. */
+    @Override
+    public Mobula another() {
+        return Mobula.connect(options());
+    }
+
+    @Test
+    void nodesAcceptOnlyTlsAndExecutorsHaveNoUnixSocket() throws IOException {
+        for (var node : mobula().cluster().nodes()) {
+            var withoutAuthority = ConnectOptions.to(node.address())
+                    .withToken(Files.readString(place.token()).strip())
+                    .withDirectory(folder());
+            var refusal = assertThrows(ConnectionException.class, () -> Mobula.connect(withoutAuthority));
+            assertEquals(ErrorCode.TLS_REFUSED, refusal.code(), refusal.getMessage());
+            assertEquals(1, mobula().task().onNode(node.name()).submit(() -> 1).get());
+        }
+        assertEquals(List.of(), sockets(place.nodes().toFile()).toList());
+    }
+
+    /** Unlike {@link Files#walk}, this tolerates that the folder of an ended executor disappears. */
+    private static Stream<File> sockets(File file) {
+        if (file.getName().endsWith(".sock")) return Stream.of(file);
+        return Stream.ofNullable(file.listFiles()).flatMap(Stream::of).flatMap(MobulaContractProcessIT::sockets);
+    }
+}
