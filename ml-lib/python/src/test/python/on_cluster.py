@@ -84,6 +84,14 @@ def loop(worker, **values):
     return {"raw": [b"\xff"]}
 
 
+class Model:
+    def __init__(self, values):
+        self.values = values
+
+    def beside(self, value):
+        return self.values, value
+
+
 def check(actual, expected):
     check_lines(described(actual), described(round_trip(expected)))
 
@@ -146,6 +154,18 @@ def training(client):
 
     check(result["checkpoint"], arguments)
     check([result["metrics"], result["value"]], [{"loss": math.inf}, {"raw": [b"\xff"]}])
+
+
+def serving(client):
+    values, arguments = examples(25), examples(10)
+    deployment = client.deploy("values", Model, model=values, listen={"port": 0})
+    try:
+        held, given = deployment.handle().beside(arguments)
+    finally:
+        deployment.remove()
+
+    check(held, values)
+    check(given, arguments)
 
 
 if __name__ == "__main__":

@@ -8,7 +8,7 @@ from pathlib import Path
 import mobula
 
 CLUSTER = os.environ.get("TESTS_CLUSTER_DIR")
-"""The folder of a cluster on this machine, which `RemoteProcessIT` has started. Without it, the node is embedded."""
+"""The folder of a cluster on this machine, which `RemoteProcessIT` passes. Without it, the node is embedded."""
 
 LIMIT_SECONDS = 120
 

@@ -44,7 +44,7 @@ public final class TestCluster implements AutoCloseable {
             "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
 
     /** The jars that are delivered, if {@code tests.product} names them; else the build's folders, without this library. */
-    public static final String CLASS_PATH = System.getProperty("tests.product", withoutThisLibrary());
+    public static final String CLASS_PATH = System.getProperty("tests.product", without(".*ml-lib.*", withoutTests()));
 
     private final ClusterFolder folder;
     private final Process supervisor;
@@ -120,9 +120,13 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    private static String withoutThisLibrary() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.contains("ml-lib") && !entry.matches(".*(test-classes/?|-tests\\.jar)"))
+    static String withoutTests() {
+        return without(".*(test-classes/?|-tests\\.jar)", System.getProperty("java.class.path"));
+    }
+
+    private static String without(String pattern, String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator, -1))
+                .filter(entry -> !entry.isEmpty() && !entry.matches(pattern))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -130,6 +134,10 @@ public final class TestCluster implements AutoCloseable {
         return SupervisorState.read(folder)
                 .filter(state -> state.pid() == supervisor.pid() && state.phase() == SupervisorState.Phase.READY)
                 .isPresent();
+    }
+
+    public Path dir() {
+        return folder.dir();
     }
 
     public ConnectOptions options() throws IOException {

@@ -36,12 +36,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests of training runs that must pass on every kind of node. */
 @Timeout(120)
 abstract class TrainerContract {
-    private static final Resources SMALL = Resources.cpus(0.1);
 
     /** The start of a stack frame of these tests, as messages show it. */
     private static final String LINE = "io.mobula.train.TrainerContract.lambda$";
 
     private final Mobula mobula = connect();
+
+    /** All ranks run on one node, so that the tests know its name in messages. */
+    private final Resources small = Resources.cpus(0.1).where("node=" + node());
 
     @TempDir
     private Path folder;
@@ -51,12 +53,16 @@ abstract class TrainerContract {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Weights(double[] values) {}
 
-    /** A session that is closed after each test. */
+    /** The session for one test. */
     abstract Mobula connect();
+
+    void disconnect(Mobula session) {
+        session.close();
+    }
 
     @AfterEach
     void close() {
-        mobula.close();
+        disconnect(mobula);
     }
 
     /** Fits y = 2 x0 - x1 by gradient descent on a rank's share of the points. The result does not depend on restarts. */
@@ -90,7 +96,7 @@ abstract class TrainerContract {
         Path never = folder.resolve("never");
         String place = never.toString();
         Result<double[]> result = Trainer.workers(2)
-                .resources(SMALL)
+                .resources(small)
                 .fit(mobula, "descent", worker -> descend(worker, 30, Path.of(place)));
         assertArrayEquals(result.values().get(0), result.values().get(1));
         assertEquals(2, result.value()[0], 1e-2);
@@ -107,7 +113,7 @@ abstract class TrainerContract {
         String place = crash("crash").toString();
         List<Progress> told = new ArrayList<>();
         Trainer trainer = Trainer.workers(3)
-                .resources(SMALL)
+                .resources(small)
                 .retry(Retry.times(2).backoff(Duration.ofMillis(1), 1))
                 .onProgress(told::add);
         Result<double[]> straight =
@@ -137,7 +143,7 @@ abstract class TrainerContract {
         TrainException failed = assertThrows(
                 TrainException.class,
                 () -> Trainer.workers(2)
-                        .resources(SMALL)
+                        .resources(small)
                         .fit(mobula, "doomed", worker -> descend(worker, 10, Path.of(place))));
         assertTrue(
                 failed.getMessage()
@@ -153,7 +159,7 @@ abstract class TrainerContract {
         TrainException failed = assertThrows(
                 TrainException.class,
                 () -> Trainer.workers(2)
-                        .resources(SMALL)
+                        .resources(small)
                         .retry(Retry.times(5).on(IOException.class))
                         .fit(mobula, "unnamed", worker -> descend(worker, 10, Path.of(place))));
         assertEquals(0, failed.restarts());
@@ -163,7 +169,7 @@ abstract class TrainerContract {
     void aRunIsResumedFromItsFolderAndItsBestCheckpointIsLoaded() throws Exception {
         String place = crash("crash").toString();
         Checkpoints kept = Checkpoints.in(folder.resolve("runs")).keepLowest(2, Epoch.class, Epoch::loss);
-        Trainer trainer = Trainer.workers(2).resources(SMALL).checkpoints(kept.resume());
+        Trainer trainer = Trainer.workers(2).resources(small).checkpoints(kept.resume());
         assertThrows(
                 TrainException.class,
                 () -> trainer.fit(mobula, "resumed", worker -> descend(worker, 10, Path.of(place))));
@@ -189,7 +195,7 @@ abstract class TrainerContract {
     @Test
     void aCheckpointWithoutAFiniteMetricIsNeverTheBest() {
         Result<Integer> result = Trainer.workers(2)
-                .resources(SMALL)
+                .resources(small)
                 .checkpoints(Checkpoints.in(folder.resolve("runs")).keepLowest(1, Loss.class, Loss::value))
                 .fit(mobula, "diverged", worker -> {
                     worker.report(new Loss(Double.NEGATIVE_INFINITY), 1);
@@ -208,7 +214,7 @@ abstract class TrainerContract {
         String place = folder.resolve("never").toString();
         List<Progress> told = new ArrayList<>();
         Result<double[]> result = Trainer.workers(2)
-                .resources(SMALL)
+                .resources(small)
                 .checkpoints(Checkpoints.in(runs).keepNewest(10))
                 .onProgress(progress -> {
                     told.add(progress);
@@ -243,7 +249,7 @@ abstract class TrainerContract {
     void eachRankGetsItsOwnValueBack() throws Exception {
         String place = crash("crash").toString();
         Result<Own> result = Trainer.workers(3)
-                .resources(SMALL)
+                .resources(small)
                 .retry(Retry.times(1).backoff(Duration.ofMillis(1), 1))
                 .checkpoints(Checkpoints.in(folder.resolve("runs")).perRank())
                 .fit(mobula, "own", worker -> {
@@ -265,7 +271,7 @@ abstract class TrainerContract {
         TrainException failed = assertThrows(
                 TrainException.class,
                 () -> Trainer.workers(3)
-                        .resources(SMALL)
+                        .resources(small)
                         .timeout(Duration.ofMillis(1_500))
                         .fit(mobula, "late", worker -> {
                             if (worker.rank() == 1) new CountDownLatch(1).await();
@@ -286,7 +292,7 @@ abstract class TrainerContract {
         TrainException failed = assertThrows(
                 TrainException.class,
                 () -> Trainer.workers(2)
-                        .resources(SMALL)
+                        .resources(small)
                         .timeout(Duration.ofMillis(1_500))
                         .fit(mobula, "stuck", worker -> {
                             worker.collective().barrier();
@@ -306,7 +312,7 @@ abstract class TrainerContract {
     void loopsThatReportUnequallyOftenAreToldSo() {
         TrainException failed = assertThrows(
                 TrainException.class,
-                () -> Trainer.workers(2).resources(SMALL).retry(Retry.times(3)).fit(mobula, "uneven", worker -> {
+                () -> Trainer.workers(2).resources(small).retry(Retry.times(3)).fit(mobula, "uneven", worker -> {
                     for (int i = 0; i <= worker.rank(); i++) worker.report(new Epoch(i, 0));
                     return 0;
                 }));
@@ -317,7 +323,7 @@ abstract class TrainerContract {
     private String unevenBatches(String name, boolean report) {
         TrainException failed = assertThrows(
                 TrainException.class,
-                () -> Trainer.workers(2).resources(SMALL).retry(Retry.times(3)).fit(mobula, name, worker -> {
+                () -> Trainer.workers(2).resources(small).retry(Retry.times(3)).fit(mobula, name, worker -> {
                     for (int i = 0; i < 2 + worker.rank(); i++)
                         worker.collective().allReduce(new double[1], Op.SUM);
                     if (report) worker.report(new Epoch(0, 0));
@@ -365,7 +371,7 @@ abstract class TrainerContract {
     }
 
     private Result<Integer> meet(String place, String self, String other) {
-        return Trainer.workers(1).resources(SMALL).fit(mobula, "twins", worker -> {
+        return Trainer.workers(1).resources(small).fit(mobula, "twins", worker -> {
             Files.createFile(Path.of(place, self));
             while (!Files.exists(Path.of(place, other))) Thread.sleep(5);
             return 2;
@@ -377,7 +383,7 @@ abstract class TrainerContract {
         ObjectRef<String> data = mobula.put("digits");
         Duration forever = ChronoUnit.FOREVER.getDuration();
         Result<String> result = Trainer.workers(2)
-                .resources(SMALL)
+                .resources(small)
                 .timeout(forever)
                 .startTimeout(forever)
                 .fit(mobula, "captured", worker -> data.get() + worker.rank() + worker.localRank());
@@ -388,7 +394,7 @@ abstract class TrainerContract {
     void aValueThatHasNoFormIsRefusedAtOnce() {
         TrainException failed = assertThrows(
                 TrainException.class,
-                () -> Trainer.workers(2).resources(SMALL).retry(Retry.times(3)).fit(mobula, "formless", worker -> {
+                () -> Trainer.workers(2).resources(small).retry(Retry.times(3)).fit(mobula, "formless", worker -> {
                     worker.report(new Epoch(0, 0), new Object());
                     return 0;
                 }));

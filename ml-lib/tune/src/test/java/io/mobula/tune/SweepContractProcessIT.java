@@ -1,32 +1,19 @@
 package io.mobula.tune;
 
 import io.mobula.api.Mobula;
-import io.mobula.cluster.TestCluster;
-import java.io.IOException;
+import io.mobula.cluster.SharedTestCluster;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests complete sweeps on a cluster of processes. */
-@Tag("slow")
+@ExtendWith(SharedTestCluster.class)
 class SweepContractProcessIT extends SweepContract {
-    private static TestCluster cluster;
     private static Mobula session;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = TestCluster.start(1, "api.port=off");
-        session = cluster.connect();
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        try {
-            session.close();
-        } finally {
-            cluster.close();
-        }
+    static void useSession(Mobula shared) {
+        session = shared;
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.cluster.SharedTestCluster;
 import io.mobula.cluster.TestCluster;
 import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.StoredCause;
@@ -16,7 +17,6 @@ import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.StepStatus.State;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -25,24 +25,24 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Workflows on a cluster of processes, some of which are killed. */
 @Tag("pipeline")
+@ExtendWith(SharedTestCluster.class)
 class WorkflowProcessIT extends WorkflowContract {
-    private static final int NODES = 2;
     private static TestCluster cluster;
     private static Mobula mobula;
 
     @BeforeAll
-    static void start() throws Exception {
-        cluster = TestCluster.start(NODES, "mobula.control.node-timeout=20s");
+    static void start(TestCluster shared) throws Exception {
+        cluster = shared;
         mobula = cluster.connect();
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop() {
         mobula.close();
-        cluster.close();
     }
 
     @Override

@@ -1,38 +1,30 @@
 package io.mobula.controlapi.definitions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.controlapi.cluster.OneNode;
-import java.io.IOException;
+import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cluster.SharedTestCluster;
+import io.mobula.cluster.TestCluster;
+import io.mobula.config.ApiConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code on_cluster.py}, which sends seeded Python values through the client and a node. */
+/** Runs {@code on_cluster.py}, which sends seeded Python values through the client and a cluster with TLS. */
+@ExtendWith(SharedTestCluster.class)
 class PythonValuesProcessIT {
     private static final Path SOURCES =
             Path.of("../../ml-lib/python/src").toAbsolutePath().normalize();
 
-    private static OneNode node;
-
-    @BeforeAll
-    static void start(@TempDir Path folder) throws IOException {
-        node = new OneNode(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "steps", "sweep", "training"})
-    void valuesEqualTheirRoundTripThroughPickle(String way, @TempDir Path folder) throws Exception {
+    @ValueSource(strings = {"tasks", "steps", "sweep", "training", "serving"})
+    void valuesEqualTheirRoundTripThroughPickle(String way, @TempDir Path folder, TestCluster cluster)
+            throws Exception {
         Path project = Files.createDirectory(folder.resolve("project"));
         for (String file : List.of("on_cluster.py", "generated.py"))
             Files.copy(SOURCES.resolve("test/python/" + file), project.resolve(file));
@@ -42,8 +34,11 @@ class PythonValuesProcessIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("PYTHONPATH", SOURCES.resolve("main/python").toString());
-        builder.environment().put("MOBULA_ADDRESS", node.api().uri().toString());
-        builder.environment().put("MOBULA_TOKEN", node.api().token());
+        Path node = new ClusterFolder(cluster.dir()).nodeData("node-1");
+        String url = Files.readString(node.resolve(ApiConfig.URL_FILE)).strip();
+        assertTrue(url.startsWith("https://"), url);
+        builder.environment().put("MOBULA_ADDRESS", url);
+        builder.environment().put("MOBULA_DIR", cluster.dir().toString());
         Process program = builder.start();
         try {
             program.waitFor();

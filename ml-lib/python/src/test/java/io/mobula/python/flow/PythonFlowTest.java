@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.python.Python;
+import io.mobula.python.SessionFixture;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
@@ -21,31 +22,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PythonFlowTest {
+class PythonFlowTest extends SessionFixture {
     private static final Signal<String> GO = Signal.of("go", String.class);
 
-    private static Mobula mobula;
-    private static Workflows workflows;
+    private Workflows workflows;
 
     @TempDir
     private Path folder;
 
     @BeforeAll
-    static void connect(@TempDir Path home) {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+    void openWorkflows() {
         workflows = Workflows.on(mobula);
-    }
-
-    @AfterAll
-    static void close() {
-        mobula.close();
     }
 
     @Test

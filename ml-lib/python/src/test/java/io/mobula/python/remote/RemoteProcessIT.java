@@ -2,6 +2,7 @@ package io.mobula.python.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.cluster.SharedTestCluster;
 import io.mobula.cluster.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,51 +10,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the Python tests of remote functions on two nodes. */
-@Tag("slow")
+/** Runs the Python tests of remote functions, actors and keys on a cluster of processes. */
 @EnabledOnOs(OS.LINUX)
+@ExtendWith(SharedTestCluster.class)
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class RemoteProcessIT {
-    /** The last test kills a node. */
-    private static final List<String> FILES = List.of(
-            "test_remote_tasks.py",
-            "test_remote_actors.py",
-            "test_remote_code.py",
-            "test_remote_map.py",
-            "test_remote_state.py",
-            "test_remote_java.py",
-            "test_remote_settings.py",
-            "test_remote_programs.py");
+    /** Selects the tests that take long, and the file of whole programs, each of which starts its own JVMs. */
+    private static final String SLOW =
+            "(dropped_values_leave_room or thousands_of_dependencies or a_first_page or test_remote_programs)";
 
-    @Test
-    @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void theTestsPassOnACluster(@TempDir Path folder) throws Exception {
-        Path dir = Files.createTempDirectory("mobula-remote");
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tasks", "actors", "state", "code", "map", "java", "settings"})
+    void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
+        assertPasses(subject, cluster, "not " + SLOW);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tasks", "programs"})
+    @Tag("slow")
+    void theSlowTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
+        assertPasses(subject, cluster, SLOW);
+    }
+
+    private void assertPasses(String subject, TestCluster cluster, String selection) throws Exception {
+        cluster.connect().close(); // waits for a node that an earlier test has killed
         Path output = folder.resolve("output");
-        String classPath = System.getProperty("tests.product", System.getProperty("java.class.path"));
-        try (var cluster = TestCluster.start(dir, classPath, 2, "store.memory=256 MiB")) {
-            var builder = new ProcessBuilder("python3", "-m", "pytest", "--quiet", "--exitfirst", "--tb=short")
-                    .directory(Path.of("src/test/python").toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile());
-            builder.command().addAll(FILES);
-            Map<String, String> variables = builder.environment();
-            variables.put("PYTHONDONTWRITEBYTECODE", "1");
-            variables.put("TESTS_CLUSTER_DIR", dir.toString());
-            variables.put(
-                    "TESTS_LAST_NODE_PID",
-                    Long.toString(cluster.nodes().getLast().pid()));
-            Process tests = builder.start();
-            try {
-                assertEquals(0, tests.waitFor(), Files.readString(output));
-            } finally {
-                tests.destroyForcibly();
-            }
+        var builder = new ProcessBuilder("python3", "-m", "pytest", "--quiet", "--tb=short", "--durations=5")
+                .directory(Path.of("src/test/python").toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.command().addAll(List.of("-k", selection, "test_remote_" + subject + ".py"));
+        Map<String, String> variables = builder.environment();
+        variables.put("PYTHONDONTWRITEBYTECODE", "1");
+        variables.put("TESTS_CLUSTER_DIR", cluster.dir().toString());
+        variables.put(
+                "TESTS_LAST_NODE_PID", Long.toString(cluster.nodes().getLast().pid()));
+        Process tests = builder.start();
+        try {
+            assertEquals(0, tests.waitFor(), Files.readString(output));
+        } finally {
+            tests.destroyForcibly();
+            System.out.print(Files.readString(output));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.mobula.python.serve;
 
-import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.python.SessionFixture;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeCommand;
 import java.io.PrintWriter;
@@ -17,19 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Opens one embedded session with a listener for all tests of a class. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class ServingFixture {
-    Mobula mobula;
+/** Opens one listener for all tests of a class. */
+abstract class ServingFixture extends SessionFixture {
     Serve serve;
     HttpClient http;
 
     @BeforeAll
-    void open(@TempDir Path home) {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+    void open() {
         serve = Serve.on(mobula).http(0);
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     }
@@ -39,7 +34,6 @@ abstract class ServingFixture {
         http.shutdownNow();
         serve.status().deployments().forEach(deployment -> serve.remove(deployment.name()));
         serve.close();
-        mobula.close();
     }
 
     HttpRequest.Builder at(String target) {

@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.python.PythonValue;
+import io.mobula.python.SessionFixture;
 import io.mobula.train.Metrics;
 import io.mobula.train.Progress;
 import io.mobula.train.RankLayout;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,28 +37,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
-class PythonRanksTest {
+class PythonRanksTest extends SessionFixture {
     private static final Trainer TWO =
             Trainer.workers(2).resources(Resources.cpus(0.1)).display(Trainer.Display.NONE);
 
-    private static Mobula mobula;
     private static Path code;
     private static PythonProject project;
 
     @BeforeAll
-    static void connect(@TempDir Path directory) throws Exception {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(directory));
+    static void findCode() throws Exception {
         code = Path.of(Objects.requireNonNull(PythonRanksTest.class.getResource("/ranks"))
                 .toURI());
         project = Python.project(code, "python3");
     }
 
-    @AfterAll
-    static void disconnect() {
-        mobula.close();
-    }
-
-    private static String failure(Trainer trainer, TrainLoop<?> loop, String... parts) {
+    private String failure(Trainer trainer, TrainLoop<?> loop, String... parts) {
         String message = String.valueOf(assertThrows(TrainException.class, () -> trainer.fit(mobula, "failing", loop))
                 .getMessage());
         for (String part : parts) assertTrue(message.contains(part), message);

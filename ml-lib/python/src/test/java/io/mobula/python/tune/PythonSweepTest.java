@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
 import io.mobula.python.Python;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonProject;
 import io.mobula.python.PythonTrainable;
 import io.mobula.python.PythonValue;
+import io.mobula.python.SessionFixture;
 import io.mobula.run.mlflow.Experiment;
 import io.mobula.run.mlflow.TestMlflow;
 import io.mobula.tune.Display;
@@ -28,32 +27,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-class PythonSweepTest {
+class PythonSweepTest extends SessionFixture {
     private static final Path FOLDER = Path.of("src/test/resources/sweep");
     private static final PythonProject CODE = Python.project(FOLDER, "python3").preload("trials");
-
-    @TempDir
-    private static Path home;
-
-    private static Mobula mobula;
-
-    @BeforeAll
-    static void connect() {
-        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
-    }
-
-    @AfterAll
-    static void close() {
-        mobula.close();
-    }
 
     private static Tuner<Map<String, Object>, Map<String, Object>> over(Object... rates) {
         return Tuner.over(SearchSpace.named(Map.of("rate", Domain.choice(rates))))
