@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /** A cluster of node JVMs under their supervisor. The nodes have no class of the tests or of this library: the driver sends them. */
 public final class TestCluster implements AutoCloseable {
-    private static final long START_SECONDS = 90;
+    private static final long START_SECONDS = 180;
     private static final int STOP_SECONDS = 20;
     private static final Duration DRAIN = Duration.ofMinutes(2);
     private static final long LOOK_EVERY_MILLIS = 20;

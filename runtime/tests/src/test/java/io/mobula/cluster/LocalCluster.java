@@ -56,7 +56,8 @@ public final class LocalCluster implements AutoCloseable {
         return start(new ClusterFolder(Files.createTempDirectory("mobula-cluster")), nodes, keepers, settings);
     }
 
-    public static LocalCluster start(ClusterFolder folder, int nodes, int keepers, List<String> settings) throws Exception {
+    public static LocalCluster start(ClusterFolder folder, int nodes, int keepers, List<String> settings)
+            throws Exception {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(List.of("--control", Integer.toString(keepers)));
