@@ -27,9 +27,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 public final class SharedTestCluster implements ParameterResolver {
     private static final Namespace NAMESPACE = Namespace.create(SharedTestCluster.class);
 
-    /** Too long for the path of a Unix socket. Over such sockets, the processes of one machine would not use TLS. */
-    private static final String FOLDER = "mobula-shared-" + "x".repeat(80);
-
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
@@ -47,10 +44,11 @@ public final class SharedTestCluster implements ParameterResolver {
     private static TestCluster start() {
         try {
             TestCluster cluster = TestCluster.start(
-                    Files.createTempDirectory(FOLDER),
+                    Files.createTempDirectory("mobula-shared"),
                     System.getProperty("tests.product", TestCluster.withoutTests()),
                     2,
                     "tls.mode=on",
+"node.unix-socket=off", // Such a socket has no TLS.
                     "api.port=0",
                     "store.memory=512 MiB",
                     "control.node-timeout=20s");

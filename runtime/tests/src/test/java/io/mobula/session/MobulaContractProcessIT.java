@@ -28,11 +28,11 @@ class MobulaContractProcessIT extends MobulaContract {
 
     @Override
     void startCluster() throws Exception {
-        // Too long for the path of a Unix socket. Over such sockets, the processes of one machine would not use TLS.
-        place = new ClusterFolder(Files.createTempDirectory("mobula-contract-" + "x".repeat(80)));
+        place = new ClusterFolder(Files.createTempDirectory("mobula-contract"));
         List<String> settings = List.of(
                 NODE_FLAGS,
                 "tls.mode=on",
+"node.unix-socket=off", // Such a socket has no TLS.
                 "api.port=off",
                 "executor.heap=256 MiB",
                 "store.memory=512 MiB",
