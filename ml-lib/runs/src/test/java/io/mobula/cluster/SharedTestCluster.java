@@ -48,7 +48,7 @@ public final class SharedTestCluster implements ParameterResolver {
                     System.getProperty("tests.product", TestCluster.withoutTests()),
                     2,
                     "tls.mode=on",
-"node.unix-socket=off", // Such a socket has no TLS.
+                    "node.unix-socket=off", // Such a socket has no TLS.
                     "api.port=0",
                     "store.memory=512 MiB",
                     "control.node-timeout=20s");

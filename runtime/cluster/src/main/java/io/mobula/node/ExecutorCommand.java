@@ -171,7 +171,8 @@ record ExecutorCommand(
                                 "node.name=" + config.node().name(),
                                 "node.data-dir=" + folder,
                                 "node.port=0",
-                                "node.unix-socket=" + (config.node().unixSocket().isPresent() ? "auto" : "off"),
+                                "node.unix-socket="
+                                        + (config.node().unixSocket().isPresent() ? "auto" : "off"),
                                 "code.cache-dir=auto",
                                 "durable.folder=" + config.durable().folder().toAbsolutePath(),
                                 "jobs.max-running=0",

@@ -32,7 +32,7 @@ class MobulaContractProcessIT extends MobulaContract {
         List<String> settings = List.of(
                 NODE_FLAGS,
                 "tls.mode=on",
-"node.unix-socket=off", // Such a socket has no TLS.
+                "node.unix-socket=off", // Such a socket has no TLS.
                 "api.port=off",
                 "executor.heap=256 MiB",
                 "store.memory=512 MiB",
