@@ -176,7 +176,7 @@ class PythonSweepTest extends SessionFixture {
         assertClimbsWithoutItsCheckpoint("forgetful", CODE.trainable("trials:forgetful"));
     }
 
-    private static void assertClimbsWithoutItsCheckpoint(String name, PythonTrainable code) {
+    private void assertClimbsWithoutItsCheckpoint(String name, PythonTrainable code) {
         var best = over(2, 1)
                 .concurrency(1)
                 .scheduler(Scheduler.asha(4, 1, 2))
