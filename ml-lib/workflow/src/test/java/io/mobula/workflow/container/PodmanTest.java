@@ -32,8 +32,9 @@ class PodmanTest {
             real=$(command -v podman)
             mkdir -p image/bin creating
             cp "$(command -v busybox)" image/bin/sh
-            printf '[containers]\\nnetns="none"\\ncgroups="disabled"\\ndefault_ulimits=[]\\n' >containers.conf
+            printf '[containers]\\nnetns="none"\\ndefault_ulimits=[]\\n' >containers.conf
             printf '[engine]\\ncgroup_manager="cgroupfs"\\nevents_logger="none"\\nlock_type="file"\\n' >>containers.conf
+            echo 'runtime="runc"' >>containers.conf # crun refuses a machine with both versions of cgroups
             cat >podman <<END
             #!/bin/sh
             CONTAINERS_CONF=$0/containers.conf exec $real --root $0/s --runroot $0/r --tmpdir $0/t \\\\
