@@ -58,7 +58,7 @@ record TestClass(String module, String className, String source) {
 
     /** Whether the class or one of its methods has the tag. */
     boolean hasTag(String tag) {
-        return source.contains("@Tag(\"" + tag + "\")");
+        return source.contains("Tag(\"" + tag + "\")");
     }
 
     /** Whether the class itself has the tag {@code slow}. Only its own annotations begin a line. */
