@@ -66,6 +66,7 @@ class ArchitectureTest {
     private final JavaClasses all = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("/io/mobula/runner/")) // It only runs the tests.
             .importPackages("io.mobula");
 
     @Test
