@@ -2,6 +2,8 @@ package io.mobula.build;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
+import java.util.LinkedHashSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +53,7 @@ final class TestCommands {
         modules.testSettings(setup.module(), "systemPropertyVariables")
                 .forEach((name, value) -> java.with("-D" + name + "=" + value));
         modules.testSettings(setup.module(), "environmentVariables").forEach(java::variable);
+        java.with(asNamedModule(setup.module()));
         java.with(setup.properties(), "-cp", classPath(setup) + File.pathSeparator + runner());
         return withVariables(checkout, java).firstOnPath(pythonTools);
     }
@@ -69,6 +72,24 @@ final class TestCommands {
                 .variable("MLFLOW_DISABLE_TELEMETRY", true)
                 .variable("DO_NOT_TRACK", true)
                 .variable("HF_HUB_DISABLE_TELEMETRY", 1);
+    }
+
+    /** If the classes have a {@code module-info}, these options put the tests into that module, as Maven does. */
+    private List<String> asNamedModule(String module) throws IOException {
+        Path classes = checkout.resolve(module + "/target/classes");
+        if (!Files.exists(classes.resolve("module-info.class"))) return List.of();
+        String name = ModuleFinder.of(classes).findAll().iterator().next().descriptor().name();
+        String modulePath = modules.classPath(module).stream()
+                .filter(entry -> entry.equals(classes.toString()) || entry.contains("jspecify"))
+                .collect(Collectors.joining(File.pathSeparator));
+        var words = new LinkedHashSet<>(List.of(
+                "--module-path=" + modulePath,
+                "--add-modules=" + name,
+                "--patch-module=" + name + "=" + classes.resolveSibling("test-classes"),
+                "--add-reads=" + name + "=ALL-UNNAMED"));
+        for (TestClass test : TestClass.in(checkout, List.of(module)))
+            words.add("--add-opens=" + name + "/" + test.className().replaceFirst("\\.\\w+$", "") + "=ALL-UNNAMED");
+        return List.copyOf(words);
     }
 
     private String runner() throws IOException {
