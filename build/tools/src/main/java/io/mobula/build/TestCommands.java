@@ -3,9 +3,9 @@ package io.mobula.build;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
-import java.util.LinkedHashSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,7 +78,12 @@ final class TestCommands {
     private List<String> asNamedModule(String module) throws IOException {
         Path classes = checkout.resolve(module + "/target/classes");
         if (!Files.exists(classes.resolve("module-info.class"))) return List.of();
-        String name = ModuleFinder.of(classes).findAll().iterator().next().descriptor().name();
+        String name = ModuleFinder.of(classes)
+                .findAll()
+                .iterator()
+                .next()
+                .descriptor()
+                .name();
         String modulePath = modules.classPath(module).stream()
                 .filter(entry -> entry.equals(classes.toString()) || entry.contains("jspecify"))
                 .collect(Collectors.joining(File.pathSeparator));
