@@ -35,6 +35,7 @@ class DjlTest {
         Path output = folder.resolve("output");
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
                         "-DDJL_CACHE_DIR=" + folder,
                         "-cp",
                         classPath,

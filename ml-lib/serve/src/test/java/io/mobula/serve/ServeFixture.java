@@ -102,7 +102,7 @@ abstract class ServeFixture {
     }
 
     static void until(Condition condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) throw new AssertionError("it never came true");
             TimeUnit.MILLISECONDS.sleep(5);

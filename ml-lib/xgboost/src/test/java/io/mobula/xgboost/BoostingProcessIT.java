@@ -13,6 +13,7 @@ import io.mobula.api.Retry;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.train.Progress;
 import io.mobula.train.Result;
 import io.mobula.train.Trainer;
@@ -70,12 +71,8 @@ class BoostingProcessIT {
     }
 
     private static List<String> command(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("tests.product"),
-                "io.mobula.cli.Main"));
-        command.addAll(List.of(arguments));
+        JvmCommand java = JvmCommand.small(System.getProperty("tests.product"));
+        List<String> command = new ArrayList<>(java.running("io.mobula.cli.Main", List.of(arguments)));
         command.addAll(List.of("--dir", folder.resolve("cluster").toString()));
         return command;
     }
