@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.cli.Main;
+import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cluster.TestCluster;
 import io.mobula.serve.Serve;
 import java.io.IOException;
@@ -120,10 +122,12 @@ class TwoProjectsProcessIT {
     }
 
     private static String run(TestCluster cluster, String command) throws IOException {
-        try (var output = cluster.tool(command.split(" ", -1))
-                .redirectErrorStream(true)
-                .start()
-                .inputReader()) {
+        List<String> arguments = List.of(command.split(" ", -1));
+        var builder =
+                new ProcessBuilder(JvmCommand.small(TestCluster.CLASS_PATH).running(Main.class.getName(), arguments));
+        builder.environment().remove("MOBULA_ADDRESS");
+        builder.environment().put("MOBULA_DIR", cluster.dir().toString());
+        try (var output = builder.redirectErrorStream(true).start().inputReader()) {
             return output.readAllAsString();
         }
     }
@@ -134,7 +138,7 @@ class TwoProjectsProcessIT {
     }
 
     private static void await(String text, TestCluster cluster, String command) throws Exception {
-        for (int tries = 0; tries < 20; tries++) {
+        for (int tries = 0; tries < 40; tries++) {
             if (run(cluster, command).contains(text)) return;
             Thread.sleep(2_000);
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -40,6 +41,7 @@ class CacheSearchTest {
     @Test
     @Tag("drill")
     @Tag("slow")
+    @Timeout(600)
     void theSameHoldsForMoreSeeds() throws Exception {
         for (long seed = SEED + 1; seed <= SEED + 4; seed++) search(seed);
     }

@@ -31,11 +31,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Very large input, full disks and a lost decider. */
 @Tag("slow")
 @Tag("pipeline")
+@Timeout(600)
 class LimitsProcessIT {
     private static final Signal<Integer> NUMBER = Signal.of("number", Integer.class);
     private static final int LARGE_BYTES = 100_000;

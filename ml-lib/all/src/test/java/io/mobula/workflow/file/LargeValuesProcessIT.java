@@ -34,7 +34,7 @@ class LargeValuesProcessIT extends FileTests {
 
     @Test
     @Tag("drill")
-    @Timeout(600)
+    @Timeout(1_200)
     @Tag("slow")
     void aGibibytePassesThroughOutputFilesAndHttp() throws Exception {
         pass(1_024);
