@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -24,13 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code mobula demo} with its own cluster, with killed nodes and drivers, and with Ctrl-C. */
-@Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class DemoProcessIT {
@@ -50,6 +48,8 @@ class DemoProcessIT {
 
     /** Files that earlier programs of this machine have left in shared memory. */
     private static List<Path> earlierOrphans = List.of();
+
+    private static Optional<JsonNode> summaryAlone = Optional.empty();
 
     private final Map<Process, Path> outputs = new HashMap<>();
 
@@ -154,8 +154,13 @@ class DemoProcessIT {
         }
     }
 
-    /** Runs the demo in this process, without a cluster, and returns its summary. */
+    /** The summary of the demo in this process, without a cluster. All tests share one such run. */
     private JsonNode alone() {
+        if (summaryAlone.isEmpty()) summaryAlone = Optional.of(runAlone());
+        return summaryAlone.orElseThrow();
+    }
+
+    private JsonNode runAlone() {
         Path json = folder.resolve("alone.json");
         var screen = new Main.Screen(System.out, System.err, Display.LINES);
         Map<String, String> home =

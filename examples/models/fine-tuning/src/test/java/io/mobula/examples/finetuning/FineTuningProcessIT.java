@@ -31,6 +31,7 @@ class FineTuningProcessIT {
     private static Result<ModelState> embedded;
 
     @BeforeAll
+    @Timeout(value = 8, unit = TimeUnit.MINUTES)
     static void fineTuneInThisJvm() throws IOException {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             embedded = Main.fineTune(mobula, Main.trainer(), Main.download());
