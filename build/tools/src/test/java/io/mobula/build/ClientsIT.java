@@ -172,6 +172,7 @@ class ClientsIT {
     }
 
     private static List<Object> java(Object program) throws IOException {
-        return List.of(Checkout.JAVA, CHECKOUT.jvmFlags(), "-cp", CHECKOUT.classPath(), program);
+        return List.of(
+                Checkout.JAVA, CHECKOUT.jvmFlags(), Outside.QUICK_COMPILER, "-cp", CHECKOUT.classPath(), program);
     }
 }

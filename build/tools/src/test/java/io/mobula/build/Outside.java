@@ -12,6 +12,10 @@ import java.util.List;
 /** Runs programs in a folder outside the clone, with a cluster folder of their own. */
 record Outside(Path folder) implements AutoCloseable {
     static final Checkout CHECKOUT = new Checkout(root());
+
+    /** The JVMs of these tests end before the optimising compiler would pay for itself. */
+    static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
     private static final int MAX_SHOWN_LINES = 400;
 
     static {

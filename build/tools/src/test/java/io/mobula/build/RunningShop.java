@@ -20,8 +20,8 @@ record RunningShop(Process process, Path log) {
 
     static RunningShop start(Outside project, String... arguments) throws IOException {
         Path log = Files.createTempFile(project.folder(), "shop", ".log");
-        Command java =
-                project.command(Checkout.JAVA, "-jar", "target/shop-1.0.jar", "--server.port=0", List.of(arguments));
+        Command java = project.command(Checkout.JAVA, Outside.QUICK_COMPILER, "-jar", "target/shop-1.0.jar")
+                .with("--server.port=0", List.of(arguments));
         return new RunningShop(java.startWithLog(log), log);
     }
 
