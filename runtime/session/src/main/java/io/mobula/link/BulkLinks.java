@@ -53,7 +53,7 @@ public final class BulkLinks implements AutoCloseable {
     private final Reachability addresses;
     private final ServedData host;
     private final ConcurrentHashMap<ProcessId, BulkPeer> peers = new ConcurrentHashMap<>();
-    private final Set<ProcessId> dialing = ConcurrentHashMap.newKeySet();
+    private final Dials dials = new Dials(dial -> Threads.startForSocket("mobula-bulk-dial", dial));
     private final Set<ProcessId> rechecking = ConcurrentHashMap.newKeySet();
     private final DeadProcesses dead = new DeadProcesses();
     private volatile DriverCaller caller = DriverCaller.NONE;
@@ -115,14 +115,7 @@ public final class BulkLinks implements AutoCloseable {
             if (peer.lacksConnection()) caller.call(id, peer::lacksConnection);
             return;
         }
-        if (!dialing.add(id)) return;
-        Threads.startForSocket("mobula-bulk-dial", () -> {
-            try {
-                dial(peer);
-            } finally {
-                dialing.remove(id);
-            }
-        });
+        dials.request(id, () -> dial(peer), peer::isConnected);
     }
 
     private void dial(BulkPeer peer) {
