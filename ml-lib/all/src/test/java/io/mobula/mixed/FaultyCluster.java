@@ -6,13 +6,11 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
 import io.mobula.boot.ControlService;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.Target;
 import io.mobula.cluster.TestCluster;
 import io.mobula.cluster.Until;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +39,7 @@ final class FaultyCluster implements AutoCloseable {
         settings.add("node.resources." + REPLICA + "=1");
         cluster = TestCluster.start(
                 folder.dir(),
-                System.getProperty("tests.product", System.getProperty("java.class.path")),
+                TestCluster.WITH_LIBRARY,
                 NODES,
                 List.of("--control", "3"),
                 settings.toArray(String[]::new));
@@ -63,7 +61,7 @@ final class FaultyCluster implements AutoCloseable {
     private void awaitWhole() throws Exception {
         String leader = Round.LEADER.victim().orElseThrow();
         var target = new Target(
-                node(leader).address(), Files.readString(folder.token()).strip(), folder.ca());
+                cluster.node(leader).address(), Files.readString(folder.token()).strip(), folder.ca());
         Until.value("the control log is whole", LIMIT, () -> obstacle(target, leader), Optional::isEmpty);
     }
 
@@ -80,8 +78,7 @@ final class FaultyCluster implements AutoCloseable {
 
     /** The executors and Python workers of a node. */
     Set<Long> processesOf(String node) {
-        return ProcessHandle.of(node(node).pid())
-                .orElseThrow()
+        return cluster.process(node)
                 .descendants()
                 .map(ProcessHandle::pid)
                 .collect(Collectors.toSet());
@@ -96,23 +93,6 @@ final class FaultyCluster implements AutoCloseable {
         if (round == Round.EXECUTORS) cluster.killExecutors(round.victim().orElseThrow());
         else for (long pid : processes) ProcessHandle.of(pid).orElseThrow().destroyForcibly();
         return () -> {};
-    }
-
-    /** Prints the end of each node's log, which {@link #close} deletes. */
-    void printLogs() throws IOException {
-        for (SupervisorState.Node node : cluster.nodes()) {
-            List<String> lines = Files.readAllLines(Path.of(node.log()), StandardCharsets.ISO_8859_1);
-            lines.stream()
-                    .skip(Math.max(0, lines.size() - 100))
-                    .forEach(line -> System.out.println(node.name() + ": " + line));
-        }
-    }
-
-    private SupervisorState.Node node(String name) {
-        return cluster.nodes().stream()
-                .filter(node -> node.name().equals(name))
-                .findFirst()
-                .orElseThrow();
     }
 
     @Override

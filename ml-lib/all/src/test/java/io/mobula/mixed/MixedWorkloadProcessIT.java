@@ -39,24 +39,19 @@ class MixedWorkloadProcessIT {
                 Mobula mobula = cluster.connect();
                 var python = new PythonWorkload(cluster.dir(), folder);
                 var serving = new ServingWorkload(mobula, folder)) {
-            try {
-                workloads.addAll(List.of(
-                        new TaskWorkload(mobula, folder),
-                        new ActorWorkload(mobula, folder),
-                        new KeyWorkload(mobula, folder),
-                        SweepWorkload.plain(mobula, folder),
-                        SweepWorkload.saved(mobula, folder),
-                        new TrainingWorkload(mobula, folder),
-                        new WorkflowWorkload(mobula, folder),
-                        python,
-                        serving));
-                for (Round round : Round.ALL) play(round, cluster, python);
-                for (Workload workload : workloads) workload.check();
-                assertEquals(Set.copyOf(gates()), lostAnExecutor, "the work that was hit");
-            } catch (Exception | AssertionError failure) {
-                cluster.printLogs();
-                throw failure;
-            }
+            workloads.addAll(List.of(
+                    new TaskWorkload(mobula, folder),
+                    new ActorWorkload(mobula, folder),
+                    new KeyWorkload(mobula, folder),
+                    SweepWorkload.plain(mobula, folder),
+                    SweepWorkload.saved(mobula, folder),
+                    new TrainingWorkload(mobula, folder),
+                    new WorkflowWorkload(mobula, folder),
+                    python,
+                    serving));
+            for (Round round : Round.ALL) play(round, cluster, python);
+            for (Workload workload : workloads) workload.check();
+            assertEquals(Set.copyOf(gates()), lostAnExecutor, "the work that was hit");
         }
     }
 

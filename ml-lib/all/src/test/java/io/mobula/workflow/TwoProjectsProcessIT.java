@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.cli.Main;
-import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cluster.TestCluster;
 import io.mobula.serve.Serve;
 import java.io.IOException;
@@ -122,12 +120,10 @@ class TwoProjectsProcessIT {
     }
 
     private static String run(TestCluster cluster, String command) throws IOException {
-        List<String> arguments = List.of(command.split(" ", -1));
-        var builder =
-                new ProcessBuilder(JvmCommand.small(TestCluster.CLASS_PATH).running(Main.class.getName(), arguments));
-        builder.environment().remove("MOBULA_ADDRESS");
-        builder.environment().put("MOBULA_DIR", cluster.dir().toString());
-        try (var output = builder.redirectErrorStream(true).start().inputReader()) {
+        try (var output = cluster.tool(command.split(" ", -1))
+                .redirectErrorStream(true)
+                .start()
+                .inputReader()) {
             return output.readAllAsString();
         }
     }

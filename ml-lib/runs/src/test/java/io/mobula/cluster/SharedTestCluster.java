@@ -45,7 +45,7 @@ public final class SharedTestCluster implements ParameterResolver {
         try {
             TestCluster cluster = TestCluster.start(
                     Files.createTempDirectory("mobula-shared"),
-                    System.getProperty("tests.product", TestCluster.withoutTests()),
+                    TestCluster.WITH_LIBRARY,
                     2,
                     "tls.mode=on",
                     "node.unix-socket=off", // Such a socket has no TLS.

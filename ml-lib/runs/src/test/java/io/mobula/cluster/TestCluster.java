@@ -33,6 +33,7 @@ public final class TestCluster implements AutoCloseable {
     private static final long START_SECONDS = 180;
     private static final int STOP_SECONDS = 20;
     private static final Duration DRAIN = Duration.ofMinutes(2);
+    private static final int MAX_LOG_LINES = 100;
     private static final long LOOK_EVERY_MILLIS = 20;
 
     /**
@@ -45,6 +46,9 @@ public final class TestCluster implements AutoCloseable {
 
     /** The jars that are delivered, if {@code tests.product} names them; else the build's folders, without this library. */
     public static final String CLASS_PATH = System.getProperty("tests.product", without(".*ml-lib.*", withoutTests()));
+
+    /** Like {@link #CLASS_PATH}, but always with this library. */
+    public static final String WITH_LIBRARY = System.getProperty("tests.product", withoutTests());
 
     private final ClusterFolder folder;
     private final Process supervisor;
@@ -120,7 +124,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    static String withoutTests() {
+    private static String withoutTests() {
         return without(".*(test-classes/?|-tests\\.jar)", System.getProperty("java.class.path"));
     }
 
@@ -203,7 +207,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Prepares a command of {@code mobula} for this cluster, with the commands that this library adds. */
     public ProcessBuilder tool(String... arguments) {
-        return tool(folder.dir(), System.getProperty("java.class.path"), arguments);
+        return tool(folder.dir(), WITH_LIBRARY, arguments);
     }
 
     private static ProcessBuilder tool(Path dir, String classPath, String... arguments) {
@@ -213,13 +217,12 @@ public final class TestCluster implements AutoCloseable {
         return builder;
     }
 
-    private ProcessHandle process(String node) throws IOException {
-        long pid = SupervisorState.read(folder).orElseThrow().nodes().stream()
-                .filter(candidate -> candidate.name().equals(node))
-                .findFirst()
-                .orElseThrow()
-                .pid();
-        return ProcessHandle.of(pid).orElseThrow();
+    public SupervisorState.Node node(String name) {
+        return nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    public ProcessHandle process(String node) {
+        return ProcessHandle.of(node(node).pid()).orElseThrow();
     }
 
     /** Drains the node for a restart. Returns when its old process has ended. */
@@ -249,8 +252,19 @@ public final class TestCluster implements AutoCloseable {
         return folder.dir();
     }
 
+    /** A failed test often needs the end of the nodes' logs, which {@link #close} deletes. */
+    private void printLogs() throws IOException {
+        for (int i = 1; i <= nodes; i++) {
+            Path log = folder.logs().resolve("node-" + i + ".log");
+            List<String> lines = Files.exists(log) ? Files.readAllLines(log, StandardCharsets.ISO_8859_1) : List.of();
+            for (String line : lines.subList(Math.max(0, lines.size() - MAX_LOG_LINES), lines.size()))
+                System.out.println(log.getFileName() + ": " + line);
+        }
+    }
+
     @Override
     public void close() throws IOException {
+        printLogs();
         Path dir = stop();
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
         while (true) {
