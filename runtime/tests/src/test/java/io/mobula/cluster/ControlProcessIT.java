@@ -119,31 +119,21 @@ class ControlProcessIT {
             assertEquals(!node.equals(chosen), before.get(node).equals(pids().get(node)), node);
     }
 
-    /** Kills one leader. The long test kills each in turn. */
     @Test
     @Tag("drill")
-    void whenTheLeaderIsKilledAnotherGoesOnAndNothingAcknowledgedIsLost() throws Exception {
-        killLeaders(1);
-    }
-
-    @Test
-    void eachReplicaIsKilledInTurn() throws Exception {
-        killLeaders(6);
-    }
-
-    private void killLeaders(int times) throws Exception {
+    void whenEachLeaderIsKilledInTurnAnotherGoesOnAndNothingAcknowledgedIsLost() throws Exception {
         var names = new ArrayList<String>();
         var failovers = new ArrayList<Long>();
         try (Mobula mobula = cluster.connect();
                 Load load = Load.on(mobula)) {
-            for (int i = 0; i < times; i++) {
+            for (int i = 0; i < 2 * NODES.size(); i++) {
                 awaitWhole();
                 // A killed leader may win the next election too, and its supervisor restarts it only three times.
                 String leader = NODES.get(i % NODES.size());
                 if (!report().leader().equals(leader))
                     CommandLine.run(cluster, 0, "cluster", "control", "transfer", leader);
                 int incarnation = cluster.incarnation(leader);
-                String name = "made-" + times + "-" + i;
+                String name = "made-" + i;
                 keep(mobula, name + "-before");
                 cluster.kill(leader);
                 long began = System.nanoTime();

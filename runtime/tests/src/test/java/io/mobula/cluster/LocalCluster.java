@@ -34,6 +34,11 @@ public final class LocalCluster implements AutoCloseable {
 
     private static final Duration RESTARTS_WITHIN = Duration.ofMinutes(1);
 
+    /** These nodes end before the optimising compiler would pay for itself. Without it, AES is much slower than ChaCha20. */
+    private static final String NODE_FLAGS = """
+            node.flags=["-XX:TieredStopAtLevel=1", \
+            "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
+
     private record Kill(String node, long nanos) {}
 
     private final List<Kill> kills = new ArrayList<>();
@@ -61,8 +66,7 @@ public final class LocalCluster implements AutoCloseable {
         var arguments = new ArrayList<>(List.of("cluster", "up", "--foreground", "--until-stdin-ends"));
         arguments.addAll(List.of("--dir", folder.dir().toString(), "--nodes", Integer.toString(nodes), "--cpus", "2"));
         arguments.addAll(List.of("--control", Integer.toString(keepers)));
-        // These nodes end before the optimising compiler would pay for itself.
-        arguments.addAll(List.of("--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
+        arguments.addAll(List.of("--set", NODE_FLAGS));
         for (String setting : settings) arguments.addAll(List.of("--set", setting));
         Path log = folder.dir().resolve("up.log");
         Process supervisor = new ProcessBuilder(Product.command().running(Main.class.getName(), arguments))

@@ -18,11 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** The contract on two node processes with TLS, which start an executor for each job. */
 class MobulaContractProcessIT extends MobulaContract {
-    /** Without the optimising compiler, ChaCha20 is several times as fast as AES. */
-    private static final String NODE_FLAGS = """
-            node.flags=["-XX:TieredStopAtLevel=1", \
-            "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
-
     private ClusterFolder place;
     private LocalCluster cluster;
 
@@ -30,7 +25,6 @@ class MobulaContractProcessIT extends MobulaContract {
     void startCluster() throws Exception {
         place = new ClusterFolder(Files.createTempDirectory("mobula-contract"));
         List<String> settings = List.of(
-                NODE_FLAGS,
                 "tls.mode=on",
                 "node.unix-socket=off", // Such a socket has no TLS.
                 "api.port=off",
