@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Schemas } from '../../api/client';
 import { concernsList } from '../../api/runFeed';
-import { useGet } from '../../api/useGet';
+import { get, useGet } from '../../api/useGet';
 import { usePoll, type Polled } from '../../api/usePoll';
 import { route, type Area } from '../../app/area';
 import { Link, path } from '../../app/router';
@@ -10,9 +10,9 @@ import { Elapsed, Empty, Feed, Loaded, Page, Section, Stat, StateBar, Stats, Tab
 import { formatCount, formatShare, formatWord } from '../../text/format';
 import { Capacity, ClusterProblems } from '../cluster/Capacity';
 import { LatestEvents } from '../logs/EventsPage';
-import { failuresOf, loadActiveRuns, MAX_EXAMINED, MAX_SHOWN, runSubject, waitsOf, type ActiveRun } from './activity';
+import { failuresOf, MAX_EXAMINED, MAX_SHOWN, runSubject, waitsOf, type ActiveRun } from './activity';
 import { History } from './History';
-import { barParts } from '../runs/run';
+import { barParts, FOLDED } from '../runs/run';
 
 export const overview: Area = {
   label: 'Overview',
@@ -46,7 +46,7 @@ function OverviewPage() {
   const deployments = serving.data?.deployments ?? [];
   const active = runs.data?.items ?? [];
   const total = (runs.data?.total ?? 0) + (jobs.data?.total ?? 0) + deployments.length;
-  const waits = waitsOf(active, cluster.data?.waits ?? []);
+  const waits = waitsOf(active, cluster.data);
   const waitsHint = [
     waits.length > MAX_SHOWN && formatShare(MAX_SHOWN, waits.length),
     (runs.data?.total ?? 0) > MAX_EXAMINED && `among the newest ${MAX_EXAMINED} runs`,
@@ -108,6 +108,20 @@ function OverviewPage() {
       <History cluster={cluster.data} />
     </Page>
   );
+}
+
+/** The newest runs that have not ended; those that are shown as running, with their steps. */
+async function loadActiveRuns(signal: AbortSignal): Promise<{ items: ActiveRun[]; total: number }> {
+  const { items, total } = await get(
+    '/api/v1/runs',
+    { query: { state: ['running', 'paused', 'cancelling'], limit: MAX_EXAMINED } },
+    signal,
+  );
+  const withProgress = async (run: Schemas['Run'], index: number): Promise<ActiveRun> =>
+    run.kind === 'workflow' && index < MAX_SHOWN
+      ? { run, progress: await get('/api/v1/runs/{id}/progress', { path: { id: run.id }, query: FOLDED }, signal) }
+      : { run };
+  return { items: await Promise.all(items.map(withProgress)), total };
 }
 
 /** For a section with two sources: waits for both, and shows one if the other has failed. */

@@ -1,9 +1,8 @@
 import type { Schemas } from '../../api/client';
-import { get } from '../../api/useGet';
 import { path } from '../../app/paths';
 import type { FeedItem } from '../../components';
 import { plural, toMillis } from '../../text/format';
-import { describeAwaitedRun, FOLDED, formatStep, runLink } from '../runs/run';
+import { describeAwaitedRun, formatStep, runLink } from '../runs/run';
 
 export const MAX_SHOWN = 6;
 /** A list of runs says what they wait for only for this many. */
@@ -16,20 +15,6 @@ export interface ActiveRun {
 
 export function runSubject(run: Schemas['Run']) {
   return { name: run.id, kind: run.kind, to: runLink(run) };
-}
-
-/** The newest runs that have not ended; those that are shown as running, with their steps. */
-export async function loadActiveRuns(signal: AbortSignal): Promise<{ items: ActiveRun[]; total: number }> {
-  const { items, total } = await get(
-    '/api/v1/runs',
-    { query: { state: ['running', 'paused', 'cancelling'], limit: MAX_EXAMINED } },
-    signal,
-  );
-  const withProgress = async (run: Schemas['Run'], index: number): Promise<ActiveRun> =>
-    run.kind === 'workflow' && index < MAX_SHOWN
-      ? { run, progress: await get('/api/v1/runs/{id}/progress', { path: { id: run.id }, query: FOLDED }, signal) }
-      : { run };
-  return { items: await Promise.all(items.map(withProgress)), total };
 }
 
 function describeWait({ for: awaited, detail, name, steps, poll }: Schemas['RunWait']): string {
@@ -46,9 +31,24 @@ function describeWait({ for: awaited, detail, name, steps, poll }: Schemas['RunW
     : `${plural(steps, 'step')} named ${formatStep(name)} wait for ${object}.`;
 }
 
-/** Each wait for resources, and then the longest wait of each run, the oldest run first. */
-export function waitsOf(runs: ActiveRun[], resourceWaits: Schemas['ResourceWait'][]): FeedItem[] {
-  const ofJobs = resourceWaits.map(({ job, jobName, text }): FeedItem => ({
+/**
+ * The number of waiting tasks, each long wait for resources, and then the longest wait of each run, the oldest run
+ * first. Tasks in a queue that moves, or behind their dependencies, appear only in the number.
+ */
+export function waitsOf(
+  runs: ActiveRun[],
+  cluster?: Pick<Schemas['ClusterSummary'], 'tasksWaiting' | 'waits'>,
+): FeedItem[] {
+  const ofTasks: FeedItem[] = cluster?.tasksWaiting
+    ? [
+        {
+          tone: 'idle',
+          subject: { name: plural(cluster.tasksWaiting, 'task'), kind: 'cluster', to: '/tasks?task-internal=shown' },
+          text: 'Waiting for resources, an actor, arguments or a retry.',
+        },
+      ]
+    : [];
+  const ofJobs = (cluster?.waits ?? []).map(({ job, jobName, text }): FeedItem => ({
     tone: 'warn',
     subject: { name: jobName, kind: 'job', to: path`/jobs/${job}` },
     text,
@@ -60,7 +60,7 @@ export function waitsOf(runs: ActiveRun[], resourceWaits: Schemas['ResourceWait'
       return [{ tone: 'warn', subject, text: run.note ?? 'The run is paused.', time: run.since }];
     return wait ? [{ tone: 'warn', subject, text: describeWait(wait), time: wait.since }] : [];
   });
-  return [...ofJobs, ...ofRuns];
+  return [...ofTasks, ...ofJobs, ...ofRuns];
 }
 
 /** The latest failed runs and jobs, the newest first. */

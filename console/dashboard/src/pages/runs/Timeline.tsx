@@ -5,6 +5,7 @@ import { useQueryParam } from '../../app/router';
 import { Card, Empty, Icon, Loaded, Pager, useNow, useWidth, VirtualList } from '../../components';
 import { formatCount, formatDateTime, formatDuration, formatNumber, plural } from '../../text/format';
 import { grow } from './growth';
+import { describeSpan, PHASES, phases } from './phases';
 import { FOLDED, formatExecution, formatMark, formatStep, type RunDetails } from './run';
 import { openStep } from './StepLink';
 import { ticks } from './ticks';
@@ -14,10 +15,6 @@ type Row = Schemas['TimelineRow'];
 const PAGE_ROWS = 500;
 const ROW_HEIGHT = 28;
 const TICK_PIXELS = 90;
-
-/** In the order in which a folded row stacks them, from the bottom. */
-const PHASES = { running: 'Running', brief: 'Queued, then ran briefly', waiting: 'Waiting', queued: 'Queued' } as const;
-const phases = Object.keys(PHASES) as (keyof typeof PHASES)[];
 
 /** When steps were queued, ran and waited. It shows one retry of the run at a time, because days may lie between them. */
 export function Timeline({ details }: { details: RunDetails }) {
@@ -127,7 +124,7 @@ function Chart({ timeline, receivedAt, onUnfold }: ChartProps) {
               key={position}
               className={`timeline-span phase-${span.failed ? 'failed' : span.phase}`}
               style={place(span)}
-              title={`${PHASES[span.phase]}: ${formatDuration(span.durationMillis)}${span.failed ? ', failed' : ''}`}
+              title={describeSpan(span)}
             />
           ))}
         </span>
