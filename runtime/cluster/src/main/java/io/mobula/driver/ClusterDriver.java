@@ -187,7 +187,6 @@ public final class ClusterDriver implements AutoCloseable {
         links.onNewHost(bulk::greet); // the host may fetch arguments and code from here
         var listened = attachment.listen(listening, new Relayed());
         session.process().onDeathsHandled(attachment::confirm);
-        session.process().onSkipped(attachment::tellSkipped);
         heard(new ControlEvent.Viewed(attachment.view()));
         upload(code);
         var _ = listened.join();

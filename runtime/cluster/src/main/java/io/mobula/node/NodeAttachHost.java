@@ -16,7 +16,6 @@ import io.mobula.core.host.HostLoad;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.gpu.GpuWatch;
 import io.mobula.process.LocalProcess;
@@ -159,11 +158,6 @@ final class NodeAttachHost implements AttachHost {
     @Override
     public WatchAnswer watch(WatchAsk ask) {
         return watch.answer(ask);
-    }
-
-    @Override
-    public void skipped(SkippedTask task) {
-        node.records().spans().skipped(task);
     }
 
     @Override

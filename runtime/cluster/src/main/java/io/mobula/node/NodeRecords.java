@@ -111,7 +111,6 @@ final class NodeRecords implements AutoCloseable {
     void observe(NodeSessions sessions, StoredValues stored) {
         sessions.setOutputs(outputs);
         sessions.process().watchedBy(spans);
-        sessions.process().onSkipped(spans::skipped);
         stored.watchedBy(new Store());
         routing = Optional.of(ProcessStreams.route(Sessions::taskOutput));
     }

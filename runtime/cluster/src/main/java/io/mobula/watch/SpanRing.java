@@ -7,7 +7,6 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.owner.InternalCalls;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.executor.BodyWatch;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
@@ -78,7 +77,7 @@ public final class SpanRing implements BodyWatch {
     // The offsets of the counters that follow the spans. Finished tasks, which are the most, need no counter.
     private static final int FAILED_COUNT = 0;
     private static final int CANCELLED_COUNT = 8;
-    /** Spans that are no bodies of a program: fetches, skipped tasks, and Mobula's own calls. */
+    /** Spans that are no tasks of a program: fetches, and Mobula's own calls. */
     private static final int OTHER_COUNT = 16;
 
     private static final int COUNTER_BYTES = 24;
@@ -187,7 +186,9 @@ public final class SpanRing implements BodyWatch {
 
     private static Ending ending(Outcome outcome) {
         if (!(outcome instanceof Outcome.Failed(Failure failure))) return Ending.FINISHED;
-        return failure.isCancellation() ? Ending.CANCELLED : Ending.FAILED;
+        return failure instanceof Failure.Cancelled || failure instanceof Failure.DeadlinePassed
+                ? Ending.CANCELLED
+                : Ending.FAILED;
     }
 
     private static String error(Failure failure) {
@@ -195,16 +196,6 @@ public final class SpanRing implements BodyWatch {
                         && !thrown.summary().isEmpty()
                 ? thrown.summary()
                 : failure.type();
-    }
-
-    /** Adds a task that never ran, as attempt 0 without a duration. */
-    public void skipped(SkippedTask task) {
-        count(OTHER_COUNT, 1);
-        Ending ending = task.cancelled() ? Ending.CANCELLED : Ending.FAILED;
-        int what = Kind.TASK.code() << ENDING_BITS | ending.code();
-        int job = task.job().isNode() ? NOBODY : task.job().number();
-        String error = "Did not run, because a dependency has failed";
-        add(System.nanoTime(), 0, task.id().high(), task.id().low(), job, what, task.name(), error);
     }
 
     /** Adds the fetch of an object from another process. */

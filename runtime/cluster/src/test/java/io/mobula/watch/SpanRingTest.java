@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.BodyCode;
 import io.mobula.core.host.HostedTasks;
-import io.mobula.core.id.ProcessId;
-import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
 import io.mobula.report.Span.Ending;
@@ -121,19 +118,6 @@ class SpanRingTest {
                 List.of("replica mood#1.report", "replica mood#1.(lambda in send)"),
                 ring.latest(10).stream().map(Span::name).toList());
         assertEquals(new EndedTasks(1, 0, 0), ring.ended());
-    }
-
-    @Test
-    void aSkippedTaskIsListedForItsJobButIsNoEndedBody() {
-        ring.skipped(new SkippedTask(new TaskId(1, 2), ProcessId.driver(7), "score", false));
-        ring.skipped(new SkippedTask(new TaskId(1, 3), ProcessId.driver(7), "plot", true));
-        assertEquals(
-                Set.of("score FAILED 0", "plot CANCELLED 0"),
-                ring.latestTasks((job, _, _) -> job == 7, TaskPosition.START, 10).stream()
-                        .map(SpanRing.Ended::span)
-                        .map(span -> span.name() + " " + span.ending() + " " + span.attempt())
-                        .collect(Collectors.toSet()));
-        assertEquals(new EndedTasks(0, 0, 0), ring.ended());
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.mobula.core.object.RefEvent;
 import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.owner.OwnedStream;
 import io.mobula.core.owner.OwnedTask;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.owner.TaskEvent;
 import io.mobula.core.place.PlaceEvent;
 import io.mobula.core.process.ProcessEffects;
@@ -43,7 +42,6 @@ final class LocalEffects implements ProcessEffects {
     volatile ActorHost hosted = ActorHost.NONE;
 
     volatile Consumer<HostedTask> ended = _ -> {};
-    volatile Consumer<SkippedTask> skippedTasks = _ -> {};
 
     volatile LongConsumer confirmed = _ -> {};
     volatile Consumer<ProcessId> executorWanted = _ -> {};
@@ -107,11 +105,6 @@ final class LocalEffects implements ProcessEffects {
     @Override
     public void fetchRepeated(FailedFetch failed) {
         process.links().fetchRepeated(failed);
-    }
-
-    @Override
-    public void skipped(SkippedTask task) {
-        skippedTasks.accept(task);
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.mobula.core.message.Work;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.object.ReplicaNodes;
 import io.mobula.core.owner.OwnedTask;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.owner.TaskEvent;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.core.process.ProcessEffects;
@@ -164,16 +163,6 @@ public final class LocalProcess implements AutoCloseable {
     /** Sets the observer of ended tasks. Must be called before the first task runs. */
     public void watchedBy(BodyWatch observer) {
         watch = observer;
-    }
-
-    /** Sets the observer of the skipped tasks that this process has submitted. It must not block. */
-    public void onSkipped(Consumer<SkippedTask> observer) {
-        effects.skippedTasks = observer;
-    }
-
-    /** Reports a task whose dependency had already failed at its submission. */
-    public void skipped(SkippedTask task) {
-        effects.skipped(task);
     }
 
     private void ran(HostedTask task, Outcome outcome, long startNanos, long endNanos) {

@@ -9,7 +9,6 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.owner.OwnedStream;
 import io.mobula.core.owner.OwnedTask;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.owner.TaskEvent;
 import io.mobula.process.Cell;
 import io.mobula.process.Elements;
@@ -49,8 +48,7 @@ final class TaskSubmitter {
         Payloads.Prepared prepared = runtime.payloads().prepare(body, dependencies, cell, again);
         @Nullable Outcome[] known = known(dependencies, prepared.more());
         for (Outcome outcome : known) {
-            if (!(outcome instanceof Outcome.Failed(Failure failure))) continue;
-            SkippedTask.of(id, scope.job(), launch.options().name(), failure).ifPresent(runtime.process()::skipped);
+            if (!(outcome instanceof Outcome.Failed)) continue;
             end(scope, cell, outcome);
             return;
         }

@@ -6,7 +6,7 @@ package io.mobula.report;
  * @param startNanos the start by the node's {@code System.nanoTime()}
  * @param id the id of the task or of the fetched object
  * @param job the driver's number; -1 if it belongs to none
- * @param attempt the task's attempt; 0 for a fetch, and for a task that never ran
+ * @param attempt the task's attempt; 0 for a fetch
  * @param bytes the fetched bytes; 0 for a task
  */
 public record Span(

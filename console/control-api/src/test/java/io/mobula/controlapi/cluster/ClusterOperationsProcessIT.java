@@ -179,23 +179,6 @@ class ClusterOperationsProcessIT {
     }
 
     @Test
-    void tasksWhoseDependencyFailedAreCountedAfterTheirProgramHasLeft() {
-        try (Mobula mobula = node.connect()) {
-            ObjectRef<Integer> input = mobula.submit(() -> slowly("none"));
-            // The second task is submitted when the input has already failed.
-            for (int i = 0; i < 2; i++) {
-                ObjectRef<Integer> skipped =
-                        mobula.task().name("skipped").after(input).submit(() -> 1);
-                assertThrows(RuntimeException.class, skipped::get);
-            }
-        }
-        JsonNode page = node.await(
-                "/api/v1/task-counts?name=skipped",
-                found -> found.at("/items/0/total").asInt(0) == 2);
-        assertEquals(2, page.at("/items/0/counts/FAILED").asInt());
-    }
-
-    @Test
     void actorsObjectsAndTheirOutputAreShown() {
         try (Mobula mobula = node.connect()) {
             ActorHandle<Greeter> greeter =

@@ -29,7 +29,6 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
@@ -306,16 +305,6 @@ public final class Attachment implements AutoCloseable {
 
     public void tellQueued(Map<Demand, Integer> tasks) {
         current().tell(new ToNode.Queued(tasks));
-    }
-
-    /** Gives the home a skipped task, which it lists also after this driver has left. Does not block. */
-    public void tellSkipped(SkippedTask task) {
-        Link home;
-        synchronized (this) {
-            home = accepted;
-        }
-        if (home.protocol() >= ToNode.Skipped.SINCE_PROTOCOL)
-            home.offer(new ToNode.Skipped(task.id(), task.name(), task.cancelled()));
     }
 
     /** Reports the peers that this driver cannot reach, for {@code mobula status}, now and to each new home. Does not block. */

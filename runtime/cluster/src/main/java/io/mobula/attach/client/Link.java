@@ -35,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,9 +46,6 @@ import java.util.function.Consumer;
  * <p>Thread safety: any thread may ask. {@code events} is called in order by the link's reading thread.
  */
 final class Link implements AutoCloseable {
-    /** As many messages as a node keeps ended tasks. */
-    private static final int MAX_OFFERED = 16_384;
-
     private final Address node;
     private final ProcessId process;
     private final int protocol;
@@ -62,7 +58,6 @@ final class Link implements AutoCloseable {
     private Optional<Allowances> allowances = Optional.empty();
     private Optional<Consumer<Allowances>> allowanceReceiver = Optional.empty();
 
-    private final Semaphore offered = new Semaphore(MAX_OFFERED);
     private final AtomicLong lastId = new AtomicLong(AttachCodec.NO_ID);
     private final Map<Long, CompletableFuture<ToDriver.Answer>> asked = new ConcurrentHashMap<>();
     private final CompletableFuture<String> broken = new CompletableFuture<>();
@@ -337,14 +332,6 @@ final class Link implements AutoCloseable {
         } catch (IOException e) {
             connection.fail("writing to it failed: " + e.getMessage());
         }
-    }
-
-    /** Like {@link #tell}, but does not block. Drops the message if {@value #MAX_OFFERED} others are still unsent. */
-    void offer(ToNode message) {
-        if (!offered.tryAcquire()) return;
-        var _ = connection
-                .send(() -> AttachCodec.encode(AttachCodec.NO_ID, message))
-                .whenComplete((_, _) -> offered.release());
     }
 
     /** Like {@link #tell}, but does not block, and later messages may overtake this one. */

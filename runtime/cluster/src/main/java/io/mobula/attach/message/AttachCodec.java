@@ -14,7 +14,6 @@ import io.mobula.control.codec.RecordCodec;
 import io.mobula.control.codec.UpdateCodec;
 import io.mobula.control.proto.CodePartProto;
 import io.mobula.core.control.PublishedState.Progress;
-import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
@@ -75,12 +74,6 @@ public final class AttachCodec {
                 proto.setPendingListed(ToNodeProto.PendingListed.newBuilder()
                         .setQuestion(question)
                         .setTasks(WatchCodec.tasks(tasks)));
-            case ToNode.Skipped task ->
-                proto.setSkipped(ToNodeProto.Skipped.newBuilder()
-                        .setIdHigh(task.id().high())
-                        .setIdLow(task.id().low())
-                        .setName(task.name())
-                        .setCancelled(task.cancelled()));
             case ToNode.TellPrinted _ -> proto.setTellPrinted(true);
             case ToNode.Queued(var tasks) -> proto.setQueued(StatusCodec.encode(tasks));
             case ToNode.BrokenPairs(var pairs) -> proto.setBrokenPairs(StatusCodec.encode(pairs));
@@ -132,7 +125,6 @@ public final class AttachCodec {
                     new ToNode.PendingListed(
                             proto.getPendingListed().getQuestion(),
                             WatchCodec.tasks(proto.getPendingListed().getTasks()));
-                case SKIPPED -> skipped(proto.getSkipped());
                 case TELL_PRINTED -> new ToNode.TellPrinted();
                 case QUEUED -> new ToNode.Queued(StatusCodec.decode(proto.getQueued()));
                 case BROKEN_PAIRS -> new ToNode.BrokenPairs(StatusCodec.decode(proto.getBrokenPairs()));
@@ -152,11 +144,6 @@ public final class AttachCodec {
         return io.mobula.attach.proto.Amounts.newBuilder()
                 .addAllAmounts(CommonProtos.amounts(units))
                 .build();
-    }
-
-    private static ToNode.Skipped skipped(ToNodeProto.Skipped proto) {
-        var id = new TaskId(proto.getIdHigh(), proto.getIdLow());
-        return new ToNode.Skipped(id, proto.getName(), proto.getCancelled());
     }
 
     private static ToNode.Enlist enlist(ToNodeProto.Enlist proto) {

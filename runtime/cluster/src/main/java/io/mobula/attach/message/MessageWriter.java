@@ -24,7 +24,7 @@ final class MessageWriter {
 
     private final Sink sink;
 
-    /** Guarded by this, like {@link #writing}. Each message has a waiting thread, an open request or a permit, which limits their number. */
+    /** Guarded by this, like {@link #writing}. Each message has a waiting thread or an open request, which limits their number. */
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
 
     private boolean writing;

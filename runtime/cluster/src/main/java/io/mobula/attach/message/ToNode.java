@@ -9,7 +9,6 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
@@ -142,11 +141,6 @@ public sealed interface ToNode {
 
     /** A driver's reply to {@link ToDriver.ListPending}. There is no answer. */
     record PendingListed(long question, WatchAnswer.Tasks tasks) implements ToNode {}
-
-    /** A driver reports a task that never ran, because a dependency failed or was cancelled. There is no answer. */
-    record Skipped(TaskId id, String name, boolean cancelled) implements ToNode {
-        public static final int SINCE_PROTOCOL = 7;
-    }
 
     /** A message about a driver, from one process of the cluster to another. */
     sealed interface AboutDriver extends ToNode {

@@ -11,7 +11,6 @@ import io.mobula.code.Manifest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.GpuUse;
@@ -64,9 +63,6 @@ public interface AttachHost {
 
     /** Answers a question about present and past events on this node. */
     WatchAnswer watch(WatchAsk ask);
-
-    /** Adds a driver's skipped task to the ended tasks of this node. */
-    default void skipped(SkippedTask task) {}
 
     /** Sends the queued lines of this driver's job to its home, and returns when they were passed on. */
     default void sendPrinted(ProcessId driver) {}

@@ -46,7 +46,6 @@ record RequestRules(Principal who, AttachHost host, ProcessId self) {
             // DirectoryRules and DriverReach then check the project, for which they may have to ask the control log.
             case ToNode.AskDirectory _, ToNode.FindJob _, ToNode.AboutDriver _ ->
                 who.requireRunnerAnywhere("use actors or jobs");
-            case ToNode.Skipped _ -> who.requireRunnerAnywhere("report a task");
             case ToNode.StartJob start -> who.requireToConnect(start.project().orElse(chosen));
             case ToNode.Show(ProjectName project) -> who.require(Role.VIEWER, project, "see the project");
             case ToNode.Memory _ -> who.requireEverywhere(Role.VIEWER, "see the object stores");

@@ -28,7 +28,6 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
-import io.mobula.core.owner.SkippedTask;
 import io.mobula.credential.Role;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.system.LazyLogger;
@@ -201,8 +200,6 @@ final class ServedConnection {
             case ToNode.Watch(WatchAsk ask) ->
                 answerLater(message.id(), queries().watch(ask));
             case ToNode.PendingListed reply -> services.relay().pendingListed(reply);
-            case ToNode.Skipped(var id, String name, boolean cancelled) ->
-                services.host().skipped(new SkippedTask(id, identity("reported a task"), name, cancelled));
             case ToNode.Listen(Listening how) -> {
                 services.relay().listen(identity("asked for printed lines"), connection, peerProtocol, how);
                 answer(message.id(), new ToDriver.Done());

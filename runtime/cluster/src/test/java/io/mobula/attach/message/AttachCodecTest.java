@@ -17,7 +17,6 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
@@ -83,7 +82,6 @@ class AttachCodecTest {
                 new ToNode.Goodbye(),
                 new ToNode.Status(),
                 new ToNode.Memory(12),
-                new ToNode.Skipped(new TaskId(-1, 1L << 40), "score", true),
                 new ToNode.Waits(List.of("3 actors wait")),
                 new ToNode.Queued(Map.of(new Demand(List.of(new Demand.Amount("cpu", 5_000))), 12)),
                 new ToNode.BrokenPairs(List.of(

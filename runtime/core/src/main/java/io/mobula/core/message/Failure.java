@@ -15,11 +15,6 @@ public sealed interface Failure {
         return getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
     }
 
-    /** Whether lists show a task with this failure as cancelled. */
-    default boolean isCancellation() {
-        return this instanceof Cancelled || this instanceof DeadlinePassed;
-    }
-
     /**
      * The body threw an exception.
      *

@@ -144,15 +144,13 @@ public final class OwnerTasks {
         if (task == null || (task.state != State.WAITING && task.state != State.DELAYED)) return;
         if (!task.resolve(ended.index(), ended.outcome())) return;
         if (ended.outcome() instanceof Outcome.Failed(Failure failure)
-                && TaskFailures.concerns(task, ended.index(), failure)) {
-            if (task.attempt == 1)
-                SkippedTask.of(task.id, task.job, task.options.name(), failure).ifPresent(out.shell()::skipped);
+                && TaskFailures.concerns(task, ended.index(), failure))
             end(
                     task,
                     new Outcome.Failed(task.lostAt()
                             .map(at -> TaskFailures.ofArgument(failure, at))
                             .orElse(failure)));
-        } else if (task.missing == 0 && task.state == State.WAITING) queueWhenWhole(task);
+        else if (task.missing == 0 && task.state == State.WAITING) queueWhenWhole(task);
     }
 
     private void assigned(OwnedTask task, ProcessId host) {

@@ -21,7 +21,4 @@ public interface TaskShell {
 
     /** Reports that a task returns to a host that could not fetch its argument, because no other can run it. */
     default void fetchRepeated(FailedFetch failed) {}
-
-    /** Reports a skipped task, before the user gets its outcome. */
-    default void skipped(SkippedTask task) {}
 }

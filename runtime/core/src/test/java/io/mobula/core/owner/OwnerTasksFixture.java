@@ -42,7 +42,6 @@ abstract class OwnerTasksFixture {
     static final Outcome THROWN = new Outcome.Failed(new Failure.Application(new EmptyWork(), List.of("a.B", "a.A")));
 
     final List<String> orders = new ArrayList<>();
-    final List<SkippedTask> skippedTasks = new ArrayList<>();
     final OwnerTasks tasks = new OwnerTasks(new RecordingEffects());
     static final RetryRule ONCE = new RetryRule(1, List.of(), 0, 1, 0, Long.MAX_VALUE);
 
@@ -166,11 +165,6 @@ abstract class OwnerTasksFixture {
         @Override
         public long elementsLost(OwnedStream stream, ProcessId dead) {
             return firstLost;
-        }
-
-        @Override
-        public void skipped(SkippedTask task) {
-            skippedTasks.add(task);
         }
 
         @Override

@@ -37,20 +37,6 @@ class OwnerTasksTest extends OwnerTasksFixture {
     }
 
     @Test
-    void aTaskWithFailedDependenciesIsReportedOnceUnlessItsJobHasEnded() {
-        OwnedTask failed = submitted(3, RetryRule.NONE, null, null);
-        OwnedTask cancelled = submitted(3, RetryRule.NONE, null, null);
-        submitted(3, RetryRule.NONE, null, null);
-        tasks.handle(new TaskEvent.DependencyEnded(1, 0, THROWN));
-        tasks.handle(new TaskEvent.DependencyEnded(1, 1, THROWN));
-        tasks.handle(new TaskEvent.DependencyEnded(2, 0, new Outcome.Failed(new Failure.Cancelled())));
-        tasks.handle(new TaskEvent.DependencyEnded(3, 0, new Outcome.Failed(new Failure.JobEnded())));
-        assertEquals(
-                List.of(new SkippedTask(failed.id, SELF, "t", false), new SkippedTask(cancelled.id, SELF, "t", true)),
-                skippedTasks);
-    }
-
-    @Test
     void aFailedDependencyIsTheTasksOwnFailure() {
         submitted(3, RetryRule.NONE, null, null);
         tasks.handle(new TaskEvent.DependencyEnded(1, 1, THROWN));
