@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -80,8 +81,11 @@ public final class ControlPlane {
     public static ControlClient start(
             ControlSettings settings, NodeDescription self, Consumer<String> onDeclaredDead, Wait wait) {
         var plane = new ControlPlane(wait);
+        var isDead = new AtomicBoolean();
         try {
-            return plane.join(settings, self, onDeclaredDead);
+            return plane.join(settings, self, why -> {
+                if (!isDead.getAndSet(true)) onDeclaredDead.accept(why);
+            });
         } catch (RuntimeException e) {
             plane.end();
             throw e;
@@ -90,7 +94,7 @@ public final class ControlPlane {
 
     private ClusterControl join(ControlSettings settings, NodeDescription node, Consumer<String> onDeclaredDead) {
         var contacts = new ControlAddresses(settings.controlNodes());
-        replica = settings.log().map(place -> new LocalReplica(place, inbox));
+        replica = settings.log().map(place -> new LocalReplica(place, inbox, onDeclaredDead));
         boolean keeps = settings.log()
                 .map(place -> StorageFolder.exists(place.folder()))
                 .orElse(false);

@@ -10,10 +10,13 @@ import io.mobula.core.control.Replica;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -23,17 +26,21 @@ import org.slf4j.Logger;
  */
 final class LocalReplica implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(LocalReplica.class);
+    private static final Duration HEALTH_INTERVAL = Duration.ofMillis(500);
 
     private final LogSettings settings;
     private final LeaderInbox inbox;
+    private final Consumer<String> onFailed;
     private final ExecutorService thread = Threads.executor("mobula-log");
 
     private volatile Optional<StorageFolder> folder = Optional.empty();
     private volatile Optional<ControlLog> log = Optional.empty();
 
-    LocalReplica(LogSettings settings, LeaderInbox inbox) {
+    /** @param onFailed gets the reason if the log cannot be written any more */
+    LocalReplica(LogSettings settings, LeaderInbox inbox, Consumer<String> onFailed) {
         this.settings = settings;
         this.inbox = inbox;
+        this.onFailed = onFailed;
     }
 
     /** Locks the folder for this process and reads whose replica it holds. */
@@ -79,8 +86,22 @@ final class LocalReplica implements AutoCloseable {
                     if (start == LogSettings.Start.FOUND) opened.found();
                     log = Optional.of(RatisLog.open(opened, settings, start, new ProtocolMark(opened.path(), inbox)));
                     inbox.logOpened();
+                    Threads.daemon("mobula-log-health").start(this::watchHealth);
                 },
                 thread);
+    }
+
+    /** Needs a thread of its own: after a failed write, Ratis may block the actors' one thread for ever. */
+    private void watchHealth() {
+        Optional<ControlLog> watched = log;
+        while (watched.isPresent() && watched.equals(log)) {
+            Optional<String> failure = watched.get().failure();
+            if (failure.isPresent()) {
+                onFailed.accept(failure.get());
+                return;
+            }
+            LockSupport.parkNanos(this, HEALTH_INTERVAL.toNanos());
+        }
     }
 
     /** The log; empty while it is not open. */

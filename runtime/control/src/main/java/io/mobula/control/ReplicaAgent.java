@@ -2,7 +2,6 @@ package io.mobula.control;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
-import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.control.log.LogStatus;
 import io.mobula.core.control.Replica;
@@ -146,12 +145,6 @@ final class ReplicaAgent extends AbstractBehavior<AgentCommand> {
         Optional<LogStatus> status = setup.replica().status();
         if (status.isEmpty() || failed) {
             checksSinceEnded = 0;
-            return;
-        }
-        Optional<String> broken = setup.replica().log().flatMap(ControlLog::failure);
-        if (broken.isPresent()) {
-            failed = true;
-            setup.failed().accept(broken.get());
             return;
         }
         // Ratis ends a replica when the others say that it was removed. The leader then sends DropLog.

@@ -36,7 +36,7 @@ class ReplicaOpeningTest {
         other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         var settings = new LogSettings(
                 "a", folder.resolve("log"), "127.0.0.1", other.getLocalPort(), "127.0.0.1:1", Optional.empty());
-        replica = new LocalReplica(settings, new LeaderInbox());
+        replica = new LocalReplica(settings, new LeaderInbox(), _ -> {});
         replica.create(UUID.randomUUID());
     }
 
