@@ -124,8 +124,9 @@ public enum ErrorCode {
      */
     KEYS_NOT_DEFINED(ActorDiedException.class),
     /**
-     * A <a href="{@docRoot}/../keys.html#keys-that-call-keys">call between keys</a> had run before its caller lost its
-     * node. The repeat has other values or code, or the result was a ref or a stream. It was not run again.
+     * A <a href="{@docRoot}/../keys.html#keys-that-call-keys">call between keys</a> had run in an earlier
+     * attempt. The repeat has other values or code, the result was a ref or a stream, or a send has failed half way.
+     * It was not run again.
      * Remedy: Check both keys. Pass times and random ids to the calling key.
      */
     KEY_CALL_HAS_RUN(ActorUnavailableException.class),

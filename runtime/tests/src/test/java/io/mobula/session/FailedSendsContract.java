@@ -138,9 +138,31 @@ interface FailedSendsContract extends ContractBase {
     }
 
     @Test
-    default void aFailedSendEndsIfItHasAlreadyRunWithOtherValues() {
-        KeyHandle<Numbers> sender = key("sends other values");
-        KeyHandle<Numbers> receiver = key("has the first values");
+    default void aFailedSendWhoseOwnSendHasLeftKeepsItsChangesAndStaysListed() {
+        ActorsByKey<Numbers> all = Numbers.define(mobula(), "half done");
+        KeyHandle<Numbers> sender = all.of("sender");
+        KeyHandle<Numbers> payer = all.of("payer");
+        KeyHandle<Numbers> shop = all.of("shop");
+        sender.run(_ -> payer.send(n -> {
+                    n.add(-100);
+                    shop.send(other -> other.add(100));
+                    read(shop);
+                    throw new IOException("no mail");
+                }))
+                .get();
+
+        until("its repeat is refused", () -> failedSends("half done", sender).stream()
+                .anyMatch(send -> send.error().matches("(?s).*does not run again.*no mail.*")));
+        assertEquals(List.of(-100), read(payer));
+        assertEquals(List.of(100), read(shop));
+        all.remove();
+    }
+
+    @Test
+    default void aFailedSendStaysListedIfItHasAlreadyRunWithOtherValues() {
+        ActorsByKey<Numbers> all = Numbers.define(mobula(), "other values");
+        KeyHandle<Numbers> sender = all.of("sends other values");
+        KeyHandle<Numbers> receiver = all.of("has the first values");
         Gate gate = gate();
         sender.run(_ -> {
                     int attempt = gate.isMarked("crash") ? 2 : 1;
@@ -155,7 +177,10 @@ interface FailedSendsContract extends ContractBase {
                 .get();
 
         until("the failed sends are repeated", () -> gate.told().size() >= 2);
-        awaitFailedSends(0, sender);
+        until("the second send ends", () -> failedSends("other values", sender).size() == 1);
+        String error = failedSends("other values", sender).getFirst().error();
+        assertTrue(error.contains("with other values or code"), error);
         assertEquals(List.of(1), read(receiver));
+        all.remove();
     }
 }

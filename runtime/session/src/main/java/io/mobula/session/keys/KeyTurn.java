@@ -19,7 +19,6 @@ import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import io.mobula.session.host.Invoker;
-import io.mobula.system.LazyLogger;
 import java.io.Serializable;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -28,12 +27,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** One request to a key, from its arrival at the shard until its answer. */
 final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
-    private static final Logger LOG = LazyLogger.of(KeyTurn.class);
-
     private final KeyShard shard;
     private final OpenShard open;
     private final HostedTask call;
@@ -168,17 +164,12 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         String hash = open.receipts().hash(once.request(), session());
         Optional<Receipts.Result> earlier = open.receipts().find(once, hash, session());
         if (isSavedSend() && earlier.isPresent() && earlier.get().thrown() != null) {
-            // A node of an earlier release saves a send that throws. It may run again only if it has changed nothing.
+            // It may run again only if it has changed nothing. Otherwise it stays in its sender's list of failed sends.
             if (open.receipts().forgetRead(once.id())) earlier = Optional.empty();
-            else
-                LOG.warn(
-                        "A send to {} has run before",
-                        shard.describe(key()),
-                        earlier.get().thrown());
+            else earlier = Optional.of(open.receipts().refuseRepeat(once, earlier.get().thrown(), changes));
         }
         if (earlier.isPresent()) {
-            // A send that has run must succeed, or its sender would repeat it for ever.
-            Receipts.Result end = isSavedSend() ? Receipts.Result.NONE : earlier.get();
+            Receipts.Result end = earlier.get();
             var _ = task.in(() -> setResult(end));
             isInReceipt = true;
             return () -> {};
@@ -233,7 +224,8 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         } catch (Throwable thrown) {
             // An interrupt can stop the body at any wait, so its changes may be half done.
             if (Objects.requireNonNull(body).isInterrupted()) throw thrown;
-            if (isSavedSend()) throw thrown; // it is repeated, so it must leave no change and no receipt (KEY-11)
+            // A send is repeated, so it must leave no change and no receipt. But its own sends may have left (KEY-11).
+            if (isSavedSend() && (calls == null || !calls().hasSentEarly())) throw thrown;
             return new Receipts.Result(null, thrown);
         }
     }

@@ -73,7 +73,7 @@ final class Receipts {
             return new Result(saved[0], (Throwable) saved[1]);
         }
         String message =
-                "This call of %s has run before the calling key lost its node, %s. Its changes are saved, and it was not run again. %s"
+                "This call of %s has run in an earlier attempt of the calling key, %s. Its changes are saved, and it was not run again. %s"
                         .formatted(
                                 shard.describe(call.key()),
                                 isEqual ? "and its result is lost" : "but with other values or code",
@@ -104,6 +104,18 @@ final class Receipts {
         return commits.removeLaterUnless(
                 KeyEntries.receipt(id),
                 entry -> KeyEntries.parse(ReceiptProto.parser(), entry).getHasEffects());
+    }
+
+    /** The failure of a saved send that has effects. Renews its receipt, because the sender goes on asking. */
+    Result refuseRepeat(ShardRequest.Once send, Throwable earlier, Changes changes) {
+        byte[] name = KeyEntries.receipt(send.id());
+        ReceiptProto.Builder receipt =
+                KeyEntries.parse(ReceiptProto.parser(), Objects.requireNonNull(commits.store().get(name))).toBuilder();
+        changes.put(name, receipt.setWrittenMillis(System.currentTimeMillis()).build().toByteArray());
+        String message =
+                "This send to %s does not run again, because the changes of an earlier attempt are saved. Check that key. The failure was: %s"
+                        .formatted(shard.describe(send.key()), earlier);
+        return new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, earlier));
     }
 
     static Changes removal(ShardRequest.Release release) {

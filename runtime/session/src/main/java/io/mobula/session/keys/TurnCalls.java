@@ -38,6 +38,7 @@ final class TurnCalls {
     private final Map<Receiver, List<Runnable>> held = new LinkedHashMap<>();
     private final CompletableFuture<Void> saved = new CompletableFuture<>();
     private final CallIds ids;
+    private boolean hasSentEarly;
 
     TurnCalls(KeyTurn turn, KeyShard shard, Outbox outbox) {
         this.turn = turn;
@@ -56,6 +57,7 @@ final class TurnCalls {
         OutboxCall plain = describe(call);
         if (!plain.fields().hasRequest() || turn.hasRun()) {
             shard.logFailure(sendNow(plain, call));
+            hasSentEarly = true;
             return;
         }
         OutboxCall entry = plain.asSavedSend();
@@ -83,10 +85,16 @@ final class TurnCalls {
     private <R extends @Nullable Object> CellRef<R> sendNow(OutboxCall entry, KeyCall<R> call) {
         outbox.awaitHeldCalls(turn.key());
         outbox.sendLeftCalls(call.group());
+        hasSentEarly |= held.containsKey(receiverOf(call));
         Optional.ofNullable(held.remove(receiverOf(call))).ifPresent(earlier -> earlier.forEach(Runnable::run));
         CellRef<R> ref = shard.nestedCalls().send(entry, call, turn.level());
         calls.add(entry);
         return ref;
+    }
+
+    /** Whether a send has left before the save. To undo the turn would then change only one of two keys. */
+    synchronized boolean hasSentEarly() {
+        return hasSentEarly;
     }
 
     private static Receiver receiverOf(KeyCall<?> call) {

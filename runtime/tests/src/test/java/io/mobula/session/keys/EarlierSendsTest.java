@@ -149,7 +149,9 @@ class EarlierSendsTest {
 
             fix();
             for (int repeat = 0; repeat < 2; repeat++) {
-                ask(mobula, new ShardRequest.Once("a", level, changing, true));
+                var again = new ShardRequest.Once("a", level, changing, true);
+                String message = assertThrows(MobulaException.class, () -> ask(mobula, again)).getMessage();
+                assertTrue(message.contains("does not run again") && message.contains("a bug"), message);
                 ask(mobula, new ShardRequest.Once("b", level, harmless, true));
             }
             assertEquals(101, payee.call(Sum::snapshot).get());
