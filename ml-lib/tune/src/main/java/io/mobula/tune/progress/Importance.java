@@ -1,12 +1,14 @@
 package io.mobula.tune.progress;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * the ranks of the objective. Ranks keep a few extreme values from hiding all else. Effects that need two parameters
  * together are in neither share.
  *
- * <p>The trials are grouped by the parameter, numbers into about √n groups of equal size. The estimate is epsilon
- * squared of the one-way analysis of variance, {@code 1 - variance within the groups / total variance}, which is near 0
- * for a parameter without an effect, however many groups it has.
+ * <p>The ranks are predicted from the parameter: by the mean for each choice, and by a line of about √n straight pieces
+ * for numbers. Means of ranges would miss a valley within a range. The estimate is the adjusted R², which is near 0 for
+ * a parameter without an effect, however many choices it has.
  *
  * @param share from 0 to 1
  */
@@ -40,22 +42,21 @@ public record Importance(String parameter, double share) {
      */
     public static List<Importance> of(List<TrialRow> trials) {
         if (trials.size() < LEAST_TRIALS) return List.of();
-        double[] ranks = ranks(trials);
+        double[] ranks = ranks(trials.stream().map(row -> row.value().orElseThrow()).toArray());
         Set<String> parameters = new LinkedHashSet<>();
         trials.forEach(row -> parameters.addAll(row.config().keySet()));
         List<Importance> all = new ArrayList<>();
         for (String parameter : parameters) {
             Object[] values =
                     trials.stream().map(row -> row.config().get(parameter)).toArray();
-            explainedShare(groups(values), ranks).ifPresent(share -> all.add(new Importance(parameter, share)));
+            explainedShare(values, ranks).ifPresent(share -> all.add(new Importance(parameter, share)));
         }
         all.sort(Comparator.comparingDouble(Importance::share).reversed());
         return all;
     }
 
-    /** The rank of each trial's value. Equal values share the mean of their ranks. */
-    private static double[] ranks(List<TrialRow> trials) {
-        Object[] values = trials.stream().map(row -> row.value().orElseThrow()).toArray();
+    /** Equal values share the mean of their ranks. */
+    private static double[] ranks(Object[] values) {
         List<Integer> order = sortedIndexes(values);
         double[] ranks = new double[values.length];
         for (int from = 0, to = 0; from < values.length; from = to) {
@@ -65,48 +66,35 @@ public record Importance(String parameter, double share) {
         return ranks;
     }
 
-    /** The indexes in each group. Equal values stay together; each text and the missing value have their own group. */
-    private static List<List<Integer>> groups(@Nullable Object[] values) {
-        List<Integer> order = sortedIndexes(values);
-        int wanted = (int) Math.round(Math.sqrt(values.length));
-        long distinct = order.stream().map(index -> values[index]).distinct().count();
-        int leastSize = distinct <= wanted ? 1 : values.length / wanted;
-        List<List<Integer>> groups = new ArrayList<>();
-        int from = 0;
-        for (int next = 1; next < values.length; next++) {
-            Object before = values[order.get(next - 1)];
-            Object value = values[order.get(next)];
-            boolean numbers = before instanceof Number && value instanceof Number;
-            if (Objects.equals(before, value) || (numbers && next - from < leastSize)) continue;
-            groups.add(order.subList(from, next));
-            from = next;
-        }
-        groups.add(order.subList(from, values.length));
-        return groups;
-    }
-
-    private static List<Integer> sortedIndexes(@Nullable Object[] values) {
+    private static List<Integer> sortedIndexes(Object[] values) {
         return IntStream.range(0, values.length)
                 .boxed()
-                .sorted(Comparator.comparing(index -> values[index], Comparator.nullsLast(ColumnOrder.ASCENDING)))
+                .sorted(Comparator.comparing(index -> values[index], ColumnOrder.ASCENDING))
                 .toList();
     }
 
-    private static OptionalDouble explainedShare(List<List<Integer>> groups, double[] ranks) {
-        int count = ranks.length;
-        double total = squaredDeviations(IntStream.range(0, count).boxed().toList(), ranks);
-        if (groups.size() == 1 || groups.size() == count || total == 0) return OptionalDouble.empty();
-        double within = groups.stream()
-                .mapToDouble(group -> squaredDeviations(group, ranks))
-                .sum();
-        return OptionalDouble.of(Math.max(0, 1 - (within / (count - groups.size())) / (total / (count - 1))));
+    private static OptionalDouble explainedShare(@Nullable Object[] values, double[] ranks) {
+        Fit without = Fit.ofMean(ranks);
+        Fit with = predict(values, ranks);
+        if (with.freedom() == without.freedom() || with.freedom() == 0 || without.squaredErrors() == 0)
+            return OptionalDouble.empty();
+        return OptionalDouble.of(Math.max(0, 1 - with.variance() / without.variance()));
     }
 
-    private static double squaredDeviations(List<Integer> group, double[] ranks) {
-        double mean =
-                group.stream().mapToDouble(index -> ranks[index]).average().orElseThrow();
-        return group.stream()
-                .mapToDouble(index -> (ranks[index] - mean) * (ranks[index] - mean))
-                .sum();
+    /** A missing value is a choice, and so are numbers if only a few of them differ. */
+    private static Fit predict(@Nullable Object[] values, double[] ranks) {
+        Object[] numbers = Arrays.stream(values).filter(Number.class::isInstance).toArray();
+        int pieces = (int) Math.round(Math.sqrt(numbers.length));
+        boolean hasLine = Arrays.stream(numbers).distinct().count() > pieces + 1;
+        DoubleStream.Builder onLine = DoubleStream.builder();
+        var byChoice = new LinkedHashMap<@Nullable Object, DoubleStream.Builder>();
+        for (int i = 0; i < values.length; i++)
+            if (hasLine && values[i] instanceof Number) onLine.add(ranks[i]);
+            else byChoice.computeIfAbsent(values[i], _ -> DoubleStream.builder()).add(ranks[i]);
+        Fit fit = Fit.EMPTY;
+        for (DoubleStream.Builder choice : byChoice.values()) fit = fit.plus(Fit.ofMean(choice.build().toArray()));
+        if (!hasLine) return fit;
+        double[] positions = Arrays.stream(ranks(numbers)).map(rank -> rank / (numbers.length - 1)).toArray();
+        return fit.plus(Fit.ofPieces(pieces, positions, onLine.build().toArray()));
     }
 }

@@ -67,6 +67,25 @@ class ImportanceTest {
         assertTrue(shares().get("unused") < 0.15, shares()::toString);
     }
 
+    /** Optuna 5.1 gives x 99 % of the sum of both importances. NumPy's least squares give it the share 0.67. */
+    @Test
+    void findsAValleyAmongTwelveTrials() {
+        double[] x = {0.31, 0.49, 0.4, 0.33, 0.27, 0.48, 0.28, 0.34, 0.22, 0.52, 1.0, 0.98};
+        double[] z = {0.2, 0.39, 0.54, 0.98, 0.82, 0.63, 0.25, 0.88, 0.07, 0.67, 0.4, 0.59};
+        for (int i = 0; i < x.length; i++) add(Map.of("x", x[i], "z", z[i]), Math.pow(x[i] - 0.6, 2) + 0.02 * z[i]);
+        assertEquals(0.67, shares().get("x"), 0.01);
+        assertEquals(0, shares().get("z"), 0.01);
+    }
+
+    @Test
+    void aNumberThatIsOftenEqualOrMissingCanExplainEverything() {
+        for (int i = 0; i < 100; i++) {
+            add(Map.of("x", Math.max(i, 70)), Math.max(i, 70));
+            add(Map.of(), -1);
+        }
+        assertEquals(1, shares().get("x"), 1e-6);
+    }
+
     @Test
     void aChoiceThatSplitsTheTrialsInHalvesExplainsThreeQuarters() {
         for (int i = 0; i < 400; i++)
