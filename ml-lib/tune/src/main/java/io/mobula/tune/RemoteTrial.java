@@ -84,6 +84,7 @@ final class RemoteTrial<M> implements Trial<M> {
         if (worker.isPresent()) sendNodeOfWorker();
         try {
             trainable.run(config, this);
+            throwUnlessResultsCount(); // After a pause at the last report, the code may have exported an empty model.
         } catch (Exception | Error e) {
             // After a stop, exceptions of the user's code do not matter: the sweep has already recorded the trial's
             // end.

@@ -16,6 +16,7 @@ import io.mobula.tune.Sweeps.Model;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.Trace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -75,6 +76,21 @@ class UnreadCheckpointTest {
                 trial.report(new Epoch(trial.iteration(), model.knowledge()), model);
             }
         });
+    }
+
+    @Test
+    void theCodeAfterTheLoopHasItsStateAfterAPauseAtTheLastReport() throws IOException {
+        String exports = home.toString();
+        var tuner = Sweeps.tuner().trials(2).concurrency(1).scheduler(Scheduler.populationBased(6, 3, "rate"));
+        var results = tuner.fit(mobula, "s", (config, trial) -> {
+            Model model = Model.empty();
+            while (trial.iteration() < 3) {
+                model = model.step(config);
+                trial.report(new Epoch(trial.iteration(), model.knowledge()), model);
+            }
+            Files.writeString(Path.of(exports, trial.id()), model.steps() + " steps");
+        });
+        for (var trial : results.all()) assertEquals("3 steps", Files.readString(home.resolve(trial.id())));
     }
 
     @Test
