@@ -116,6 +116,21 @@ class SqliteNumbersTest extends SqliteFixture {
     }
 
     @Test
+    void aValueFromJsonIsNotTakenForTheTextColumn() throws Exception {
+        prepare("CREATE TABLE t (value TEXT)", "INSERT INTO t VALUES ('[1.5, 2.5]')");
+        prepare("CREATE TABLE u (found)", "INSERT INTO u VALUES (0)");
+        var _ = result("run: UPDATE u SET found = 1 FROM t, json_each(t.value) j WHERE j.value = :v\nwith: {v: 1.5}");
+        assertEquals("1", content("SELECT found FROM u"));
+    }
+
+    @Test
+    void aDecimalDoesNotEqualATextThatMaySpellItDifferently() throws Exception {
+        prepare("CREATE TABLE t (s TEXT, r REAL)");
+        assertFails("run: DELETE FROM t WHERE printf('%.2f', r) <> :v\nwith: {v: 1.5}", "Pass it as a text");
+        assertFails("run: DELETE FROM t WHERE s <> :v\nwith: {v: 0.00000001}", "Pass it as a text");
+    }
+
+    @Test
     void aNameThatTwoTablesHaveIsNotTakenForTheTextColumn() throws Exception {
         prepare("CREATE TABLE t (s TEXT)", "CREATE TABLE u (s)");
         assertFails("run: SELECT 1 FROM t, u WHERE u.s = :v\nwith: {v: 1.50}", "turns into '1.5'");

@@ -20,11 +20,11 @@ final class SqliteEqualities {
     private static final Pattern EQUALITY = Pattern.compile("(?iU)" + START + "(?=(?<sides>" + NAME_OR_CALL + "(?:"
             + EQUALS + ":\\w++|" + IN_LIST + ")|:\\w++" + EQUALS + NAME_OR_CALL + ")" + END + ")");
 
-    private static final Pattern INNER_QUERY = Pattern.compile("(?i)\\S\\s*+\\bselect\\b|\\bwith\\b");
+    private static final Pattern INNER_QUERY = Pattern.compile("(?i)\\S\\s*+\\bselect\\b|\\b(?:with|jsonb?_each|jsonb?_tree)\\b");
 
     private SqliteEqualities() {}
 
-    /** The starts of these parameters. Empty if the statement has an inner query, which can give a name another type. */
+    /** The starts of these parameters. Empty if the statement has an inner query or rows from JSON, which can give a name another type. */
     static Set<Integer> in(SqlText text) {
         var starts = new HashSet<Integer>();
         if (INNER_QUERY.matcher(text.code()).find()) return starts;

@@ -66,7 +66,8 @@ final class SqliteTextColumns {
     /**
      * The parameters of a statement that meet a text column, each by its start.
      *
-     * @param texts the parameters whose place is certain to take a text
+     * @param texts the parameters that are inserted into a text column
+     * @param equalities the parameters that must equal a stored text
      * @param reals the parameters that are inserted into a column for fractions instead
      * @param doubles the part of {@code reals} whose column is declared to round
      * @param neighbours the name of the column beside the parameter
@@ -74,6 +75,7 @@ final class SqliteTextColumns {
      */
     private record Places(
             Set<Integer> texts,
+            Set<Integer> equalities,
             Set<Integer> reals,
             Set<Integer> doubles,
             Map<Integer, String> neighbours,
@@ -102,7 +104,9 @@ final class SqliteTextColumns {
             Places places = places(text);
             String neighbour = places.neighbours.get(source.start());
             String call = places.calls.get(source.start());
-            if (places.texts.contains(source.start())) values.set(index, decimal.toString());
+            boolean hasOneSpelling = decimal.toString().indexOf('E') < 0;
+            if (places.texts.contains(source.start()) || (hasOneSpelling && places.equalities.contains(source.start())))
+                values.set(index, decimal.toString());
             else if (places.doubles.contains(source.start()) && isFractionInRange(decimal))
                 values.set(index, decimal.doubleValue());
             else if (call != null)
@@ -138,13 +142,14 @@ final class SqliteTextColumns {
         Columns columns = columns(COLUMNS_OF_STATEMENT, spaced);
         Map<Integer, String> neighbours = neighbours(text, columns.matching);
         Map<Integer, String> calls = calls(text);
-        var texts = new HashSet<>(inserted(text, IS_TEXT));
+        var equalities = new HashSet<Integer>();
         for (int start : SqliteEqualities.in(text)) {
             String column = neighbours.get(start);
-            if (calls.containsKey(start) || (column != null && Collections.frequency(columns.all, column) == 1))
-                texts.add(start);
+            boolean keepsDigits = calls.containsKey(start) && !calls.get(start).matches("(?i)printf|format");
+            if (keepsDigits || (column != null && Collections.frequency(columns.all, column) == 1))
+                equalities.add(start);
         }
-        return new Places(texts, inserted(text, IS_REAL), inserted(text, IS_DOUBLE), neighbours, calls);
+        return new Places(inserted(text, IS_TEXT), equalities, inserted(text, IS_REAL), inserted(text, IS_DOUBLE), neighbours, calls);
     }
 
     private Set<Integer> inserted(SqlText text, String condition) throws SQLException {
