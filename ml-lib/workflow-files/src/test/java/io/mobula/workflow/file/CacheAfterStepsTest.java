@@ -75,6 +75,19 @@ class CacheAfterStepsTest extends FileTests {
     }
 
     @Test
+    void aGraphCountsAStepWithoutAResultThatTheBodyReads() {
+        String file = folder.resolve("staged").toString();
+        Workflow<String, String> graph = Workflow.define("sales", (w, country) -> {
+            var staged = w.task("stage").run(() -> stage(file, country.get()));
+            return w.task("count").cache(DAY).run(() -> {
+                var _ = staged.get();
+                return Files.readString(Path.of(file));
+            });
+        });
+        assertFollowsTheCountry(country -> Workflows.on(mobula).start(graph, country));
+    }
+
+    @Test
     void plainCodeCountsEarlierTasksWithoutAResult() {
         String file = folder.resolve("staged").toString();
         Workflow<String, String> code = Workflow.durable("sales", (w, country) -> {

@@ -7,6 +7,7 @@ import io.mobula.run.exec.StepFailure;
 import io.mobula.run.exec.StepMarks;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.Graph;
 import io.mobula.workflow.Join;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,7 +67,9 @@ final class NodeProgress {
         scope.follow(end.scope());
         if (!node.steps().contains(id)) return;
         scope.earlierWork().dependOn(end.scope().earlierWork());
-        if (node.awaited().contains(id)) scope.earlierWork().waitFor(end.scope().earlierWork());
+        boolean readsNothing =
+                node.kind().equals(Optional.of(Graph.Kind.TASK)) && end.value().equals(Optional.of(Value.NOTHING));
+        if (node.awaited().contains(id) || readsNothing) scope.earlierWork().waitFor(end.scope().earlierWork());
     }
 
     /** Whether this is a switch whose skipped dependencies may all belong to cases that it does not choose. */
