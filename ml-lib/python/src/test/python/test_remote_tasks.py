@@ -15,7 +15,7 @@ import threading
 
 import numpy as np
 import pytest
-from remote_tools import Keeper, call, echo, fail, hang, has_ended, note, noted, until
+from remote_tools import CLUSTER, Keeper, call, echo, fail, hang, has_ended, note, noted, until
 
 import mobula
 from mobula import exceptions, get, put, remote
@@ -323,7 +323,7 @@ def test_a_write_to_an_array_reaches_nobody_else(count):
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize("count", [100_000, 1_000_000])
 def test_a_large_array_is_not_copied(count):
-    if shutil.disk_usage("/dev/shm").free < 1 << 30:
+    if shutil.disk_usage("/dev/shm").free < 1 << 30 and "CI" not in os.environ:
         pytest.skip("needs room in /dev/shm")
 
     def mapping(array):
@@ -335,7 +335,7 @@ def test_a_large_array_is_not_copied(count):
 
 def test_dropped_values_leave_room_and_a_kept_array_stays():
     kept = get(put(np.full(4_000_000, -1)))
-    for number in range(10):
+    for number in range(40 if CLUSTER else 10):  # more than the stores hold
         assert get(echo.remote(np.full(4_000_000, number)))[-1] == number
     assert (kept == -1).all()
 
