@@ -105,11 +105,19 @@ final class Catalog {
         return new SlowShare(times, SlowShare.OF_CI)
                 .choose(
                         slow(check -> !check.parts().contains(Part.UPGRADE)),
-                        check -> changes.touch(check.module()) && !check.parts().contains(Part.LINT),
+                        check -> changes.touch(subjectOf(check.module())) && !check.parts().contains(Part.LINT),
                         day);
     }
 
-    /** The linters for the changed files, the tests of their modules, and the other tests that name what has changed. */
+    /** The tests in {@code runtime/tests} and {@code ml-lib/all} are for all modules beside them. */
+    private static String subjectOf(String module) {
+        return module.replaceFirst("/(tests|all)$", "");
+    }
+
+    /**
+     * The linters for the changed files, the tests of their modules, and the other tests that name what has changed. Slow
+     * tests run only if their own class has changed.
+     */
     List<Check> nearest(Changes changes) throws IOException {
         Set<String> modules = changes.modules();
         Set<String> users = new Modules(checkout).withUsers(modules);
@@ -121,7 +129,8 @@ final class Catalog {
                 || (users.contains(test.module()) && test.matches(OF_EVERYTHING))
                 || (changes.haveEnding(".md") && test.matches("LinksTest"))
                 || names.stream().anyMatch(test.source()::contains));
-        return join(tests, linters.of(changes), programs.affectedBy(changes));
+        List<Check> edited = slow(check -> check instanceof Check.Tests slow && names.contains(slow.test().className()));
+        return join(tests, edited, linters.of(changes), programs.affectedBy(changes));
     }
 
     /** Those, and all tests of the modules that use a changed module. */

@@ -31,6 +31,11 @@ sealed interface Check {
         return Set.of();
     }
 
+    /** Whether this is a class with tests in a slow part. */
+    default boolean hasSlowTests() {
+        return this instanceof Tests tests && Tests.slow(tests.test, List.of()).isPresent();
+    }
+
     /** The slow parts that have this check. A check of every run is in none. */
     Set<Part> parts();
 

@@ -1,5 +1,7 @@
 package io.mobula.build;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +34,11 @@ final class ModuleTests {
         Worker.runAll(queue, VerifyOptions.defaultJobs(), new TestBuild(checkout).forChecks(checks), results);
         results.printSummary();
         if (results.haveFailure()) throw new Failure("Failed after " + time + ".");
-        if (results.passedTests() == 0)
-            throw new Failure("No test has run. Check the name of the method. A slow test needs -Dtests.long=true, and "
-                    + folder + " says why a test was skipped.");
+        for (List<Check> named : checks.stream().collect(groupingBy(check -> ((Check.Tests) check).methods())).values())
+            if (named.stream().noneMatch(results::hasPassed))
+                throw new Failure("No test has run in " + named.getFirst().name()
+                        + ". Check the name of the method. A slow test needs -Dtests.long=true, and " + folder
+                        + " says why a test was skipped.");
         IO.println("Passed in " + time + ".");
     }
 }

@@ -23,7 +23,7 @@ final class Results {
     private static final Pattern FRAME_OF_OTHERS =
             Pattern.compile("\\s+at (org\\.junit|java\\.base|io\\.mobula\\.runner).*");
 
-    /** What it means if a test finds that the machine lacks a program. */
+    /** The result of a test for which the machine lacks a program. */
     enum Missing {
         SKIPS,
         FAILS
@@ -84,8 +84,12 @@ final class Results {
         return List.copyOf(ended.keySet());
     }
 
-    synchronized int passedTests() {
+    private int passedTests() {
         return ended.values().stream().mapToInt(Outcome::passed).sum();
+    }
+
+    synchronized boolean hasPassed(Check check) {
+        return ended.get(check).passed() > 0;
     }
 
     synchronized boolean haveFailure() {
@@ -100,6 +104,8 @@ final class Results {
         for (var entry : ended.entrySet()) {
             Outcome outcome = entry.getValue();
             printReasons("Skipped", entry.getKey(), outcome.aborted());
+            if (outcome.passed() == 0 && !entry.getKey().hasSlowTests())
+                printReasons("Skipped", entry.getKey(), outcome.disabled());
             printReasons("FAILED", entry.getKey(), outcome.failed());
             failed += outcome.failed().size();
             skipped += outcome.aborted().size() + outcome.disabled().size();

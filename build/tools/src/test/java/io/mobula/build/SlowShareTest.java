@@ -42,9 +42,9 @@ class SlowShareTest {
     }
 
     @Test
-    void aCheckThatIsLongerThanTheShareRunsAloneOnItsDay() {
+    void aCheckThatIsLongerThanTheShareRunsOnItsDayAfterTheHalfOfTheChangedModules() {
         times.byName().put(slow.getFirst().name(), Duration.ofMinutes(9));
-        assertEquals(List.of(slow.getFirst()), choose(0));
+        assertEquals(List.of(slow.get(1), slow.get(2), slow.get(3), slow.getFirst()), choose(0));
         assertFalse(choose(1).contains(slow.getFirst()));
     }
 
