@@ -105,7 +105,8 @@ final class Catalog {
         return new SlowShare(times, SlowShare.OF_CI)
                 .choose(
                         slow(check -> !check.parts().contains(Part.UPGRADE)),
-                        check -> changes.touch(subjectOf(check.module())) && !check.parts().contains(Part.LINT),
+                        check -> changes.touch(subjectOf(check.module()))
+                                && !check.parts().contains(Part.LINT),
                         day);
     }
 
@@ -129,7 +130,8 @@ final class Catalog {
                 || (users.contains(test.module()) && test.matches(OF_EVERYTHING))
                 || (changes.haveEnding(".md") && test.matches("LinksTest"))
                 || names.stream().anyMatch(test.source()::contains));
-        List<Check> edited = slow(check -> check instanceof Check.Tests slow && names.contains(slow.test().className()));
+        List<Check> edited = slow(check ->
+                check instanceof Check.Tests slow && names.contains(slow.test().className()));
         return join(tests, edited, linters.of(changes), programs.affectedBy(changes));
     }
 

@@ -34,7 +34,9 @@ final class ModuleTests {
         Worker.runAll(queue, VerifyOptions.defaultJobs(), new TestBuild(checkout).forChecks(checks), results);
         results.printSummary();
         if (results.haveFailure()) throw new Failure("Failed after " + time + ".");
-        for (List<Check> named : checks.stream().collect(groupingBy(check -> ((Check.Tests) check).methods())).values())
+        for (List<Check> named : checks.stream()
+                .collect(groupingBy(check -> ((Check.Tests) check).methods()))
+                .values())
             if (named.stream().noneMatch(results::hasPassed))
                 throw new Failure("No test has run in " + named.getFirst().name()
                         + ". Check the name of the method. A slow test needs -Dtests.long=true, and " + folder

@@ -32,12 +32,15 @@ record SlowShare(Times times, Duration size) {
     }
 
     private void fill(Set<Check> chosen, Duration limit, List<Check> candidates, List<Check> turn, long day) {
-        for (Check check : fromTurn(candidates, day).stream().flatMap(List::stream).toList())
+        for (Check check :
+                fromTurn(candidates, day).stream().flatMap(List::stream).toList())
             if (!installs(check) && !turn.contains(check) && fits(chosen, check, limit)) chosen.add(check);
     }
 
     private static boolean installs(Check check) {
-        return !Set.of(Need.NETWORK).containsAll(check.needs()) || check.load() == Check.Load.ALONE || Checkout.isModelExample(check.module());
+        return !Set.of(Need.NETWORK).containsAll(check.needs())
+                || check.load() == Check.Load.ALONE
+                || Checkout.isModelExample(check.module());
     }
 
     /** Cuts the checks into turns of half the share, and begins with the turn of the day. */

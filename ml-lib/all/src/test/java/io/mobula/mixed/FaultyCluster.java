@@ -78,10 +78,7 @@ final class FaultyCluster implements AutoCloseable {
 
     /** The executors and Python workers of a node. */
     Set<Long> processesOf(String node) {
-        return cluster.process(node)
-                .descendants()
-                .map(ProcessHandle::pid)
-                .collect(Collectors.toSet());
+        return cluster.process(node).descendants().map(ProcessHandle::pid).collect(Collectors.toSet());
     }
 
     /** Kills these processes, with their node if the round says so. That node stays away until the result is closed. */

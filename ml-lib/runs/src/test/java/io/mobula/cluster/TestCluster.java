@@ -218,7 +218,10 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public SupervisorState.Node node(String name) {
-        return nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+        return nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     public ProcessHandle process(String node) {

@@ -151,8 +151,10 @@ interface FailedSendsContract extends ContractBase {
                 }))
                 .get();
 
-        until("its repeat is refused", () -> failedSends("half done", sender).stream()
-                .anyMatch(send -> send.error().matches("(?s).*does not run again.*no mail.*")));
+        until(
+                "its repeat is refused",
+                () -> failedSends("half done", sender).stream()
+                        .anyMatch(send -> send.error().matches("(?s).*does not run again.*no mail.*")));
         assertEquals(List.of(-100), read(payer));
         assertEquals(List.of(100), read(shop));
         all.remove();

@@ -42,7 +42,8 @@ public record Importance(String parameter, double share) {
      */
     public static List<Importance> of(List<TrialRow> trials) {
         if (trials.size() < LEAST_TRIALS) return List.of();
-        double[] ranks = ranks(trials.stream().map(row -> row.value().orElseThrow()).toArray());
+        double[] ranks =
+                ranks(trials.stream().map(row -> row.value().orElseThrow()).toArray());
         Set<String> parameters = new LinkedHashSet<>();
         trials.forEach(row -> parameters.addAll(row.config().keySet()));
         List<Importance> all = new ArrayList<>();
@@ -83,18 +84,23 @@ public record Importance(String parameter, double share) {
 
     /** A missing value is a choice, and so are numbers if only a few of them differ. */
     private static Fit predict(@Nullable Object[] values, double[] ranks) {
-        Object[] numbers = Arrays.stream(values).filter(Number.class::isInstance).toArray();
+        Object[] numbers =
+                Arrays.stream(values).filter(Number.class::isInstance).toArray();
         int pieces = (int) Math.round(Math.sqrt(numbers.length));
         boolean hasLine = Arrays.stream(numbers).distinct().count() > pieces + 1;
         DoubleStream.Builder onLine = DoubleStream.builder();
         var byChoice = new LinkedHashMap<@Nullable Object, DoubleStream.Builder>();
         for (int i = 0; i < values.length; i++)
             if (hasLine && values[i] instanceof Number) onLine.add(ranks[i]);
-            else byChoice.computeIfAbsent(values[i], _ -> DoubleStream.builder()).add(ranks[i]);
+            else
+                byChoice.computeIfAbsent(values[i], _ -> DoubleStream.builder()).add(ranks[i]);
         Fit fit = Fit.EMPTY;
-        for (DoubleStream.Builder choice : byChoice.values()) fit = fit.plus(Fit.ofMean(choice.build().toArray()));
+        for (DoubleStream.Builder choice : byChoice.values())
+            fit = fit.plus(Fit.ofMean(choice.build().toArray()));
         if (!hasLine) return fit;
-        double[] positions = Arrays.stream(ranks(numbers)).map(rank -> rank / (numbers.length - 1)).toArray();
+        double[] positions = Arrays.stream(ranks(numbers))
+                .map(rank -> rank / (numbers.length - 1))
+                .toArray();
         return fit.plus(Fit.ofPieces(pieces, positions, onLine.build().toArray()));
     }
 }

@@ -69,7 +69,8 @@ final class NodeProgress {
         scope.earlierWork().dependOn(end.scope().earlierWork());
         boolean readsNothing =
                 node.kind().equals(Optional.of(Graph.Kind.TASK)) && end.value().equals(Optional.of(Value.NOTHING));
-        if (node.awaited().contains(id) || readsNothing) scope.earlierWork().waitFor(end.scope().earlierWork());
+        if (node.awaited().contains(id) || readsNothing)
+            scope.earlierWork().waitFor(end.scope().earlierWork());
     }
 
     /** Whether this is a switch whose skipped dependencies may all belong to cases that it does not choose. */

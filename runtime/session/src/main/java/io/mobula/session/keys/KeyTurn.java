@@ -166,7 +166,9 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         if (isSavedSend() && earlier.isPresent() && earlier.get().thrown() != null) {
             // It may run again only if it has changed nothing. Otherwise it stays in its sender's list of failed sends.
             if (open.receipts().forgetRead(once.id())) earlier = Optional.empty();
-            else earlier = Optional.of(open.receipts().refuseRepeat(once, earlier.get().thrown(), changes));
+            else
+                earlier = Optional.of(
+                        open.receipts().refuseRepeat(once, earlier.get().thrown(), changes));
         }
         if (earlier.isPresent()) {
             Receipts.Result end = earlier.get();

@@ -110,8 +110,13 @@ final class Receipts {
     Result refuseRepeat(ShardRequest.Once send, Throwable earlier, Changes changes) {
         byte[] name = KeyEntries.receipt(send.id());
         ReceiptProto.Builder receipt =
-                KeyEntries.parse(ReceiptProto.parser(), Objects.requireNonNull(commits.store().get(name))).toBuilder();
-        changes.put(name, receipt.setWrittenMillis(System.currentTimeMillis()).build().toByteArray());
+                KeyEntries.parse(
+                        ReceiptProto.parser(),
+                        Objects.requireNonNull(commits.store().get(name)))
+                        .toBuilder();
+        changes.put(
+                name,
+                receipt.setWrittenMillis(System.currentTimeMillis()).build().toByteArray());
         String message =
                 "This send to %s does not run again, because the changes of an earlier attempt are saved. Check that key. The failure was: %s"
                         .formatted(shard.describe(send.key()), earlier);

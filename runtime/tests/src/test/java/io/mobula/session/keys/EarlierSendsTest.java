@@ -150,7 +150,8 @@ class EarlierSendsTest {
             fix();
             for (int repeat = 0; repeat < 2; repeat++) {
                 var again = new ShardRequest.Once("a", level, changing, true);
-                String message = assertThrows(MobulaException.class, () -> ask(mobula, again)).getMessage();
+                String message = assertThrows(MobulaException.class, () -> ask(mobula, again))
+                        .getMessage();
                 assertTrue(message.contains("does not run again") && message.contains("a bug"), message);
                 ask(mobula, new ShardRequest.Once("b", level, harmless, true));
             }

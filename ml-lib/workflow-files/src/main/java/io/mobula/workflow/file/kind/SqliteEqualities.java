@@ -20,7 +20,8 @@ final class SqliteEqualities {
     private static final Pattern EQUALITY = Pattern.compile("(?iU)" + START + "(?=(?<sides>" + NAME_OR_CALL + "(?:"
             + EQUALS + ":\\w++|" + IN_LIST + ")|:\\w++" + EQUALS + NAME_OR_CALL + ")" + END + ")");
 
-    private static final Pattern INNER_QUERY = Pattern.compile("(?i)\\S\\s*+\\bselect\\b|\\b(?:with|jsonb?_each|jsonb?_tree)\\b");
+    private static final Pattern INNER_QUERY =
+            Pattern.compile("(?i)\\S\\s*+\\bselect\\b|\\b(?:with|jsonb?_each|jsonb?_tree)\\b");
 
     private SqliteEqualities() {}
 

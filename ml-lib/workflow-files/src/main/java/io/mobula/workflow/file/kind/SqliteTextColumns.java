@@ -149,7 +149,13 @@ final class SqliteTextColumns {
             if (keepsDigits || (column != null && Collections.frequency(columns.all, column) == 1))
                 equalities.add(start);
         }
-        return new Places(inserted(text, IS_TEXT), equalities, inserted(text, IS_REAL), inserted(text, IS_DOUBLE), neighbours, calls);
+        return new Places(
+                inserted(text, IS_TEXT),
+                equalities,
+                inserted(text, IS_REAL),
+                inserted(text, IS_DOUBLE),
+                neighbours,
+                calls);
     }
 
     private Set<Integer> inserted(SqlText text, String condition) throws SQLException {
