@@ -3,7 +3,10 @@ package io.mobula.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,9 +35,11 @@ final class Jars {
         dist = checkout.dist();
     }
 
-    /** With {@code --compiled}, packs the present class files without compiling them again. */
+    /** With {@code --compiled TIME}, packs the class files of a compilation that began at that time. */
     static void build(Checkout checkout, List<String> words) throws IOException {
-        new Jars(checkout).compileAndPack(words.contains("--compiled"));
+        int option = words.indexOf("--compiled");
+        new Jars(checkout)
+                .compileAndPack(option < 0 ? Optional.empty() : Optional.of(Instant.parse(words.get(option + 1))));
     }
 
     /** Whether the jars were built without the dashboard, because Node.js or npm's registry was missing. */
@@ -64,12 +69,13 @@ final class Jars {
 
     // Two runs of Maven: in one run, each module would be compiled against the new jars of the others, and Maven
     // compiles a module again whenever its class path has changed.
-    private void compileAndPack(boolean isCompiled) throws IOException {
+    private void compileAndPack(Optional<Instant> compiledAt) throws IOException {
         Path fresh = newFolder(dist);
         Path lib = Files.createDirectory(fresh.resolve("lib"));
         Path log = dist.resolve("build.log");
         Files.deleteIfExists(log);
-        if (!isCompiled) maven.build(log, this::show, PRODUCT, "-T1C", "compile");
+        if (compiledAt.isPresent()) Files.setLastModifiedTime(fresh.resolve(STAMP), FileTime.from(compiledAt.get()));
+        else maven.build(log, this::show, PRODUCT, "-T1C", "compile");
         var pack = List.of("-q", "-Pdist", "-Ddist.lib=" + lib, "-Dmaven.main.skip=true", "-Dprotobuf.skip=true");
         maven.build(log, this::show, PRODUCT, pack, "package");
         boolean isCacheable = prepareForCaches(fresh);

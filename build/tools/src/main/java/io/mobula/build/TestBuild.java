@@ -3,7 +3,6 @@ package io.mobula.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,7 +18,7 @@ record TestBuild(Checkout checkout) {
         modules.retainAll(checkout.modules());
         boolean needsProduct = checks.stream().anyMatch(TestBuild::startsProduct);
         if (needsProduct) modules.addAll(Jars.TOP_MODULES);
-        FileTime beforeCompiling = FileTime.from(Instant.now());
+        Instant beforeCompiling = Instant.now();
         if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules, options(checks)));
         if (!needsProduct) return new TestCommands(checkout, List.of());
         step("jars and AOT caches", () -> buildProduct(beforeCompiling));
@@ -51,12 +50,8 @@ record TestBuild(Checkout checkout) {
     }
 
     /** A build goes on without the AOT caches, and keeps its log. Here that is a failure. */
-    private void buildProduct(FileTime beforeCompiling) throws IOException {
-        checkout.buildJars("--compiled");
-        // A source that was saved while the classes were compiled must count as newer than the jars.
-        Path stamp = checkout.dist().resolve(Jars.STAMP);
-        if (Files.getLastModifiedTime(stamp).compareTo(beforeCompiling) > 0)
-            Files.setLastModifiedTime(stamp, beforeCompiling);
+    private void buildProduct(Instant beforeCompiling) throws IOException {
+        checkout.buildJars("--compiled", beforeCompiling.toString());
         checkout.mobula("version").run();
         if (Files.exists(checkout.dist().resolve("mobula-node.aot"))) return;
         Path log = checkout.dist().resolve("build.log");
