@@ -162,14 +162,9 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         // Earlier calls of its caller may have been withdrawn, and will be sent again.
         if (Objects.requireNonNull(body).isInterrupted()) throw new InterruptedException();
         String hash = open.receipts().hash(once.request(), session());
-        Optional<Receipts.Result> earlier = open.receipts().find(once, hash, session());
-        if (isSavedSend() && earlier.isPresent() && earlier.get().thrown() != null) {
-            // It may run again only if it has changed nothing. Otherwise it stays in its sender's list of failed sends.
-            if (open.receipts().forgetRead(once.id())) earlier = Optional.empty();
-            else
-                earlier = Optional.of(
-                        open.receipts().refuseRepeat(once, earlier.get().thrown(), changes));
-        }
+        Optional<Receipts.Result> earlier = isSavedSend()
+                ? open.receipts().findForSavedSend(once, hash, session(), changes)
+                : open.receipts().find(once, hash, session());
         if (earlier.isPresent()) {
             Receipts.Result end = earlier.get();
             var _ = task.in(() -> setResult(end));

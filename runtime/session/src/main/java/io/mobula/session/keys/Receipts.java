@@ -58,6 +58,27 @@ final class Receipts {
         return findBinding(commits.store(), call.id(), hash).map(receipt -> resultOf(receipt, call, hash, session));
     }
 
+    /** Like {@link #find}, but a send that has failed runs again if it has changed nothing. */
+    Optional<Result> findForSavedSend(ShardRequest.Once send, String hash, MobulaSession session, Changes changes) {
+        return findBinding(commits.store(), send.id(), hash).flatMap(receipt -> {
+            Result earlier = resultOf(receipt, send, hash, session);
+            Throwable thrown = earlier.thrown();
+            if (thrown == null) return Optional.of(earlier);
+            return forgetRead(send.id()) ? Optional.empty() : Optional.of(refuseRepeat(send, receipt, thrown, changes));
+        });
+    }
+
+    /** Renews the receipt, because the send stays in its sender's list of failed sends, and the sender goes on asking. */
+    private Result refuseRepeat(ShardRequest.Once send, ReceiptProto receipt, Throwable earlier, Changes changes) {
+        ReceiptProto renewed =
+                receipt.toBuilder().setWrittenMillis(System.currentTimeMillis()).build();
+        changes.put(KeyEntries.receipt(send.id()), renewed.toByteArray());
+        String message =
+                "This send to %s does not run again, because the changes of an earlier attempt are saved. Check that key. The failure was: %s"
+                        .formatted(shard.describe(send.key()), earlier);
+        return new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, earlier));
+    }
+
     /** The receipt that keeps a call from running. A call that has changed nothing runs again if its result is of no use. */
     static Optional<ReceiptProto> findBinding(EntryStore store, String id, String hash) {
         return Optional.ofNullable(store.get(KeyEntries.receipt(id)))
@@ -104,23 +125,6 @@ final class Receipts {
         return commits.removeLaterUnless(
                 KeyEntries.receipt(id),
                 entry -> KeyEntries.parse(ReceiptProto.parser(), entry).getHasEffects());
-    }
-
-    /** The failure of a saved send that has effects. Renews its receipt, because the sender goes on asking. */
-    Result refuseRepeat(ShardRequest.Once send, Throwable earlier, Changes changes) {
-        byte[] name = KeyEntries.receipt(send.id());
-        ReceiptProto.Builder receipt =
-                KeyEntries.parse(
-                        ReceiptProto.parser(),
-                        Objects.requireNonNull(commits.store().get(name)))
-                        .toBuilder();
-        changes.put(
-                name,
-                receipt.setWrittenMillis(System.currentTimeMillis()).build().toByteArray());
-        String message =
-                "This send to %s does not run again, because the changes of an earlier attempt are saved. Check that key. The failure was: %s"
-                        .formatted(shard.describe(send.key()), earlier);
-        return new Result(null, new ActorUnavailableException(ErrorCode.KEY_CALL_HAS_RUN, message, earlier));
     }
 
     static Changes removal(ShardRequest.Release release) {
