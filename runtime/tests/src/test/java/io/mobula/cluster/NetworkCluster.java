@@ -5,7 +5,6 @@ import io.mobula.api.Mobula;
 import io.mobula.cli.Main;
 import io.mobula.cli.NodeMain;
 import io.mobula.cli.Services;
-import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.text.Console;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -110,7 +109,7 @@ final class NetworkCluster implements AutoCloseable {
                 new ArrayList<>(List.of("--config", dir.resolve("cluster.conf").toString()));
         for (String setting : all) arguments.addAll(List.of("--set", setting));
         var command = new ArrayList<>(List.of("sh", "-c", "until \"$@\"; do sleep 1; done", "restart-on-failure"));
-        command.addAll(nodeJvm().running(NodeMain.class.getName(), arguments));
+        command.addAll(Product.node().running(NodeMain.class.getName(), arguments));
         try {
             new ProcessBuilder(host.running(command))
                     .redirectErrorStream(true)
@@ -119,15 +118,6 @@ final class NetworkCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Has a node's usual heap. Executors would inherit the tiny young generation of a command. */
-    private static JvmCommand nodeJvm() {
-        JvmCommand small = Product.node();
-        var flags = new ArrayList<>(small.flags());
-        flags.removeIf(flag -> flag.matches("-Xm[nsx].*"));
-        flags.addAll(List.of("-Xms48m", "-Xmx1g"));
-        return new JvmCommand(small.java(), small.classPath(), small.aotCache(), flags);
     }
 
     /** Cuts the node's host off and kills its processes, so that no peer is told. */

@@ -3,6 +3,8 @@ package io.mobula.cluster;
 import io.mobula.cli.cluster.JvmCommand;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,14 +29,14 @@ final class Product {
                 command.java(), command.classPath() + File.pathSeparator + jar, command.aotCache(), command.flags());
     }
 
-    /** The JVM of a node that runs without a supervisor. */
+    /** The JVM of a node that runs without a supervisor. It has a node's usual heap, because executors inherit its flags. */
     static JvmCommand node() {
         JvmCommand command = command();
+        var flags = new ArrayList<>(command.flags());
+        flags.removeIf(flag -> flag.matches("-Xm[nsx].*"));
+        flags.addAll(List.of("-Xms48m", "-Xmx1g"));
         return new JvmCommand(
-                command.java(),
-                command.classPath(),
-                JvmCommand.Cache.NODE.beside(command.classPath()),
-                command.flags());
+                command.java(), command.classPath(), JvmCommand.Cache.NODE.beside(command.classPath()), flags);
     }
 
     private static String withoutTests() {

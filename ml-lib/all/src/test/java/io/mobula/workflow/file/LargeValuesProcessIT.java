@@ -34,7 +34,7 @@ class LargeValuesProcessIT extends FileTests {
 
     @Test
     @Tag("drill")
-    @Timeout(1_200)
+    @Timeout(600)
     @Tag("slow")
     void aGibibytePassesThroughOutputFilesAndHttp() throws Exception {
         pass(1_024);

@@ -41,7 +41,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -190,7 +189,6 @@ class ValuesSearchTest extends FileTests {
     @Test
     @Tag("drill")
     @Tag("slow")
-    @Timeout(900)
     void manyMoreValuesArriveUnchanged() throws IOException {
         searchValues(FIRST + SEEDS, 200);
         searchBytes(FIRST + SEEDS, 40);

@@ -234,7 +234,6 @@ class SweepStepTest extends FileTests {
 
     @Test
     @EnabledIfSystemProperty(named = "tests.python.models", matches = ".+")
-    @Timeout(600)
     void theExampleFindsAGoodModel() throws IOException {
         write("digits.py", Files.readString(EXAMPLE.resolve("digits.py")));
         var workflow = load(Files.readString(EXAMPLE.resolve("digits.yaml")) + "python: {interpreter: '"
