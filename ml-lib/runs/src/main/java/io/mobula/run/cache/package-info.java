@@ -1,4 +1,4 @@
-/** The form in which several journals share the results of cached steps. */
+/** The keys of cached steps, and the form in which several journals share their results. */
 @NullMarked
 package io.mobula.run.cache;
 
