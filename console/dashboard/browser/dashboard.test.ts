@@ -208,6 +208,23 @@ describe('the dashboard in Chromium', () => {
     assert.equal(await page.locator('main img').count(), 0);
   });
 
+  test('a sweep has a plot for each parameter, in which a point leads to its trial', async () => {
+    await page.goto('/sweeps/sweep.rates-1');
+    await page.getByRole('img', { name: 'Best value after each trial' }).waitFor();
+    const [best] = (await page.getByRole('cell', { name: / best$/ }).innerText()).split(/\s/);
+    const plot = page.getByRole('img', { name: / by rate$/ });
+    await plot.scrollIntoViewIfNeeded();
+    const { x, y, width, height } = (await plot.boundingBox()) ?? assert.fail('The plot is hidden.');
+    // The lowest loss lies on the bottom line of the plot.
+    for (let left = 0; !(await plot.getAttribute('title'))?.startsWith(`${best}:`); left += 4) {
+      assert.ok(left < width, `The plot has no point for ${best}.`);
+      await page.mouse.move(x + left, y + height - 28);
+    }
+    await page.mouse.down();
+    await page.mouse.up();
+    await page.getByRole('dialog').getByRole('heading', { name: best }).waitFor();
+  });
+
   test("the overview leads to a deployment, and from there to a replica's output", async () => {
     await page.goto('/');
     await page.getByRole('link', { name: 'echo', exact: true }).click();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { conditionsFor, scaled, selectedTrials } from '../src/pages/sweeps/axes';
+import { conditionsFor, scaled, selectedTrials, tickText } from '../src/pages/sweeps/axes';
 
 const rate = scaled({ column: 'config.rate', name: 'rate', log: true, values: [0.0001, 0.01, 1, null] });
 const optimizer = scaled({
@@ -28,4 +28,14 @@ void test('a trial must be selected on every brushed axis, and needs a value the
 
 void test('an axis with one value has it in the middle', () => {
   assert.equal(scaled({ column: 'value', name: 'loss', log: false, values: [3, 3] }).positionOf(3), 0.5);
+});
+
+void test('ticks have the digits that tell them apart', () => {
+  const texts = (...values: number[]) => {
+    const axis = scaled({ column: 'value', name: 'accuracy', log: false, values });
+    return axis.ticks.map((tick) => tickText(axis, tick));
+  };
+  assert.deepEqual(texts(0.12345, 0.52345), ['0.123', '0.223', '0.323', '0.423', '0.523']);
+  assert.deepEqual(texts(0.99901, 0.99905), ['0.99901', '0.99902', '0.99903', '0.99904', '0.99905']);
+  assert.deepEqual(texts(512, 1024), ['512', '1,024']);
 });

@@ -3,10 +3,9 @@ import { concernsRun } from '../../api/runFeed';
 import { get } from '../../api/useGet';
 import { usePoll } from '../../api/usePoll';
 import { Link, path, useQueryParam } from '../../app/router';
-import { Card, Empty, LineChart, Loaded, Notice, Page, Table } from '../../components';
+import { Card, Empty, Loaded, Notice, Page, Table } from '../../components';
 import { formatCount, formatNumber, formatWord } from '../../text/format';
-import { needsLogScale } from './axes';
-import { ScaleButton, useScale } from './scale';
+import { BestValueCard, ChartCard } from './ChartCard';
 import { valueOf } from './values';
 import './sweeps.css';
 
@@ -69,13 +68,8 @@ function Comparison({ all }: { all: Compared[] }) {
         <Notice tone="warn">These sweeps have different objectives, so their values may not be comparable.</Notice>
       )}
       <div className="columns">
-        <CurvesCard
-          title="Best value after each trial"
-          x="trial"
-          curves={all.map(({ sweep }) => [sweep.id, sweep.bestSoFar])}
-          stepped
-        />
-        <CurvesCard
+        <BestValueCard sweeps={sweeps} />
+        <ChartCard
           title="Learning curve of the best trial"
           x="iteration"
           curves={all.map(({ sweep, bestCurve }) => [sweep.id, bestCurve])}
@@ -104,23 +98,5 @@ function Comparison({ all }: { all: Compared[] }) {
         />
       </Card>
     </>
-  );
-}
-
-interface CurvesCardProps {
-  title: string;
-  x: string;
-  curves: [string, Schemas['Curve'] | undefined][];
-  stepped?: boolean;
-}
-
-function CurvesCard({ title, x, curves, stepped }: CurvesCardProps) {
-  const series = curves.map(([label, curve]) => ({ label, x: curve?.steps ?? [], y: curve?.values ?? [], stepped }));
-  const values = series.flatMap((one) => one.y);
-  const scale = useScale(`${x}-scale`, values, needsLogScale(values));
-  return (
-    <Card title={title} actions={<ScaleButton scale={scale} />}>
-      <LineChart label={title} x={x} series={series} height={240} scale={scale.value} />
-    </Card>
   );
 }

@@ -1,9 +1,9 @@
 import { useEffect, useMemo, useRef, useState, type PointerEvent } from 'react';
 import { useStore } from '../../api/store';
-import { resolveColor, theme } from '../../app/theme';
+import { theme } from '../../app/theme';
 import { useWidth } from '../../components';
-import { formatNumber } from '../../text/format';
-import { conditionsFor, rangesOf, scaled, selectedTrials, type Axis, type AxisData } from './axes';
+import { conditionsFor, rangesOf, scaled, selectedTrials, shorten, tickText, type Axis, type AxisData } from './axes';
+import { paintTrials } from './paintTrials';
 import type { Where } from './useWhere';
 import './sweeps.css';
 
@@ -13,10 +13,8 @@ const BOTTOM = 18;
 const SIDE = 64;
 const LEAST_GAP = 100;
 const LONGEST_LABEL = 14;
-const GOOD_SHARE = 0.1;
 
 const yOf = (position: number) => TOP + (1 - position) * (HEIGHT - TOP - BOTTOM);
-const shorten = (text: string) => (text.length > LONGEST_LABEL ? `${text.slice(0, LONGEST_LABEL - 1)}…` : text);
 
 /** One line for each trial across its parameters and its value. The best trial comes first. */
 export function ParallelCoordinates({ data, where }: { data: AxisData[]; where: Where }) {
@@ -45,35 +43,12 @@ export function ParallelCoordinates({ data, where }: { data: AxisData[]; where: 
 }
 
 function drawLines(canvas: HTMLCanvasElement, axes: Axis[], selected: boolean[], width: number, gap: number) {
-  [canvas.width, canvas.height] = [width * devicePixelRatio, HEIGHT * devicePixelRatio];
-  const pen = canvas.getContext('2d');
-  if (!pen) return;
-  pen.scale(devicePixelRatio, devicePixelRatio);
-  const line = (trial: number) => {
-    pen.beginPath();
+  paintTrials(canvas, { width, height: HEIGHT }, selected, (pen, trial) => {
     axes.forEach((axis, index) => {
       const value = axis.values[trial];
       if (value != null) pen.lineTo(SIDE + index * gap, yOf(axis.positionOf(value)));
     });
-    pen.stroke();
-  };
-  const count = selected.length;
-  const opacity = (lines: number) => Math.min(0.8, 5 / Math.sqrt(lines));
-
-  [pen.strokeStyle, pen.globalAlpha] = [resolveColor('var(--idle-fill)'), opacity(count) / 4];
-  selected.forEach((isSelected, trial) => isSelected || line(trial));
-
-  const [good, other] = [resolveColor('var(--series-1)'), resolveColor('var(--series-0)')];
-  const chosen = selected.filter(Boolean).length;
-  for (let trial = count - 1; trial >= 0; trial--) {
-    if (!selected[trial]) continue;
-    const isGood = trial < count * GOOD_SHARE;
-    [pen.strokeStyle, pen.globalAlpha] = isGood ? [good, opacity(chosen / 2)] : [other, opacity(chosen) * 0.7];
-    line(trial);
-  }
-  if (!selected.includes(true)) return;
-  [pen.strokeStyle, pen.globalAlpha, pen.lineWidth] = [resolveColor('var(--text)'), 1, 2];
-  line(selected.indexOf(true));
+  });
 }
 
 function BrushedAxis({ axis, x, where }: { axis: Axis; x: number; where: Where }) {
@@ -101,7 +76,7 @@ function BrushedAxis({ axis, x, where }: { axis: Axis; x: number; where: Where }
     <g transform={`translate(${x} 0)`}>
       <text className="axis-name" y={16}>
         <title>{axis.name}</title>
-        {shorten(axis.name)}
+        {shorten(axis.name, LONGEST_LABEL)}
         {axis.log && <tspan className="axis-scale"> log</tspan>}
       </text>
       <line y1={yOf(0)} y2={yOf(1)} />
@@ -113,9 +88,7 @@ function BrushedAxis({ axis, x, where }: { axis: Axis; x: number; where: Where }
         );
       })}
       {axis.ticks.map((tick, index) => {
-        const text = axis.categories
-          ? shorten(axis.categories[Math.round(tick)] ?? '')
-          : formatNumber(Number(tick.toPrecision(3)));
+        const text = shorten(tickText(axis, tick), LONGEST_LABEL);
         const labelWidth = 6.6 * text.length + 6;
         return (
           <g key={index} className="axis-tick" transform={`translate(-10 ${yOf(axis.positionOf(tick))})`}>

@@ -1,17 +1,21 @@
 import { useState, type FormEvent } from 'react';
-import { useGet } from '../../api/useGet';
+import type { Schemas } from '../../api/client';
+import type { Polled } from '../../api/usePoll';
 import { Empty, Icon, Section } from '../../components';
-import { formatCount } from '../../text/format';
-import { columnOf, type AxisData } from './axes';
+import { columnOf, describeSample, type AxisData } from './axes';
 import { ParallelCoordinates } from './ParallelCoordinates';
 import type { Where } from './useWhere';
 
 /** The parallel coordinates, and the selection of trials that the whole page follows. */
-export function ParameterCard({ id, everyMillis, where }: { id: string; everyMillis: number; where: Where }) {
-  const coordinates = useGet('/api/v1/sweeps/{id}/coordinates', { path: { id } }, { everyMillis });
+export function ParameterCard({
+  coordinates,
+  where,
+}: {
+  coordinates: Polled<Schemas['TrialCoordinates']>;
+  where: Where;
+}) {
   const { trials = [], total = 0 } = coordinates.data ?? {};
-  const sample =
-    trials.length < total ? ` It shows ${formatCount(trials.length)} of ${formatCount(total)} trials.` : '';
+  const sample = describeSample(trials.length, total);
   // With up to ten trials, the best tenth is only the bold line.
   const colors =
     trials.length > 10 ? 'The best is bold, and the rest of the best tenth is orange.' : 'The best is bold.';

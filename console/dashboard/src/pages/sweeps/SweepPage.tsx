@@ -6,10 +6,12 @@ import { formatCount, formatNumber } from '../../text/format';
 import { FailureText } from '../runs/Notices';
 import type { Run } from '../runs/run';
 import { RunFrame } from '../runs/RunFrame';
+import { BestValueCard } from './ChartCard';
 import { CurveCard } from './CurveCard';
 import { ImportanceCard } from './ImportanceCard';
 import { ParameterCard } from './ParameterCard';
 import { OptionCard, RunNote } from './recordedRun';
+import { ScatterCard } from './ScatterCard';
 import { TrialDialog, TrialTable, type TrialFilters } from './TrialTable';
 import { useWhere } from './useWhere';
 import { formatValue } from './values';
@@ -60,6 +62,7 @@ function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
   };
   const { id, best, firstFailure } = sweep;
   const slowly = sweep.endedTrials > 500 ? 8000 : 3000;
+  const coordinates = useGet('/api/v1/sweeps/{id}/coordinates', { path: { id } }, { everyMillis: slowly });
   return (
     <>
       {firstFailure && (
@@ -100,7 +103,11 @@ function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
         <CurveCard sweep={sweep} filters={filters} onPick={openTrial} />
         <ImportanceCard sweep={sweep} everyMillis={slowly} />
       </div>
-      <ParameterCard id={id} everyMillis={slowly} where={where} />
+      <div className="main-and-side">
+        <ScatterCard coordinates={coordinates} conditions={where.conditions} onPick={openTrial} />
+        <BestValueCard sweeps={[sweep]} />
+      </div>
+      <ParameterCard coordinates={coordinates} where={where} />
       <TrialTable sweep={sweep} filters={filters} onPick={openTrial} />
       <OptionCard of={sweep} />
       {trial && (

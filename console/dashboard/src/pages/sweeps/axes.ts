@@ -1,4 +1,6 @@
-/** One axis of the parallel coordinates, as the server sends it. */
+import { formatCount, formatNumber } from '../../text/format';
+
+/** The values of one parameter or of the objective, as the server sends it. */
 export interface AxisData {
   column: string;
   name: string;
@@ -47,6 +49,25 @@ export function scaled(data: AxisData): Axis {
         ? distinct
         : [min, ...between, max],
   };
+}
+
+/** Shows three digits of a tick, or as many as it needs to differ from the other ticks. */
+export function tickText(axis: Axis, tick: number): string {
+  if (axis.categories) return axis.categories[Math.round(tick)] ?? '';
+  if (Number.isInteger(tick)) return formatNumber(tick);
+  const rounded = (digits: number) => new Set(axis.ticks.map((each) => each.toPrecision(digits)));
+  let digits = 3;
+  while (digits < 15 && rounded(digits).size < new Set(axis.ticks).size) digits++;
+  const value = Number(tick.toPrecision(digits));
+  return digits > 3 ? String(value) : formatNumber(value);
+}
+
+export function shorten(text: string, maxLength: number): string {
+  return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+}
+
+export function describeSample(shown: number, total: number): string {
+  return shown < total ? ` It shows ${formatCount(shown)} of ${formatCount(total)} trials.` : '';
 }
 
 /** The conditions for `where` that select a part of an axis. Empty if that part has no category. */
