@@ -41,12 +41,6 @@ import org.slf4j.Logger;
 final class ControlLeader extends AbstractBehavior<LeaderCommand> {
     private static final Logger LOG = LazyLogger.of(ControlLeader.class);
 
-    /** Ticks between two checks for followers that lag behind: 1.5 s at four ticks a second. */
-    private static final long TICKS_PER_LAGGARD_CHECK = 6;
-
-    /** A follower that has been silent for longer is away, and is not treated as a laggard. */
-    private static final long LAGGARD_SILENCE_MAX_MILLIS = 1_000;
-
     private final Setup setup;
     private final AccessCheck access;
     private final OperationHandler operators;
@@ -199,7 +193,6 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         probeSilentNodes(leadership);
         followInPekko(leadership);
         keepReplicas(leadership);
-        unblockLaggards(leadership);
         logDirectoryRequests(leadership); // last, so that requests of users never delay the work above
     }
 
@@ -236,13 +229,6 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
                         if (isCurrent(leadership)) leadership.replicas.answerIfDone(leadership.state);
                     }));
                 }));
-    }
-
-    /** Logs an empty entry when a follower lags behind. Without a new entry, Ratis may never send it the missing ones. */
-    private void unblockLaggards(Leadership leadership) {
-        if (++leadership.ticks % TICKS_PER_LAGGARD_CHECK != 0
-                || !leadership.log.status().lags(LAGGARD_SILENCE_MAX_MILLIS)) return;
-        decide(leadership, List.of(ControlEntry.NOTHING));
     }
 
     /** Removes dead members from the Pekko cluster. Called only by the tick: the confirmation logs an entry, and a call for each applied entry would never end, because Pekko removes members later. */

@@ -56,8 +56,6 @@ final class Leadership {
     /** True while the lead is being handed to another replica. */
     boolean handingOver;
 
-    long ticks;
-
     Leadership(
             ControlLog log,
             long term,

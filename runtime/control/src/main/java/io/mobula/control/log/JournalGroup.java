@@ -6,12 +6,10 @@ import io.mobula.api.error.StartException;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.control.codec.SnapshotCodec;
-import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.Replica;
 import io.mobula.journal.JournalLog;
 import io.mobula.journal.JournalReplica;
 import io.mobula.system.LazyLogger;
-import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +20,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -42,8 +38,6 @@ final class JournalGroup implements JournalLog {
     static final SnapshotRule SNAPSHOTS = new SnapshotRule(64L << 20, 20_000);
 
     private static final Logger LOG = LazyLogger.of(JournalGroup.class);
-    private static final long CHECK_EVERY_MILLIS = 1_500;
-    private static final long LAGGARD_SILENCE_MAX_MILLIS = 1_000;
     private static final Duration RECLAIM_LIMIT = Duration.ofMillis(500);
     private static final byte[] NOTHING = {};
 
@@ -55,7 +49,7 @@ final class JournalGroup implements JournalLog {
     private final JournalCoordinator coordinator;
     private final ConfirmationBatcher confirmations = new ConfirmationBatcher(() -> append(NOTHING));
     private final ActorFiles actorFiles = new ActorFiles();
-    private final ScheduledExecutorService thread = Threads.scheduler("mobula-journal-group");
+    private volatile boolean isStopped;
     private volatile Optional<RaftServer.Division> lastDivision = Optional.empty();
 
     /** Used only by the regular check. */
@@ -81,8 +75,8 @@ final class JournalGroup implements JournalLog {
                 .resolve(ID.getUuid().toString());
     }
 
-    /** Verifies that the log was not cut short, and starts the regular check. Call it after the server has started. */
-    void start() {
+    /** Verifies that the log was not cut short. Call it after the server has started. */
+    void requireWhole() {
         division().ifPresent(division -> {
             long last = division.getRaftLog().getNextIndex() - 1;
             long applied = machine(division).appliedBeforeStart().orElse(last);
@@ -90,8 +84,6 @@ final class JournalGroup implements JournalLog {
                 throw damaged(
                         "its log ends with entry " + last + ", but entry " + applied + " was already applied", null);
         });
-        var _ = thread.scheduleWithFixedDelay(
-                this::check, CHECK_EVERY_MILLIS, CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** The error for a server that did not start, if the journal's files are the cause. */
@@ -217,13 +209,14 @@ final class JournalGroup implements JournalLog {
                         .anyMatch(peer -> peer.getId().toString().equals(replica.id()));
     }
 
-    private void check() {
+    /** The regular check. Call it from one thread. */
+    void check() {
         try {
             Optional<RaftServer.Division> division = division();
             coordinator.check(division.isPresent());
             if (division.isPresent() && writer.failure().isEmpty()) check(division.get());
         } catch (IOException | RuntimeException e) {
-            if (!thread.isShutdown() && !e.toString().equals(lastWarning))
+            if (!isStopped && !e.toString().equals(lastWarning))
                 LOG.warn("Could not check the journal of runs in {}: {}. Trying again.", folder, e.toString());
             lastWarning = e.toString();
         }
@@ -232,28 +225,18 @@ final class JournalGroup implements JournalLog {
     private void check(RaftServer.Division division) throws IOException {
         if (!division.getInfo().isAlive()) {
             // Ratis ends a removed member. It is needed again if the control log's part of the change fails.
-            if (!thread.isShutdown()) admin.open(control.self(), Set.of());
+            if (!isStopped) admin.open(control.self(), Set.of());
             return;
         }
-        // Without a new entry, Ratis may neither send missing entries nor notice that a new member has all of them.
-        LogStatus status = RatisPeers.status(division, control.self());
-        if (isAdding(status) || status.lags(LAGGARD_SILENCE_MAX_MILLIS)) {
+        if (RatisPeers.status(division, control.self()).needsEntry()) {
             var _ = confirmations.next();
-        }
-        // While the journal moves, a successor at the address of a member receives the whole control log in its place.
-        if (isAdding(control.log().status())) {
-            var _ = control.log().submit(ControlEntry.NOTHING);
         }
         machine(division).freeSpace(RECLAIM_LIMIT);
     }
 
-    private static boolean isAdding(LogStatus status) {
-        return status.leads() && status.followers().size() >= status.group().size();
-    }
-
-    /** Ends the regular check. The future completes when the server has closed the group's files. */
+    /** The future completes when the server has closed the group's files. */
     CompletableFuture<Void> stop() {
-        thread.shutdown();
+        isStopped = true;
         coordinator.close();
         return division()
                 .map(division -> machine(division).closed())

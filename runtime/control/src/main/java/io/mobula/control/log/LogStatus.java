@@ -23,6 +23,9 @@ public record LogStatus(
         List<Replica> group,
         long applied,
         Map<String, Follower> followers) {
+    /** A follower that has been silent for longer is away, so no entry helps it. */
+    private static final long MAX_SILENCE_MILLIS = 1_000;
+
     /**
      * Progress of a follower.
      *
@@ -36,9 +39,14 @@ public record LogStatus(
         followers = Map.copyOf(followers);
     }
 
-    /** True if a follower that has answered recently lacks entries. */
-    public boolean lags(long answeredWithinMillis) {
-        return followers.values().stream()
-                .anyMatch(one -> one.matched() < applied && one.silentMillis() <= answeredWithinMillis);
+    /**
+     * Whether the leader should log an empty entry. Without a new entry, Ratis may neither send a follower its missing
+     * entries, nor notice that a new member already has all entries.
+     */
+    boolean needsEntry() {
+        List<String> members = group.stream().map(Replica::id).toList();
+        return followers.entrySet().stream()
+                .filter(follower -> follower.getValue().silentMillis() <= MAX_SILENCE_MILLIS)
+                .anyMatch(follower -> follower.getValue().matched() < applied || !members.contains(follower.getKey()));
     }
 }

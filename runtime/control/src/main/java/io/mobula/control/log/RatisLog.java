@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -46,6 +47,7 @@ public final class RatisLog implements ControlLog {
     private static final long PORT_CHECK_NANOS = 5_000_000;
 
     private static final long FAILED_CLOSE_SECONDS = 10;
+    private static final long CHECK_EVERY_MILLIS = 1_500;
 
     private static final Logger LOG = LazyLogger.of(RatisLog.class);
 
@@ -59,6 +61,7 @@ public final class RatisLog implements ControlLog {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final ConfirmationBatcher confirmations = new ConfirmationBatcher(() -> submit(ControlEntry.NOTHING));
+    private final ScheduledExecutorService checks = Threads.scheduler("mobula-log-checks");
     private final GroupWriter writer;
     private final JournalGroup journal;
 
@@ -137,7 +140,9 @@ public final class RatisLog implements ControlLog {
             long last = server.getDivision(group).getRaftLog().getNextIndex() - 1;
             if (reached.isPresent() && last < reached.getAsLong())
                 throw LogFiles.cut(folder.path(), last, reached.getAsLong());
-            journal.start();
+            journal.requireWhole();
+            var _ = checks.scheduleWithFixedDelay(
+                    this::check, CHECK_EVERY_MILLIS, CHECK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (IOException | RuntimeException e) {
             Optional<StartException> inJournal = journal.explain(e);
             server.close();
@@ -145,6 +150,17 @@ public final class RatisLog implements ControlLog {
             if (inJournal.isPresent()) throw inJournal.get();
             throw e;
         }
+    }
+
+    private void check() {
+        try {
+            if (status().needsEntry()) {
+                var _ = submit(ControlEntry.NOTHING);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("Could not check the followers of the control log: {}. Trying again.", e.toString());
+        }
+        journal.check();
     }
 
     @Override
@@ -244,6 +260,7 @@ public final class RatisLog implements ControlLog {
     /** Returns when the log is on disk and its port is free. Netty's threads end two seconds later. */
     @Override
     public void close() {
+        checks.shutdown();
         boolean failed = failure().isPresent();
         var filesClosed = CompletableFuture.allOf(machine.closed(), journal.stop());
         // After a failed write, Ratis may never finish closing. The node must end anyway, so that it is restarted.

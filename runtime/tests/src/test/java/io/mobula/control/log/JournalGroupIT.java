@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.util.FileUtils;
@@ -172,6 +173,22 @@ class JournalGroupIT {
 
         elsewhere.close();
         assertEquals(0, count(journal, "a"));
+    }
+
+    @Test
+    void aFailedChangeSucceedsLaterAlthoughANewMemberAlreadyHasTheWholeLog() throws Exception {
+        var founder = new Node(TestPorts.free());
+        var early = new Node(TestPorts.free());
+        var late = new Node(TestPorts.free());
+        late.close();
+        assertThrows(ExecutionException.class, () -> changeTo(founder, early, late));
+        assertEquals(List.of(founder.replica), controlLeader().status().group());
+
+        // An empty entry for the late node would also help the early one, so the late node stays away.
+        changeTo(founder, early);
+        assertEquals(
+                Set.of(founder.replica, early.replica),
+                Set.copyOf(controlLeader().status().group()));
     }
 
     @Test
