@@ -39,6 +39,9 @@ sealed interface Check {
     /** The slow parts that have this check. A check of every run is in none. */
     Set<Part> parts();
 
+    /** A sentence with the command that helps after a failure. */
+    Optional<String> nextStep();
+
     /**
      * @param methods a regular expression for the names of the methods
      * @param tags a tag expression of JUnit
@@ -81,6 +84,12 @@ sealed interface Check {
         }
 
         @Override
+        public Optional<String> nextStep() {
+            return Optional.of(
+                    "To run it alone: ./mobula test " + test.name() + (parts.isEmpty() ? "" : " -Dtests.long=true"));
+        }
+
+        @Override
         public Set<Need> needs() {
             return setup.needs();
         }
@@ -96,7 +105,12 @@ sealed interface Check {
     }
 
     /** It passes if all its commands end with 0. */
-    record Program(String name, String module, Load load, Set<Part> parts, Commands commands) implements Check {
+    record Program(String name, String module, Load load, Set<Part> parts, Commands commands, Optional<String> nextStep)
+            implements Check {
+        Program(String name, String module, Load load, Set<Part> parts, Commands commands) {
+            this(name, module, load, parts, commands, Optional.empty());
+        }
+
         /** Is called when the check begins, and may first install what the commands need. */
         interface Commands {
             List<Command> prepare() throws IOException;

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -31,8 +32,7 @@ record JavaLinters(Checkout checkout) {
     }
 
     Check formatOfAll() {
-        return new Check.Program(
-                "format of all Java files", "build", Check.Load.BACKGROUND, Set.of(Part.LINT), () -> format(List.of()));
+        return format("format of all Java files", Set.of(Part.LINT), List.of());
     }
 
     List<Check> of(Changes changes) throws IOException {
@@ -46,8 +46,7 @@ record JavaLinters(Checkout checkout) {
                 files.stream().map(file -> Pattern.quote(file.toString())).collect(Collectors.joining("|"));
         List<String> selection = files.size() > MAX_NAMED_FILES ? List.of() : List.of("-DspotlessFiles=" + patterns);
         var checks = new ArrayList<Check>();
-        checks.add(new Check.Program(
-                "format of changed files", "build", Check.Load.BACKGROUND, Set.of(), () -> format(selection)));
+        checks.add(format("format of changed files", Set.of(), selection));
         for (String module : checkout.modules())
             if (files.stream().anyMatch(file -> file.startsWith(checkout.resolve(module + "/src"))))
                 checks.add(new Check.Program(
@@ -59,7 +58,13 @@ record JavaLinters(Checkout checkout) {
         return checks;
     }
 
-    private List<Command> format(List<String> selection) {
+    private Check format(String name, Set<Part> parts, List<String> selection) {
+        String remedy = "To format the source: JAVA_HOME=$(bin/find-jdk) ./mvnw -Pmodels -pl . -amd spotless:apply";
+        return new Check.Program(
+                name, "build", Check.Load.BACKGROUND, parts, () -> spotless(selection), Optional.of(remedy));
+    }
+
+    private List<Command> spotless(List<String> selection) {
         return List.of(new Maven(checkout)
                 .command("--quiet", "-Pmodels", "-pl", ".", "-amd", "--fail-at-end", selection, "spotless:check")
                 .variable("MAVEN_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"));

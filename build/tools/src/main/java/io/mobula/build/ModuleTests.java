@@ -31,7 +31,11 @@ final class ModuleTests {
         Path folder = checkout.resolve("target/test");
         var results = new Results(folder, checks.size(), Results.Missing.SKIPS, System.out);
         var queue = new CheckQueue(checks, Times.read(checkout.resolve(Times.RECORDED)));
-        Worker.runAll(queue, VerifyOptions.defaultJobs(), new TestBuild(checkout).forChecks(checks), results);
+        Worker.runAll(
+                queue,
+                VerifyOptions.defaultJobs(),
+                TestBuild.compile(checkout, checks).complete(),
+                results);
         results.printSummary();
         if (results.haveFailure()) throw new Failure("Failed after " + time + ".");
         for (List<Check> named : checks.stream()

@@ -23,6 +23,9 @@ final class Results {
     private static final Pattern FRAME_OF_OTHERS =
             Pattern.compile("\\s+at (org\\.junit|java\\.base|io\\.mobula\\.runner).*");
 
+    /** From this line on, Maven advises commands that do not work in this project. */
+    private static final String ADVICE_OF_MAVEN = "[ERROR] Run 'mvn ";
+
     /** The result of a test for which the machine lacks a program. */
     enum Missing {
         SKIPS,
@@ -35,6 +38,7 @@ final class Results {
     private final PrintStream out;
     private final Map<String, Stopwatch> running = new HashMap<>();
     private final Map<Check, Outcome> ended = new LinkedHashMap<>();
+    private boolean hasSummary;
 
     /** @param folder gets a log for each check, and the {@link #passedIn list of those that have passed} */
     Results(Path folder, int total, Missing missing, PrintStream out) {
@@ -98,6 +102,7 @@ final class Results {
 
     /** Repeats the failures, which may be far above by now, and counts the tests. */
     synchronized void printSummary() {
+        hasSummary = true;
         out.println();
         int failed = 0;
         int skipped = 0;
@@ -107,10 +112,18 @@ final class Results {
             if (outcome.passed() == 0 && !entry.getKey().hasSlowTests())
                 printReasons("Skipped", entry.getKey(), outcome.disabled());
             printReasons("FAILED", entry.getKey(), outcome.failed());
+            if (outcome.hasFailed()) entry.getKey().nextStep().ifPresent(step -> out.println("  " + step));
             failed += outcome.failed().size();
             skipped += outcome.aborted().size() + outcome.disabled().size();
         }
         out.printf("%d passed, %d failed, %d skipped%n", passedTests(), failed, skipped);
+    }
+
+    /** Prints the summary of a run that ends early, as after Ctrl-C. */
+    synchronized void printSummaryIfStopped() {
+        if (hasSummary || ended.isEmpty()) return;
+        printSummary();
+        out.printf("Stopped after %d of %d checks. To continue, add: --resume%n", ended.size(), total);
     }
 
     private void notePassed(Check check, Duration time) throws IOException {
@@ -124,6 +137,7 @@ final class Results {
     private void printLog(Check check, Outcome outcome) throws IOException {
         List<String> lines = new String(Files.readAllBytes(log(check)), UTF_8)
                 .lines()
+                .takeWhile(line -> !line.startsWith(ADVICE_OF_MAVEN))
                 .filter(line -> !line.startsWith("SUCCESSFUL ")
                         && !FRAME_OF_OTHERS.matcher(line).matches())
                 .toList();

@@ -10,22 +10,36 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Builds, once and before the first of them begins, what some checks need. */
-record TestBuild(Checkout checkout) {
-    TestCommands forChecks(List<Check> checks) throws IOException {
+/**
+ * Builds once what some checks need: first the classes, then the product.
+ *
+ * @param began the time before the classes were compiled
+ */
+record TestBuild(Checkout checkout, List<Check> checks, Instant began) {
+    static TestBuild compile(Checkout checkout, List<Check> checks) throws IOException {
         Set<String> modules = checks.stream().map(Check::module).collect(Collectors.toCollection(TreeSet::new));
         if (modules.contains("console/dashboard")) step("the dashboard's packages", new Dashboard(checkout)::install);
         modules.retainAll(checkout.modules());
-        boolean needsProduct = checks.stream().anyMatch(TestBuild::startsProduct);
-        if (needsProduct) modules.addAll(Jars.TOP_MODULES);
-        Instant beforeCompiling = Instant.now();
+        if (checks.stream().anyMatch(TestBuild::startsProduct)) modules.addAll(Jars.TOP_MODULES);
+        Instant began = Instant.now();
         if (!modules.isEmpty()) step("classes", () -> new Modules(checkout).compile(modules, options(checks)));
-        if (!needsProduct) return new TestCommands(checkout, List.of());
-        step("jars and AOT caches", () -> buildProduct(beforeCompiling));
+        return new TestBuild(checkout, checks, began);
+    }
+
+    /** The commands for the checks that do not {@link #startsProduct start the product}. */
+    TestCommands withoutProduct() throws IOException {
+        return new TestCommands(checkout, List.of());
+    }
+
+    /** Builds the rest, and returns the commands for all checks. */
+    TestCommands complete() throws IOException {
+        if (checks.stream().noneMatch(TestBuild::startsProduct)) return withoutProduct();
+        step("jars and AOT caches", this::buildProduct);
         if (checks.stream().anyMatch(check -> check.needs().contains(Need.RELEASE)))
             step("the last release", () -> Release.LAST.classPath(checkout));
         // A test of this example calls `mobula --with xgboost`, which must not start Maven beside other tests.
-        if (modules.contains("examples/models/flight-delays")) checkout.optionalJars(List.of("xgboost"));
+        if (checks.stream().anyMatch(check -> check.module().equals("examples/models/flight-delays")))
+            checkout.optionalJars(List.of("xgboost"));
         return new TestCommands(checkout, List.of("-Dtests.product=" + checkout.classPath()));
     }
 
@@ -41,7 +55,7 @@ record TestBuild(Checkout checkout) {
         return options;
     }
 
-    private static boolean startsProduct(Check check) {
+    static boolean startsProduct(Check check) {
         return switch (check) {
             case Check.Tests tests ->
                 tests.test().isIntegrationTest() || !tests.parts().isEmpty();
@@ -50,8 +64,8 @@ record TestBuild(Checkout checkout) {
     }
 
     /** A build goes on without the AOT caches, and keeps its log. Here that is a failure. */
-    private void buildProduct(Instant beforeCompiling) throws IOException {
-        checkout.buildJars("--compiled", beforeCompiling.toString());
+    private void buildProduct() throws IOException {
+        checkout.buildJars("--compiled", began.toString());
         checkout.mobula("version").run();
         if (Files.exists(checkout.dist().resolve("mobula-node.aot"))) return;
         Path log = checkout.dist().resolve("build.log");

@@ -93,8 +93,7 @@ final class Verify {
         List<Check> chosen = Catalog.join(fixed, share);
         Times passed = options.has(Flag.RESUME) ? passedEarlier() : new Times(Map.of());
         if (options.has(Flag.LIST)) {
-            for (Check check : passed.lacking(chosen))
-                IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
+            list(passed.lacking(chosen));
         } else if (chosen.isEmpty()) {
             IO.println("There is nothing to check. For changes that are committed, add: --since COMMIT");
         } else {
@@ -104,6 +103,14 @@ final class Verify {
                     buildAndRun(passed.lacking(fixed), passed.lacking(share)),
                     chosen.stream().filter(passed::has).toList());
         }
+    }
+
+    private void list(List<Check> checks) {
+        for (Check check : checks)
+            IO.println(times.has(check) ? Times.line(check.name(), times.estimate(check)) : "\t" + check.name());
+        System.err.printf(
+                "Checks: %d. The numbers are recorded seconds; a short check has none. Their sum is about %d min, without the build.%n",
+                checks.size(), times.estimate(checks).plusSeconds(30).toMinutes());
     }
 
     private Times passedEarlier() throws IOException {
@@ -151,8 +158,17 @@ final class Verify {
     private Results buildAndRun(List<Check> fixed, List<Check> share) throws IOException {
         var missing = options.mode() == Mode.CI ? Results.Missing.FAILS : Results.Missing.SKIPS;
         var results = new Results(folder, fixed.size() + share.size(), missing, System.out);
-        TestCommands commands = new TestBuild(checkout).forChecks(Catalog.join(fixed, share));
-        Worker.runAll(new CheckQueue(fixed, times), options.jobs(), commands, results);
+        Cleanup.atExit(results::printSummaryIfStopped);
+        var build = TestBuild.compile(checkout, Catalog.join(fixed, share));
+        // Somebody waits for the checks of a change, so those that need no jars do not wait for the jars.
+        List<Check> early = fixed.stream()
+                .filter(check -> options.mode() == Mode.CHANGED && !TestBuild.startsProduct(check))
+                .toList();
+        List<Check> later =
+                fixed.stream().filter(check -> !early.contains(check)).toList();
+        Worker.runAll(new CheckQueue(early, times), options.jobs(), build.withoutProduct(), results);
+        TestCommands commands = build.complete();
+        Worker.runAll(new CheckQueue(later, times), options.jobs(), commands, results);
         if (time.elapsed().plus(times.estimate(share)).compareTo(MAX_PLANNED_FOR_CI) <= 0)
             Worker.runAll(new CheckQueue(share, times), options.jobs(), commands, results);
         else if (!share.isEmpty())

@@ -61,6 +61,7 @@ class WorkerTest {
                 "The JVM of the tests has ended with the exit code 0.",
                 "expected: <1> but was: <2>",
                 "needs weed",
+                "To run it alone: ./mobula test Specimens",
                 "line 3 is wrong",
                 "1 passed, 4 failed, 0 skipped");
         assertEquals(Set.of(passing.name()), passed());
@@ -71,6 +72,17 @@ class WorkerTest {
         assertFalse(run(Results.Missing.SKIPS, specimen("lacksAProgram")).haveFailure());
         assertPrinted("Skipped: ", "needs weed", "0 passed, 0 failed, 1 skipped");
         assertEquals(Set.of(), passed());
+    }
+
+    @Test
+    void aStoppedRunRepeatsItsFailuresAndSaysHowToContinue() {
+        var results = new Results(folder, 3, Results.Missing.FAILS, new PrintStream(printed, true, UTF_8));
+        results.begin(specimen("fails"));
+        results.end(specimen("fails"), Outcome.failure("a wrong sum"));
+        printed.reset();
+
+        results.printSummaryIfStopped();
+        assertPrinted("a wrong sum", "Stopped after 1 of 3 checks. To continue, add: --resume");
     }
 
     @Test
