@@ -140,6 +140,23 @@ public interface MobulaProvider {
         throw new UnsupportedOperationException("This runtime is older than its libraries");
     }
 
+    /** Like {@link #connect}, but the program keeps its values in a store that it can lend to other processes. */
+    default Mobula connectWithStore(ConnectOptions options) {
+        return connect(options);
+    }
+
+    /**
+     * Ends the hold of a ref or an actor's handle now, and not when it is collected. The caller must be its only user.
+     * Tasks, calls, actors, elements and stored values that have captured it keep their own holds.
+     */
+    default void release(Object refOrHandle) {}
+
+    /**
+     * Runs the action when the runtime no longer needs the objects in the result of the task or call on this thread. For a
+     * call that returns a stage, that is after the stage. A runtime that shares its values never runs the action.
+     */
+    default void afterResult(Runnable action) {}
+
     /**
      * Lets any thread end the life of the actor on this thread, as a {@link LostProcess} does during a call. It takes the
      * reason, and does nothing if no actor runs on this thread.

@@ -39,6 +39,12 @@ public interface SharedMemory {
         return Optional.empty();
     }
 
+    /**
+     * Ends the pin of a segment now, and not when it is collected. The segments of one read value share a pin, and nobody
+     * may use any of them afterwards. Does nothing for bytes outside the store.
+     */
+    default void release(MemorySegment bytes) {}
+
     /** Reserves a place that a child process fills through the file. Waits for room, and is empty if there is none. */
     default Optional<MemorySegment> reserve(long sizeBytes) {
         return Optional.empty();
