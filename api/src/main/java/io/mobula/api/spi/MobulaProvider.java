@@ -132,28 +132,42 @@ public interface MobulaProvider {
     }
 
     /**
-     * Starts an embedded node that keeps its values in a store, which it can lend to other processes.
+     * Starts an embedded node that keeps its values in a store, which it can lend to other processes. A full store
+     * spills to the user's Mobula folder. Values for which {@code /dev/shm} has no room have no {@link SharedMemory.Place}.
      *
-     * @param capacity replaces the machine's own amounts of these resources
+     * @param capacity replaces the machine's own amounts of these resources. By default, tasks may reserve 70 % of the memory
+     * @param storeSize zero for 30 % of the memory. The limit of a control group counts as the memory
      */
     default Mobula embeddedWithStore(Resources capacity, Bytes storeSize) {
         throw new UnsupportedOperationException("This runtime is older than its libraries");
     }
 
-    /** Like {@link #connect}, but the program keeps its values in a store that it can lend to other processes. */
+    /** Like {@link #connect}, but the program has a store as in {@link #embeddedWithStore}, of the default size. */
     default Mobula connectWithStore(ConnectOptions options) {
+        return connectWithStore(options, Bytes.of(0));
+    }
+
+    /** @param storeSize zero for the default size */
+    default Mobula connectWithStore(ConnectOptions options, Bytes storeSize) {
         return connect(options);
     }
 
     /**
-     * Ends the hold of a ref or an actor's handle now, and not when it is collected. The caller must be its only user.
-     * Tasks, calls, actors, elements and stored values that have captured it keep their own holds.
+     * Ends the hold of a ref or an actor's handle now, and not when it is collected. The caller must be its only user;
+     * handles made with {@code withGroup}, {@code withRetry} or {@code withTimeout} count as the same handle. Tasks, calls,
+     * actors, elements and stored values that have captured it keep their own holds.
+     *
+     * <p>Does nothing for other objects, for a second time, or in a runtime that shares its values.
      */
     default void release(Object refOrHandle) {}
 
     /**
      * Runs the action when the runtime no longer needs the objects in the result of the task or call on this thread. For a
-     * call that returns a stage, that is after the stage. A runtime that shares its values never runs the action.
+     * call that returns a stage, that is after the stage. It also runs after a failure or a cancel. A runtime that shares its
+     * values never runs the action.
+     *
+     * @param action runs on a thread of the runtime, and must not block
+     * @throws IllegalStateException if no task or call runs on this thread, as in an actor's factory
      */
     default void afterResult(Runnable action) {}
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Lends places in the file of this process's object store to its child processes. The segment is the pin: a place keeps
- * its bytes as long as its segment is reachable in this JVM.
+ * its bytes as long as its segment is reachable in this JVM, and not released.
  *
  * <p>Thread safety: any thread.
  */
@@ -51,7 +51,8 @@ public interface SharedMemory {
     }
 
     /**
-     * Begins a {@link Mobula#put} whose bytes a child process writes, which saves a copy. Empty if the store has no file.
+     * Begins a {@link Mobula#put} whose bytes a child process writes, which saves a copy. Empty if the store has no file,
+     * or has room only outside it.
      *
      * @param emptyValue the value with an empty segment, which must be its last part. It has no refs
      */
@@ -60,11 +61,12 @@ public interface SharedMemory {
     }
 
     /**
-     * Like {@link #reserve}, but the place lies in the stored result of the task on this thread, which saves a copy. The
+     * Like {@link #reserve}, but the place lies in the stored result of the task or plain call on this thread, which saves a copy. The
      * segment is no pin and ends with the task, so the body must return it and keep it nowhere.
      *
      * @param body the place is given only if this class is the task's body, and not merely called by it
-     * @param emptyResult what the body will return, with an empty segment. That segment must be the value's last part
+     * @param emptyResult what the body will return, with an empty segment. That segment must be the value's last part, and
+     *     the value has no refs
      */
     default Optional<MemorySegment> reserveResult(Class<?> body, Object emptyResult, long sizeBytes) {
         return Optional.empty();

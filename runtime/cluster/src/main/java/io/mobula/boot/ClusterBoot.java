@@ -8,14 +8,20 @@ import io.mobula.driver.ClusterDriver;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.node.HostIdentity;
 import io.mobula.session.setup.NodeSessions;
+import io.mobula.store.ObjectStore;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Opens a session with a cluster. */
 final class ClusterBoot {
     private ClusterBoot() {}
 
     static Mobula connect(
-            ConnectTarget target, JobShare jobShare, Optional<ProjectName> project, Listening.Mode output) {
+            ConnectTarget target,
+            JobShare jobShare,
+            Optional<ProjectName> project,
+            Listening.Mode output,
+            Supplier<ObjectStore> store) {
         return ClusterDriver.connect(
                 target,
                 new ClusterDriver.Settings(
@@ -24,7 +30,7 @@ final class ClusterBoot {
                         project,
                         Defaults.SHARDS,
                         Defaults.LINEAGE_BYTES,
-                        Defaults.storeCapacity(),
+                        store,
                         new NodeSessions.Limits(Defaults.BACKLOG_BYTES, Defaults.INLINE_LIMIT_BYTES),
                         HostIdentity.here(),
                         output));

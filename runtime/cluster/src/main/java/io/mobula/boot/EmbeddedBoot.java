@@ -18,6 +18,7 @@ import io.mobula.reuse.JvmState;
 import io.mobula.runstorage.EmbeddedRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.EmbeddedNode;
+import io.mobula.store.ObjectStore;
 import io.mobula.system.LazyLogger;
 import io.mobula.trace.TraceVariables;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class EmbeddedBoot {
 
     /** @param given replaces the machine's own amounts of these resources */
     static Mobula openWithStore(Resources given, Bytes storeSize, JobShare jobShare, Path folder) {
-        var amounts = new ArrayList<>(capacity().amounts());
+        var amounts = new ArrayList<>(capacity(ProgramStore.taskMemoryBytes()).amounts());
         amounts.removeIf(amount -> given.amounts().containsKey(amount.resource()));
         var capacity = new Demand(amounts);
         for (var amount : given.amounts().entrySet()) {
@@ -49,9 +50,12 @@ final class EmbeddedBoot {
             if (units > 0)
                 capacity = Amounts.sum(capacity, new Demand(List.of(new Demand.Amount(amount.getKey(), units))));
         }
+        ObjectStore store = ProgramStore.open(storeSize, folder);
         return withServices(
                 EmbeddedNode.openWithStore(
-                        settings(jobShare, capacity, storeSize), ThisProgram.loader(EmbeddedBoot.class)),
+                        settings(jobShare, capacity, Bytes.of(store.capacityBytes())),
+                        store,
+                        ThisProgram.loader(EmbeddedBoot.class)),
                 folder);
     }
 
@@ -63,15 +67,16 @@ final class EmbeddedBoot {
     }
 
     private static EmbeddedNode.Settings settings(JobShare jobShare) {
-        return settings(jobShare, capacity(), Defaults.storeCapacity());
+        return settings(jobShare, capacity(Runtime.getRuntime().maxMemory()), Defaults.storeCapacity());
     }
 
-    private static Demand capacity() {
+    /** @param memoryBytes the memory that tasks may reserve */
+    private static Demand capacity(long memoryBytes) {
         long cpus = Runtime.getRuntime().availableProcessors() * Demand.UNIT;
         var capacity = new Demand(List.of(
                 new Demand.Amount("cpu", cpus),
                 new Demand.Amount(Selector.label(Selector.NODE, "embedded"), Selector.PLENTY),
-                new Demand.Amount("memory", memoryUnits())));
+                new Demand.Amount("memory", Math.multiplyExact(memoryBytes, Demand.UNIT))));
         return Amounts.sum(capacity, Found.GPUS);
     }
 
@@ -105,11 +110,6 @@ final class EmbeddedBoot {
                             new Demand.Amount(Selector.label(MachineGpus.TYPE_LABEL, type), Selector.PLENTY)));
             return new Demand(amounts);
         }
-    }
-
-    /** The memory that tasks may reserve: this JVM's heap. */
-    private static long memoryUnits() {
-        return Math.multiplyExact(Runtime.getRuntime().maxMemory(), Demand.UNIT);
     }
 
     private static Mobula strict(JobShare jobShare) {

@@ -21,6 +21,7 @@ import io.mobula.api.spi.SharedMemory;
 import io.mobula.api.spi.Tracer;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.config.MisspeltVariables;
+import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
@@ -35,6 +36,7 @@ import io.mobula.session.StreamRef;
 import io.mobula.session.host.BatchRun;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.keys.RuntimeKeys;
+import io.mobula.store.ObjectStore;
 import io.mobula.system.LazyLogger;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,12 +54,22 @@ import org.jspecify.annotations.Nullable;
 public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Mobula connect(ConnectOptions options) {
+        return connect(options, Optional.empty());
+    }
+
+    @Override
+    public Mobula connectWithStore(ConnectOptions options, Bytes storeSize) {
+        return connect(options, Optional.of(storeSize));
+    }
+
+    /** @param sharedStore the size of a store that other processes can map; empty for a program without one */
+    private static Mobula connect(ConnectOptions options, Optional<Bytes> sharedStore) {
         if (Sessions.inTask()) return sessionOfTask(options);
         Map<String, String> environment = System.getenv();
         if (options.nodeAddress().isEmpty()) MisspeltVariables.refuseIn(environment);
         Optional<String> address = ConnectTarget.address(options, environment);
+        Path folder = ConnectTarget.folder(options, environment);
         if (ConnectTarget.chosen(options, environment).isEmpty()) {
-            Path folder = ConnectTarget.folder(options, environment);
             // The strict mode is for tests, which must not reach a cluster that nobody has named.
             if (options.mode() != ConnectOptions.Mode.STRICT) address = new ClusterFolder(folder).hostsAddress();
             if (address.isEmpty()) UnusedCluster.warning(folder).ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
@@ -66,19 +78,20 @@ public final class RuntimeProvider implements MobulaProvider {
                 ? Optional.of(new ProjectName(options.project().get()))
                 : ProjectName.fromEnvironment(environment);
         JobShare jobShare = shareOf(options);
-        return address.isPresent()
-                ? ClusterBoot.connect(
-                        ConnectTarget.find(address.get(), options, environment),
-                        jobShare,
-                        project,
-                        TaskOutputSetting.of(options, environment))
-                : EmbeddedApi.serveIfAsked(
-                        EmbeddedBoot.open(
-                                options.mode(),
-                                jobShare.in(project.orElse(ProjectName.DEFAULT)),
-                                ConnectTarget.folder(options, environment)),
-                        options,
-                        environment);
+        if (address.isPresent())
+            return ClusterBoot.connect(
+                    ConnectTarget.find(address.get(), options, environment),
+                    jobShare,
+                    project,
+                    TaskOutputSetting.of(options, environment),
+                    () -> sharedStore.isPresent()
+                            ? ProgramStore.open(sharedStore.get(), folder)
+                            : ObjectStore.ofProgram(Defaults.storeCapacity()));
+        JobShare inProject = jobShare.in(project.orElse(ProjectName.DEFAULT));
+        Mobula embedded = sharedStore.isPresent() && options.mode() != ConnectOptions.Mode.STRICT
+                ? EmbeddedBoot.openWithStore(Resources.none(), sharedStore.get(), inProject, folder)
+                : EmbeddedBoot.open(options.mode(), inProject, folder);
+        return EmbeddedApi.serveIfAsked(embedded, options, environment);
     }
 
     private static JobShare shareOf(ConnectOptions options) {
@@ -135,6 +148,22 @@ public final class RuntimeProvider implements MobulaProvider {
         ConnectOptions options = ConnectOptions.embedded();
         return EmbeddedBoot.openWithStore(
                 capacity, storeSize, shareOf(options).in(project), ConnectTarget.folder(options, System.getenv()));
+    }
+
+    @Override
+    public void release(Object refOrHandle) {
+        if (refOrHandle instanceof SessionBound bound
+                && bound.runtime().payloads().sharesHandles()) return;
+        if (refOrHandle instanceof CellRef<?> ref) ref.release();
+        else if (refOrHandle instanceof ActorRef<?> handle) handle.release();
+    }
+
+    @Override
+    public void afterResult(Runnable action) {
+        RunningTask running = RunningTask.current();
+        HostedTask task = running == null ? null : running.task();
+        if (running == null || task == null) throw new IllegalStateException("No task or call runs on this thread");
+        running.runtime().payloads().afterResult(task, action);
     }
 
     @Override

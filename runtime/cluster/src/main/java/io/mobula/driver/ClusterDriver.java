@@ -6,7 +6,6 @@ import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
-import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.attach.client.Attachment;
@@ -64,6 +63,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** A driver: this JVM, connected to a cluster. */
@@ -79,7 +79,7 @@ public final class ClusterDriver implements AutoCloseable {
      * @param jobShare the requested quota and weight, which the cluster may lower
      * @param project empty if the cluster chooses it
      * @param lineageBytes the memory for tasks that may have to run again because their stored results were lost
-     * @param storeCapacity the store for values that this program puts or fetches
+     * @param store opens the store for values that this program puts or fetches
      * @param output whether the output of tasks and actors is shown here
      */
     public record Settings(
@@ -88,21 +88,13 @@ public final class ClusterDriver implements AutoCloseable {
             Optional<ProjectName> project,
             int shards,
             long lineageBytes,
-            Bytes storeCapacity,
+            Supplier<ObjectStore> store,
             NodeSessions.Limits limits,
             String host,
             Listening.Mode output) {
         Settings in(ProjectName other) {
             return new Settings(
-                    connectTimeout,
-                    jobShare,
-                    Optional.of(other),
-                    shards,
-                    lineageBytes,
-                    storeCapacity,
-                    limits,
-                    host,
-                    output);
+                    connectTimeout, jobShare, Optional.of(other), shards, lineageBytes, store, limits, host, output);
         }
     }
 
@@ -141,7 +133,7 @@ public final class ClusterDriver implements AutoCloseable {
         Dialer dialer = target.access().withNames(addresses::nameAt).dialer(VersionRange.CURRENT, identity);
         var listening = new Listening(submittedAs(), settings.output());
         output = new ClusterOutput(attachment, listening);
-        store = ObjectStore.ofProgram(settings.storeCapacity());
+        store = settings.store().get();
         var reachability = new Reachability(self, addresses);
         reachability.onChange(() -> attachment.tellBrokenPairs(reachability::brokenPairs));
         links = new SessionLinks(self, dialer, reachability, SessionLimits.DEFAULT);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param root the root of the file system, normally {@code /}
  */
-record MachineMemory(Path root) {
+public record MachineMemory(Path root) {
     private static final long KIB = 1024;
 
     /**
@@ -45,6 +46,23 @@ record MachineMemory(Path root) {
             return Optional.of(scarcest);
         } catch (IOException | NumberFormatException unavailable) {
             return Optional.empty();
+        }
+    }
+
+    /** The memory of the machine, or the lowest limit of a control group around this process. Without Linux, the largest heap. */
+    public static long limitBytes() {
+        return new MachineMemory(Path.of("/"))
+                .limit()
+                .orElse(Runtime.getRuntime().maxMemory());
+    }
+
+    OptionalLong limit() {
+        try {
+            long bytes = figure(Files.readAllLines(root.resolve("proc/meminfo")), "MemTotal:") * KIB;
+            for (State group : new CgroupMemory(root).limits()) bytes = Math.min(bytes, group.totalBytes());
+            return bytes > 0 ? OptionalLong.of(bytes) : OptionalLong.empty();
+        } catch (IOException | NumberFormatException unavailable) {
+            return OptionalLong.empty();
         }
     }
 

@@ -53,6 +53,7 @@ class MachineMemoryTest {
         file("sys/fs/cgroup/mobula.slice/node.service/memory.max", "400000\n");
         file("sys/fs/cgroup/mobula.slice/node.service/memory.current", "100000\n");
         assertEquals(Optional.of(new MachineMemory.State(100_000, 800_000)), new MachineMemory(root).read());
+        assertEquals(400_000, new MachineMemory(root).limit().orElseThrow());
     }
 
     @Test
@@ -71,5 +72,6 @@ class MachineMemoryTest {
         assertEquals(Optional.of(new MachineMemory.State(160_000, 500_000)), new MachineMemory(root).read());
         file("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n");
         assertEquals(900_000 * KIB, new MachineMemory(root).read().orElseThrow().availableBytes());
+        assertEquals(1_000_000 * KIB, new MachineMemory(root).limit().orElseThrow());
     }
 }

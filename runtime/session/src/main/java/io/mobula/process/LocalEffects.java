@@ -12,6 +12,7 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.message.Work;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.owner.FailedFetch;
 import io.mobula.core.owner.OwnedStream;
@@ -149,6 +150,16 @@ final class LocalEffects implements ProcessEffects {
                 task.attempt(),
                 attempts,
                 lostAt);
+    }
+
+    @Override
+    public void workRemembered(Work work) {
+        ((LocalWork) work).remembered();
+    }
+
+    @Override
+    public void workForgotten(Work work) {
+        ((LocalWork) work).forgotten();
     }
 
     @Override

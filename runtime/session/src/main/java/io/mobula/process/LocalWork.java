@@ -8,6 +8,11 @@ import org.jspecify.annotations.Nullable;
 public interface LocalWork extends Work {
     Cell cell();
 
+    /** Holds the objects that a rerun needs, until {@link #forgotten}. */
+    default void remembered() {}
+
+    default void forgotten() {}
+
     @Override
     default @Nullable TaskTrace trace() {
         return cell().trace();

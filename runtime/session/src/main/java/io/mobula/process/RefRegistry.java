@@ -118,10 +118,15 @@ public final class RefRegistry {
 
     /** Adds a handle to a ref that is already in the table or belongs to another process. */
     public void hold(RefKey ref, Handle handle) {
-        core.refs().accept(new RefEvent.LocalHoldAdded(ref));
-        var hold = new Hold(coreOfHolds, ref);
+        Hold hold = hold(ref);
         if (handle.holdUntilReleased(hold)) CLEANER.register(handle, hold);
         else hold.run();
+    }
+
+    /** Begins a hold that only its caller ends. It has no effect if the ref has been freed. */
+    public Hold hold(RefKey ref) {
+        core.refs().accept(new RefEvent.LocalHoldTried(ref));
+        return new Hold(coreOfHolds, ref);
     }
 
     private void seal(Cell cell) {
@@ -151,6 +156,11 @@ public final class RefRegistry {
 
     public @Nullable Cell own(RefKey ref) {
         return own.get(ref);
+    }
+
+    /** The number of own refs that the table knows. */
+    public int ownCount() {
+        return own.size();
     }
 
     /** Asks the owner for the outcome of another process's ref, once. */

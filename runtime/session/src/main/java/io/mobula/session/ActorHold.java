@@ -9,9 +9,9 @@ import java.util.List;
 
 /**
  * Keeps an actor alive while handles to it are reachable. All handles derived from one handle share this object, and so
- * do their calls. When it is garbage-collected, this process's hold on the actor ends.
+ * do their calls. When it is released or garbage-collected, this process's hold on the actor ends.
  */
-public final class ActorHold implements RefRegistry.Handle {
+public final class ActorHold extends CountedHandle {
     /** For detached actors, which live without handles. */
     static final ActorHold OF_DETACHED = new ActorHold();
 
@@ -32,11 +32,5 @@ public final class ActorHold implements RefRegistry.Handle {
         runtime.process().refs().escape(cell);
         runtime.process().complete(cell, new Outcome.Inline(new Encoded(new byte[0], List.of()), List.of()));
         return actorHold;
-    }
-
-    /** Always true, because handles to actors are not released by hand. */
-    @Override
-    public boolean holdUntilReleased(RefRegistry.Hold hold) {
-        return true;
     }
 }

@@ -77,6 +77,15 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
         return actorHold;
     }
 
+    /** Ends the hold of this handle and of those that share it. A detached actor needs no hold. */
+    public void release() {
+        if (!spec.detached()) actorHold.release();
+    }
+
+    public void checkNotReleased() {
+        if (actorHold.isReleased()) throw new IllegalStateException(title() + " was released");
+    }
+
     private ActorRef<A> with(CallSettings next) {
         return new ActorRef<>(session, spec, next, actorHold);
     }
@@ -99,12 +108,14 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     @Override
     public <R extends @Nullable Object> ObjectRef<R> callAsync(
             ActorCall<? super A, ? extends CompletionStage<? extends R>> call) {
+        checkNotReleased();
         Body body = Body.of(new Bodies.Async<A, R>(call));
         MobulaSession from = session.here();
         return from.launch(body, launch(from, Body.isBody(call) ? Body.of(call) : body, Optional.empty()));
     }
 
     private <R extends @Nullable Object> CellRef<R> submit(Body body) {
+        checkNotReleased();
         return submit(session.here(), body);
     }
 
@@ -124,6 +135,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
 
     @Override
     public <T> ObjectStream<T> stream(StreamBuffer buffer, ActorStream<? super A, T> call) {
+        checkNotReleased();
         Body body = Body.of(new Bodies.StreamedCall<A, T>(call, buffer));
         MobulaSession from = session.here();
         return from.multiResultTasks().stream(
@@ -157,6 +169,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     public ObjectRef<Void> stop() {
         MobulaSession from = session.here();
         from.checkOpen();
+        checkNotReleased();
         ActorRef<A> plain = with(CallSettings.DEFAULT);
         return new ActorStop(from, spec, calls).by(() -> plain.submit(from, Body.of(Bodies.Stop.STOP)));
     }

@@ -127,6 +127,16 @@ final class ActorStart {
         Payloads.Creation creation = settings.policy().detached()
                 ? runtime.payloads().durableCreation(factory, settings.name())
                 : runtime.payloads().creation(factory, id.toString());
+        try {
+            return entry(drawn, type, codeHash, creation);
+        } catch (RuntimeException | Error refused) {
+            creation.forget().run();
+            throw refused;
+        }
+    }
+
+    private Entry entry(TaskId drawn, String type, OptionalLong codeHash, Payloads.Creation creation) {
+        var id = new ActorId(drawn.high(), drawn.low());
         // Request the actor's own process after all checks: a refused actor would leave the process running.
         RemoteSettings place = place();
         Demand demand =
@@ -182,11 +192,21 @@ final class ActorStart {
                 }
             });
             var answer = runtime.process().directory().create(new DirectoryRequest.CreateActor(spec, creation.bytes()));
+            if (!spec.detached()) holdUntil(answer);
             if (!isolated || !spec.detached()) return answer;
             // The directory ends a detached actor's process with the actor. A failure may mean that only the answer was
             // lost, but then the actor is ended too.
             return answer.whenComplete((reply, _) -> {
                 if (!(reply instanceof DirectoryReply.Found)) OwnProcessRequest.end(process);
+            });
+        }
+
+        /** The end of an actor whose handle is released at once must not overtake its start. */
+        private void holdUntil(CompletableFuture<DirectoryReply> answer) {
+            actorHold.addUse();
+            var _ = answer.whenComplete((reply, _) -> {
+                if (reply instanceof DirectoryReply.NameTaken) actorHold.release(); // nobody gets this handle
+                actorHold.endUse();
             });
         }
 

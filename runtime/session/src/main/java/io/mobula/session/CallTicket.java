@@ -6,7 +6,6 @@ import io.mobula.core.directory.ActorSpec;
 import io.mobula.process.Cell;
 import io.mobula.process.OutgoingCalls;
 import io.mobula.session.error.ActorNames;
-import java.lang.ref.Reference;
 
 /**
  * One call's place in this process's queue of open calls to an actor. Keeps the actor alive until the call has ended.
@@ -26,13 +25,11 @@ record CallTicket(ActorSpec spec, OutgoingCalls calls, OutgoingCalls.Group lane,
                     null);
         }
         if (hasGroups()) calls.opened(call);
+        if (!spec.detached()) actorHold.addUse();
         call.onEnd(_ -> {
-            try {
-                calls.leave();
-                if (hasGroups()) calls.ended(call);
-            } finally {
-                Reference.reachabilityFence(actorHold);
-            }
+            calls.leave();
+            if (hasGroups()) calls.ended(call);
+            if (!spec.detached()) actorHold.endUse();
         });
     }
 

@@ -18,7 +18,6 @@ import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalProcess;
-import io.mobula.process.RefRegistry;
 import io.mobula.session.stored.MissedCopy;
 import io.mobula.session.stored.StoredValues;
 import java.io.Serializable;
@@ -33,8 +32,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The runtime's {@link ObjectRef}: a result cell with the session that reads it. */
-public final class CellRef<T extends @Nullable Object>
-        implements ObjectRef<T>, RefRegistry.Handle, SessionBound, Serializable {
+public final class CellRef<T extends @Nullable Object> extends CountedHandle
+        implements ObjectRef<T>, SessionBound, Serializable {
     private static final long serialVersionUID = 1L;
 
     /** The number of times that one {@code get} may find the value missing at the place that its owner names. */
@@ -42,14 +41,9 @@ public final class CellRef<T extends @Nullable Object>
 
     public final transient Cell cell;
     private final transient MobulaSession session;
-    private transient RefRegistry.@Nullable Hold hold;
-    private volatile boolean released;
 
-    /** The task that has released a shared handle; null for the program. It is written before {@link #released}. */
+    /** The task that has released a shared handle; null for the program. It is written before the release. */
     private transient @Nullable RunningTask releaser;
-
-    /** The unfinished tasks and calls that have captured this handle. */
-    private transient int openTasks;
 
     public CellRef(Cell cell, MobulaSession session) {
         this.cell = cell;
@@ -76,7 +70,7 @@ public final class CellRef<T extends @Nullable Object>
     }
 
     public void checkOpen() {
-        if (released && isReleasedHere())
+        if (isReleased() && isReleasedHere())
             throw new ObjectReleasedException(
                     ErrorCode.OBJECT_RELEASED,
                     cell.name() + " was released here. Keep the ref for as long as you use it",
@@ -94,37 +88,9 @@ public final class CellRef<T extends @Nullable Object>
     }
 
     @Override
-    public synchronized boolean holdUntilReleased(RefRegistry.Hold newHold) {
-        hold = newHold;
-        return !released || openTasks > 0;
-    }
-
-    @Override
     public void release() {
         if (isShared()) releaser = RunningTask.current();
-        released = true;
-        endHoldIfUnused();
-    }
-
-    /** Delays the effect of {@link #release} until a task has ended, because no message pins the ref while the task waits. */
-    public void holdUntilEndOf(Cell task) {
-        countTasks(1);
-        task.onEnd(_ -> {
-            countTasks(-1);
-            if (released) endHoldIfUnused();
-        });
-    }
-
-    private synchronized void countTasks(int change) {
-        openTasks += change;
-    }
-
-    private void endHoldIfUnused() {
-        RefRegistry.Hold unused;
-        synchronized (this) {
-            unused = openTasks == 0 ? hold : null;
-        }
-        if (unused != null) unused.run();
+        super.release();
     }
 
     @Override

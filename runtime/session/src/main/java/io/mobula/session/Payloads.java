@@ -35,7 +35,7 @@ public interface Payloads {
      * An actor's factory in the form that the directory keeps.
      *
      * @param kept refs and handles whose holds must last as long as the factory may run
-     * @param forget called when the factory will not run again
+     * @param forget called once, when the factory will not run again
      * @param values durable values that the factory needs
      */
     record Creation(Opaque bytes, List<Object> kept, Runnable forget, List<DurableValue> values) {
@@ -49,7 +49,7 @@ public interface Payloads {
      *
      * @param kept refs and handles whose holds must last until the core has the element
      */
-    record Element(Outcome outcome, List<Object> kept) {}
+    record Element(Outcome outcome, List<CountedHandle> kept) {}
 
     /** Sets the job runtime. Must be called once, before all other methods. */
     void runtime(JobRuntime runtime);
@@ -142,6 +142,9 @@ public interface Payloads {
     default Optional<DurableValues> durableValues() {
         return Optional.empty();
     }
+
+    /** Runs the action in {@link #ended}. Never runs it if values are shared, because readers then use the result's objects. */
+    default void afterResult(HostedTask task, Runnable action) {}
 
     /** Called when the task's record is removed. */
     void ended(HostedTask task);

@@ -6,9 +6,8 @@ import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
-import io.mobula.store.memory.ArenaMemory;
-import io.mobula.store.memory.ArenaUnavailableException;
 import io.mobula.store.memory.NativeMemory;
+import io.mobula.store.memory.ProgramMemory;
 import io.mobula.store.spill.SpillFiles;
 import io.mobula.store.spill.SpillRecord;
 import io.mobula.store.spill.SpillStats;
@@ -40,6 +39,9 @@ public final class ObjectStore implements AutoCloseable {
     /** Wait for room in a driver or an embedded node. Long enough for a garbage collection, or for a task or two to end. */
     private static final Duration PROGRAM_WAIT = Duration.ofSeconds(5);
 
+    /** Wait for room in a program that spills. Long enough to write some GiB to disk. */
+    private static final Duration SPILL_WAIT = Duration.ofSeconds(30);
+
     private final StoreState state;
     private final RoomQueue rooms;
     private final DiskReads disk;
@@ -57,15 +59,19 @@ public final class ObjectStore implements AutoCloseable {
         return new ObjectStore(StoreSettings.inMemory(new NativeMemory(capacity.count()), PROGRAM_WAIT));
     }
 
-    /** Like {@link #ofProgram}, but in shared memory if the machine has that much. */
-    public static ObjectStore sharedWithChildren(Bytes capacity) {
-        try {
-            String owner = "program" + ProcessHandle.current().pid();
-            return new ObjectStore(StoreSettings.inMemory(
-                    ArenaMemory.open(Path.of("/dev/shm"), owner, capacity.count()), PROGRAM_WAIT));
-        } catch (ArenaUnavailableException childrenGetCopies) {
-            return ofProgram(capacity);
-        }
+    /**
+     * The store of a program that lends its objects to other processes. It spills to disk.
+     *
+     * @param arenaFolder a folder in memory; objects that it has no room for lie in process memory
+     * @param spillFolder see {@link SpillFiles#ofProgram}
+     */
+    public static ObjectStore sharedWithChildren(Bytes capacity, Path arenaFolder, Path spillFolder) {
+        return new ObjectStore(new StoreSettings(
+                ProgramMemory.open(arenaFolder, capacity.count()),
+                Optional.of(SpillFiles.ofProgram(spillFolder)),
+                SPILL_WAIT,
+                System::gc,
+                (_, _) -> {}));
     }
 
     public ObjectStore(StoreSettings settings) {
@@ -111,12 +117,12 @@ public final class ObjectStore implements AutoCloseable {
 
     /** Whether child processes can map the store's memory. */
     public boolean isShareable() {
-        return state.memory instanceof ArenaMemory;
+        return state.memory.arena().isPresent();
     }
 
     /** The place of pinned bytes in the store's file; empty if they lie elsewhere. */
     public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
-        return state.memory instanceof ArenaMemory arena ? arena.placeOf(bytes) : Optional.empty();
+        return state.memory.arena().flatMap(arena -> arena.placeOf(bytes));
     }
 
     public long capacityBytes() {

@@ -5,7 +5,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -14,6 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Failure: if the bytes cannot be read from disk, an {@link io.mobula.api.error.ObjectLostException} names the file.
  */
 public final class Pin implements AutoCloseable {
+    /** The pins of lasting segments, by the scope that a segment shares with its slices. */
+    private static final Map<MemorySegment.Scope, Pin> LASTING = Collections.synchronizedMap(new WeakHashMap<>());
+
     private final ObjectStore store;
     private final StoredObject object;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -39,14 +45,22 @@ public final class Pin implements AutoCloseable {
         return read;
     }
 
-    /** Like {@link #bytes}, but the segment stays valid after {@link #close}. It has a pin of its own, which ends when the segment and all slices and buffers of it are garbage-collected. */
+    /** Like {@link #bytes}, but the segment stays valid after {@link #close}. It has a pin of its own, which ends with {@link #release}, or when the segment and all slices and buffers of it are garbage-collected. */
     @SuppressWarnings("restricted")
     public MemorySegment lasting() {
         MemorySegment bytes = bytes();
         if (!bytes.isNative())
             return bytes; // bytes of a small object in an array outside the store, which nobody changes
         Pin own = another();
-        return bytes.reinterpret(Arena.ofAuto(), _ -> own.close()).asReadOnly();
+        MemorySegment lasting = bytes.reinterpret(Arena.ofAuto(), _ -> own.close());
+        LASTING.put(lasting.scope(), own);
+        return lasting.asReadOnly();
+    }
+
+    /** Ends the pin of a segment from {@link #lasting}, given any slice of it. Does nothing for other segments. */
+    public static void release(MemorySegment bytes) {
+        Pin own = LASTING.remove(bytes.scope());
+        if (own != null) own.close();
     }
 
     /** A copy of the bytes. */

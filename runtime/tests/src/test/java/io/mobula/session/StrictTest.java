@@ -11,7 +11,6 @@ import io.mobula.api.Task;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.process.Cell;
 import java.util.List;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.Tag;
@@ -41,13 +40,13 @@ class StrictTest extends MobulaContract {
     @Test
     void aHoldThatArrivesAfterTheReleaseLastsForAnOpenTask() {
         var ref = (CellRef<Integer>) mobula().put(1);
-        Cell openTask = Cell.of(ref.cell.key());
-        ref.holdUntilEndOf(openTask);
+        ref.addUse();
         ref.release();
         var refs = ref.runtime().process().refs();
         refs.escape(ref.cell);
         assertEquals(ref.cell, refs.own(ref.cell.key()));
-        assertTrue(openTask.complete(ref.cell.outcome()));
+        ref.endUse();
+        assertEquals(null, refs.own(ref.cell.key()));
     }
 
     static final class Hoard implements Restorable<byte[]> {

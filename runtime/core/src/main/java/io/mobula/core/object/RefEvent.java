@@ -18,6 +18,9 @@ public sealed interface RefEvent {
     /** User code holds the ref independently of any task. A {@link LocalHoldDropped} follows for each. */
     record LocalHoldAdded(RefKey ref) implements RefEvent {}
 
+    /** Like {@link LocalHoldAdded}, but an own ref may have been freed. Then the hold has no effect. */
+    record LocalHoldTried(RefKey ref) implements RefEvent {}
+
     record LocalHoldDropped(RefKey ref) implements RefEvent {}
 
     /** A local request for the outcome. {@link RefEffects#resolved} answers it exactly once, with the same token. */

@@ -27,6 +27,9 @@ final class RefTable {
     /** The number of holds on the refs of each other owner, also the ignored ones. A dead owner is not forgotten while it has some: dropping one would then violate REF-1. */
     private final Map<ProcessId, Integer> holds = new LinkedHashMap<>();
 
+    /** The number of local holds that began after their own ref was freed. */
+    private final Map<RefKey, Integer> lateHolds = new LinkedHashMap<>();
+
     private final ArrayDeque<Reviewable> toReview = new ArrayDeque<>();
 
     RefTable(ProcessId self) {
@@ -90,6 +93,17 @@ final class RefTable {
             entry.drop(hold);
             touched(entry);
         }
+    }
+
+    void addLateHold(RefKey ref) {
+        lateHolds.merge(ref, 1, Integer::sum);
+    }
+
+    /** Returns false if the ref has no late hold. These end first, so a revived ref is never freed too early. */
+    boolean dropLateHold(RefKey ref) {
+        if (lateHolds.isEmpty() || !lateHolds.containsKey(ref)) return false;
+        lateHolds.computeIfPresent(ref, (_, count) -> count == 1 ? null : count - 1);
+        return true;
     }
 
     /** Whether holds on the ref can be counted: an own ref that is not freed, or a ref of another living owner. */

@@ -110,7 +110,13 @@ public final class References {
                 if (table.isDead(added.ref())) table.unusable(added.ref(), out);
                 table.add(added.ref(), Hold.LOCAL);
             }
-            case RefEvent.LocalHoldDropped dropped -> table.drop(dropped.ref(), Hold.LOCAL);
+            case RefEvent.LocalHoldTried(RefKey ref) -> {
+                if (table.isOwn(ref) && !table.usable(ref)) table.addLateHold(ref);
+                else take(new RefEvent.LocalHoldAdded(ref), out);
+            }
+            case RefEvent.LocalHoldDropped(RefKey ref) -> {
+                if (!table.dropLateHold(ref)) table.drop(ref, Hold.LOCAL);
+            }
             case RefEvent.ResolveWanted wanted -> replacements.resolveWanted(wanted.ref(), wanted.token(), out);
             case RefEvent.Sealed sealed -> {
                 ownership.sealed(sealed.ref(), sealed.outcome(), out);

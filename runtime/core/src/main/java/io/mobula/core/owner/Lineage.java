@@ -84,9 +84,12 @@ public final class Lineage {
         Entry entry = entries.get(task.number);
         boolean again = entry != null;
         if (entry == null) {
-            if (!outcome.dependsOnOtherProcesses(task.owner)) return;
-            boolean stored = outcome instanceof Outcome.Stored;
-            if (!stored && whyNever(task) != null) return; // a lost ref in the value could not be recovered
+            // Without a rerun, a lost ref in a value cannot be recovered. For stored bytes, the entry tells the reason.
+            if (!outcome.dependsOnOtherProcesses(task.owner)
+                    || (!(outcome instanceof Outcome.Stored) && whyNever(task) != null)) {
+                out.forget(task.work);
+                return;
+            }
             entry = new Entry(outcome instanceof Outcome.Stored at ? at.at() : task.owner);
             entries.put(task.number, entry);
         }
@@ -103,7 +106,10 @@ public final class Lineage {
     private void keep(Entry entry, OwnedTask task) {
         forgetTask(entry);
         entry.whyNever = whyNever(task);
-        if (entry.whyNever != null) return;
+        if (entry.whyNever != null) {
+            out.forget(task.work);
+            return;
+        }
         entry.task = task.copyForRerun();
         entry.bytes = ENTRY_BYTES + entry.task.lastingBytes();
         bytes += entry.bytes;
@@ -121,6 +127,7 @@ public final class Lineage {
 
     /** Drops the task of an entry, and then entries that only this task needed. */
     private void forgetTask(Entry entry) {
+        if (entry.task != null) out.forget(entry.task.work);
         entry.task = null;
         bytes -= entry.bytes;
         entry.bytes = 0;
@@ -151,6 +158,7 @@ public final class Lineage {
             Entry entry = entries.get(number);
             if (entry == null || !entry.isUnneeded()) continue;
             entries.remove(number);
+            if (entry.task != null) out.forget(entry.task.work);
             bytes -= entry.bytes;
             for (long needed : entry.needs) {
                 Entry one = entries.get(needed);

@@ -4,6 +4,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.message.Work;
 import java.util.Optional;
 
 /** Orders from {@link Lineage} to the process around it. */
@@ -28,6 +29,9 @@ public interface LineageEffects {
 
     /** Cancels the task, because nothing needs its result any more. */
     void abandon(OwnedTask task);
+
+    /** Reports that this body is not kept for reruns, or not any more. Comes once for each {@link LineageEvent.Ended}. */
+    void forget(Work work);
 
     /** Fails the ref for good. */
     void fail(RefKey ref, Failure failure);

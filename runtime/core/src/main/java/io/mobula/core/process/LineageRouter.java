@@ -4,6 +4,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.message.Work;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.owner.LineageEffects;
 import io.mobula.core.owner.OwnedTask;
@@ -44,6 +45,11 @@ record LineageRouter(ProcessCore core, ProcessEffects effects) implements Lineag
     @Override
     public void abandon(OwnedTask task) {
         core.tasks.of(task.number).accept(new TaskEvent.Abandoned(task.number));
+    }
+
+    @Override
+    public void forget(Work work) {
+        effects.workForgotten(work);
     }
 
     @Override

@@ -193,7 +193,7 @@ public final class ProcessCore {
 
     /** A running body has emitted an element. The caller must hold the refs in it until this method returns. */
     public void emitted(HostedTask task, long index, Outcome outcome) {
-        outcome.refsInside().forEach(ref -> refs.accept(new RefEvent.LocalHoldAdded(ref)));
+        outcome.refsInside().forEach(ref -> refs.accept(new RefEvent.LocalHoldTried(ref)));
         host.accept(new HostEvent.Emitted(task, index, outcome));
     }
 

@@ -8,6 +8,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
+import io.mobula.core.message.Work;
 import io.mobula.core.object.RefEvent;
 import io.mobula.core.object.RefShell;
 import io.mobula.core.owner.OwnedStream;
@@ -55,6 +56,11 @@ public interface ProcessEffects extends TaskShell, PlaceShell, CallShell, HostSh
 
     /** The value of this task was lost, and the task runs again to recompute it. {@link #complete} reports its end. */
     void makingAgain(OwnedTask task, ProcessId lostAt);
+
+    /** The lineage gets this body. Comes before {@link #complete}, and is followed by one {@link #workForgotten}. */
+    default void workRemembered(Work work) {}
+
+    default void workForgotten(Work work) {}
 
     /** Another process wants the task of this own ref cancelled; {@code alone} spares the tasks that its body has submitted. */
     void unwanted(RefKey ref, boolean alone);

@@ -184,6 +184,7 @@ final class TaskRouter extends Router implements TaskEffects {
 
     @Override
     public void remember(OwnedTask task, Outcome outcome) {
+        effects.workRemembered(task.work);
         core.lineage.accept(new LineageEvent.Ended(task, outcome));
     }
 

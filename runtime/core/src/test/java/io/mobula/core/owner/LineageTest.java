@@ -36,6 +36,8 @@ class LineageTest {
     private final List<OwnedTask> again = new ArrayList<>();
     private final Lineage lineage = new Lineage(BUDGET_BYTES, new RecordingEffects());
 
+    private int forgotten;
+
     private final class RecordingEffects implements LineageEffects {
         @Override
         public void holdArgument(RefKey ref, Optional<Outcome> known) {
@@ -67,6 +69,11 @@ class LineageTest {
         @Override
         public void abandon(OwnedTask task) {
             orders.add("abandon " + task.number);
+        }
+
+        @Override
+        public void forget(Work work) {
+            forgotten++;
         }
 
         @Override
@@ -127,6 +134,26 @@ class LineageTest {
         assertEquals(List.of(expected), orders);
         orders.clear();
         lineage.validate();
+    }
+
+    @Test
+    void eachBodyIsForgottenOnceWhenNoRerunNeedsIt() {
+        ended(1);
+        lost(1);
+        madeAgain();
+        assertEquals(1, forgotten, "the rerun's body replaces the first");
+        ended(2, ref(1));
+        freed(1);
+        assertEquals(1, forgotten, "the second task may need it");
+        freed(2);
+        assertEquals(3, forgotten);
+        lineage.handle(new LineageEvent.Ended(task(3, 0, 100, List.of()), stored(ref(3))));
+        returnsARef(task(4, 0, 100, List.of()));
+        lineage.handle(new LineageEvent.Ended(task(5, 3, 2 * BUDGET_BYTES, List.of()), stored(ref(5))));
+        assertEquals(6, forgotten, "two may not run again, and one is too large");
+        freed(3);
+        freed(5);
+        assertEquals(6, forgotten);
     }
 
     @Test

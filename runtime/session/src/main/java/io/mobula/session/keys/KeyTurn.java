@@ -262,6 +262,7 @@ final class KeyTurn implements RunningTask.Actor, ShardCommits.Held {
         if (answer instanceof Outcome.Failed(Failure.MayHaveRun lost)) shard.abort(lost.why());
         if (shard.hasEnded() || answered.get()) {
             discard(answer);
+            if (answered.get()) runtime.payloads().ended(call); // the call's record may have gone before its body ended
             return;
         }
         if (request instanceof ShardRequest.InTurn && !isInReceipt)

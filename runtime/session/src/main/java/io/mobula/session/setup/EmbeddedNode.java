@@ -92,9 +92,8 @@ public final class EmbeddedNode {
         });
     }
 
-    /** Opens a session whose large values lie in a store that child processes can map. */
-    public static Mobula openWithStore(Settings settings, ClassLoader loader) {
-        var store = ObjectStore.sharedWithChildren(settings.storeCapacity());
+    /** Opens a session whose large values lie in a store that child processes can map. It closes the store. */
+    public static Mobula openWithStore(Settings settings, ObjectStore store, ClassLoader loader) {
         var stored = StoredValues.withoutPeers(store, SELF);
         return open(
                 settings,

@@ -16,6 +16,7 @@ import io.mobula.wire.value.Layout;
 import io.mobula.wire.value.RefsPort;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the factory of an actor for the directory, and runs it at the actor's host. The control log stores these bytes. */
@@ -38,13 +39,17 @@ final class ActorFactories {
     Creation creation(Body factory, String name) {
         var port = new RefPorts.Encoding(payloads.runtime());
         Layout captures = payloads.lay(factory, port);
-        boolean small = captures.sizeBytes() <= inlineLimitBytes;
-        if (!small) port.kept.add(payloads.putCaptures(captures, name));
-        Object carried = small ? captures.encoded().bytes() : port.kept.getLast();
+        Optional<CellRef<?>> large = captures.sizeBytes() <= inlineLimitBytes
+                ? Optional.empty()
+                : Optional.of(payloads.putCaptures(captures, name));
+        large.ifPresent(port.kept::add);
+        Object carried = large.isPresent() ? large.get() : captures.encoded().bytes();
         byte[] bytes = code.codec()
                 .encode(parts(factory, name, carried), new RefPorts.Encoding(payloads.runtime()))
                 .bytes();
-        return new Creation(new Opaque(bytes), port.kept, () -> {});
+        Runnable endUse = port.beginUse(captures.refs());
+        large.ifPresent(CellRef::release);
+        return new Creation(new Opaque(bytes), List.of(), endUse);
     }
 
     /** Returns two parts, the saved refs and the factory, where {@link #creation} returns only the factory. */
@@ -105,10 +110,14 @@ final class ActorFactories {
     }
 
     private @Nullable Object[] storedCaptures(CellRef<?> put, RefsPort port) {
-        return switch (put.await()) {
-            case Outcome.Stored stored -> payloads.readOrFail(stored, port);
-            case Outcome.Failed(Failure failure) -> throw put.session().exception(failure, put.cell);
-            case Outcome.Inline inline -> code.codec().decodeAll((Encoded) inline.value(), port);
-        };
+        try {
+            return switch (put.await()) {
+                case Outcome.Stored stored -> payloads.readOrFail(stored, port);
+                case Outcome.Failed(Failure failure) -> throw put.session().exception(failure, put.cell);
+                case Outcome.Inline inline -> code.codec().decodeAll((Encoded) inline.value(), port);
+            };
+        } finally {
+            put.release();
+        }
     }
 }

@@ -18,8 +18,6 @@ import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
-import io.mobula.core.object.RefEvent;
-import io.mobula.core.process.Port;
 import io.mobula.durable.DurableValues;
 import io.mobula.process.Cell;
 import io.mobula.session.CellRef;
@@ -76,7 +74,7 @@ public final class EncodedPayloads implements Payloads {
     private final LentMemory lent;
     private final long inlineLimitBytes;
     private final ConcurrentHashMap<Object, Integer> heavy = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<HostedTask, List<Object>> answering = new ConcurrentHashMap<>();
+    private final AfterResults afterResults = new AfterResults();
     private final ConcurrentHashMap<BodyCode, Boolean> classesHere = new ConcurrentHashMap<>();
     private @Nullable JobRuntime runtime;
 
@@ -127,7 +125,7 @@ public final class EncodedPayloads implements Payloads {
                 List.of(),
                 dependencyRefs,
                 captures.refs(),
-                result);
+                port);
     }
 
     Layout lay(Body body, RefsPort port) {
@@ -165,7 +163,9 @@ public final class EncodedPayloads implements Payloads {
         dependencyRefs.add(cell.key());
         var none = new Encoded(new byte[0], List.of());
         var work = new SubmittedWork(body.code(), none, result, Optional.of(handle), port.kept);
-        return prepared(work, List.of(cell), dependencyRefs, captures.refs(), result);
+        Prepared prepared = prepared(work, List.of(cell), dependencyRefs, captures.refs(), port);
+        handle.release(); // the task and its lineage are the only users
+        return prepared;
     }
 
     CellRef<?> putCaptures(Layout captures, String name) {
@@ -231,21 +231,17 @@ public final class EncodedPayloads implements Payloads {
     }
 
     private Prepared prepared(
-            SubmittedWork work, List<Cell> more, List<RefKey> dependencyRefs, List<RefKey> captured, Cell result) {
+            SubmittedWork work,
+            List<Cell> more,
+            List<RefKey> dependencyRefs,
+            List<RefKey> captured,
+            RefPorts.Encoding port) {
         if (dependencyRefs.isEmpty() && captured.isEmpty()) // true for most tasks
         return new Prepared(work, List.of(), List.of(), more);
         var refs = new LinkedHashSet<>(captured);
         refs.addAll(dependencyRefs);
-        // An own ref is held through its handle. The table refuses a hold on a freed own ref, which a task
-        // that runs again can have (REF-4).
-        for (Object kept : work.kept()) if (kept instanceof CellRef<?> handle) handle.holdUntilEndOf(result);
-        Port<RefEvent> table = runtime().process().core().refs();
-        for (RefKey ref : refs) {
-            if (ref.owner().equals(runtime().self())) continue;
-            // Another process's ref is held in the table, because a handle that came with a task has no hold.
-            table.accept(new RefEvent.LocalHoldAdded(ref));
-            result.onEnd(_ -> table.accept(new RefEvent.LocalHoldDropped(ref)));
-        }
+        Runnable endUse = port.beginUse(refs); // no message pins the refs while the task waits
+        work.cell().onEnd(_ -> endUse.run());
         return new Prepared(work, List.copyOf(refs), List.copyOf(dependencyRefs), more);
     }
 
@@ -376,7 +372,7 @@ public final class EncodedPayloads implements Payloads {
     public Outcome answer(HostedTask task, @Nullable Object value) {
         var port = new RefPorts.Encoding(runtime());
         Layout layout = code.codec.layOut(value, port);
-        if (!port.kept.isEmpty()) answering.put(task, port.kept); // kept until the owner holds the refs itself
+        if (!port.kept.isEmpty()) afterResult(task, port.beginUse(List.of())); // until the owner holds the refs itself
         if (lent.sealResult(task, layout))
             return new Outcome.Stored(resultKey(task), runtime().self(), layout.sizeBytes(), layout.refs());
         return sealed(layout, task, ObjectKind.RESULT, 0);
@@ -417,8 +413,13 @@ public final class EncodedPayloads implements Payloads {
     }
 
     @Override
+    public void afterResult(HostedTask task, Runnable action) {
+        afterResults.add(task, action);
+    }
+
+    @Override
     public void ended(HostedTask task) {
-        if (!answering.isEmpty()) answering.remove(task);
+        afterResults.run(task);
         lent.ended(task);
     }
 }

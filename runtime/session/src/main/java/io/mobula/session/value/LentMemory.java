@@ -43,13 +43,18 @@ final class LentMemory implements SharedMemory {
     }
 
     @Override
+    public void release(MemorySegment bytes) {
+        Pin.release(bytes);
+    }
+
+    @Override
     public Optional<MemorySegment> reserve(long sizeBytes) {
         if (!store.isShareable() || sizeBytes > store.capacityBytes() / MAX_SHARE_DIVISOR) return Optional.empty();
         CopyKey key = payloads.runtime().unusedKey();
         try (Reservation room = store.reserve(new NewObject(key, CopyKind.PRIMARY, sizeBytes, "a child process"));
                 Pin pin = room.seal()) {
             store.free(key); // from now on, only pins keep the place
-            return Optional.of(pin.lasting());
+            return store.placeOf(pin.bytes()).map(_ -> pin.lasting());
         } catch (ObjectStoreFullException full) {
             return Optional.empty();
         }
@@ -62,6 +67,7 @@ final class LentMemory implements SharedMemory {
         var key = new CopyKey(ref.cell.key(), 0);
         long headBytes = payloads.layOut(emptyValue).sizeBytes();
         Reservation room = store.reserve(new NewObject(key, CopyKind.PRIMARY, headBytes + sizeBytes, "put"));
+        if (!keepIfShared(room)) return Optional.empty();
         return Optional.of(new OpenObject() {
             @Override
             public MemorySegment place() {
@@ -86,15 +92,31 @@ final class LentMemory implements SharedMemory {
     @Override
     public Optional<MemorySegment> reserveResult(Class<?> body, Object emptyResult, long sizeBytes) {
         RunningTask running = RunningTask.current();
-        HostedTask task = running == null || running.actor() != null ? null : running.task();
-        if (task == null
-                || !store.isShareable()
-                || !payloads.code(task).ownerName().equals(body.getName())) return Optional.empty();
+        HostedTask task = running == null ? null : running.task();
+        // A call from another job has payloads of its own, which seal its result.
+        return running != null && task != null && running.runtime().payloads().sharedMemory() instanceof LentMemory own
+                ? own.reserveResult(task, body, emptyResult, sizeBytes)
+                : Optional.empty();
+    }
+
+    /** The bodies of asynchronous calls, of streams and of calls to keys are wrappers, so they get no place. */
+    private Optional<MemorySegment> reserveResult(HostedTask task, Class<?> body, Object emptyResult, long sizeBytes) {
+        if (!store.isShareable()
+                || !payloads.code(task).ownerName().equals(body.getName())
+                || results.containsKey(task)) return Optional.empty();
         long headBytes = payloads.layOut(emptyResult).sizeBytes();
         Reservation room = store.reserve(new NewObject(
                 EncodedPayloads.resultKey(task), CopyKind.PRIMARY, headBytes + sizeBytes, payloads.name(task)));
+        if (!keepIfShared(room)) return Optional.empty();
         results.put(task, room);
         return Optional.of(room.memory().asSlice(headBytes));
+    }
+
+    /** Gives the room up if it lies outside the store's file. */
+    private boolean keepIfShared(Reservation room) {
+        boolean isShared = store.placeOf(room.memory()).isPresent();
+        if (!isShared) room.close();
+        return isShared;
     }
 
     /** Completes the result that a child process has written. Returns false if the task has none. */
@@ -108,11 +130,15 @@ final class LentMemory implements SharedMemory {
 
     /** Writes all of the value but its segment, which is in the room already. */
     private static void sealAroundPlace(Reservation room, Layout value) {
+        if (value.sizeBytes() != room.memory().byteSize()) throw notAsAnnounced();
         value.writeTo(room.memory(), (written, place) -> {
-            if (written.address() != place.address() || written.byteSize() != place.byteSize())
-                throw new IllegalStateException("The value differs from the one that was announced");
+            if (written.address() != place.address() || written.byteSize() != place.byteSize()) throw notAsAnnounced();
         });
         room.seal().close();
+    }
+
+    private static IllegalStateException notAsAnnounced() {
+        return new IllegalStateException("The value differs from the one that was announced");
     }
 
     /** Frees the place of a task that has failed. */

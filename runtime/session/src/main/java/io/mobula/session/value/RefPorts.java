@@ -13,10 +13,12 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalProcess;
+import io.mobula.process.RefRegistry;
 import io.mobula.session.ActorHold;
 import io.mobula.session.ActorRef;
 import io.mobula.session.CallSettings;
 import io.mobula.session.CellRef;
+import io.mobula.session.CountedHandle;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.ReservedGroup;
@@ -24,6 +26,7 @@ import io.mobula.session.error.ActorNames;
 import io.mobula.wire.value.ActorHandleData;
 import io.mobula.wire.value.RefsPort;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +75,7 @@ final class RefPorts {
     /** Encodes refs and handles in values that leave this process. Keeps them reachable until the value was sent. */
     static final class Encoding extends Exporting {
         /** The refs and actor holds that must stay reachable. */
-        final List<Object> kept = new ArrayList<>(0);
+        final List<CountedHandle> kept = new ArrayList<>(0);
 
         Encoding(JobRuntime runtime) {
             super(runtime);
@@ -94,6 +97,7 @@ final class RefPorts {
             if (!(handle instanceof ActorRef<?> known))
                 throw new IllegalArgumentException(handle + " is not a handle of this runtime");
             known.checkBelongsTo(runtime);
+            known.checkNotReleased();
             if (known.spec().handle().isPresent()) kept.add(known.actorHold());
             return known.mark();
         }
@@ -104,6 +108,27 @@ final class RefPorts {
                 throw new IllegalArgumentException(session + " is not a session of this runtime");
             known.checkBelongsTo(runtime);
             return known.namespace();
+        }
+
+        /**
+         * Keeps the encoded refs and handles valid, even if their user releases them, until the result is run. Run it once.
+         *
+         * @param keys the keys under which they were written
+         */
+        Runnable beginUse(Collection<RefKey> keys) {
+            RefRegistry registry = runtime.process().refs();
+            var holds = new ArrayList<RefRegistry.Hold>(0);
+            // Another process's ref may have been replaced, and the hold of its handle is on the earlier key.
+            for (RefKey key : keys) if (!key.owner().equals(runtime.self())) holds.add(registry.hold(key));
+            for (CountedHandle handle : kept) {
+                handle.addUse();
+                if (handle instanceof CellRef<?> ref && ref.cell.owner.equals(runtime.self()) && !ref.hasHold())
+                    holds.add(registry.hold(ref.cell.key()));
+            }
+            return () -> {
+                kept.forEach(CountedHandle::endUse);
+                holds.forEach(Runnable::run);
+            };
         }
     }
 

@@ -166,6 +166,11 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
     }
 
     @Override
+    public void afterResult(HostedTask task, Runnable action) {
+        tasks.afterResult(task, action);
+    }
+
+    @Override
     public void ended(HostedTask task) {
         tasks.ended(task);
     }

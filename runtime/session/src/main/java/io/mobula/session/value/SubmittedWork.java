@@ -5,6 +5,7 @@ import io.mobula.core.message.Outcome;
 import io.mobula.process.Cell;
 import io.mobula.process.LocalWork;
 import io.mobula.session.CellRef;
+import io.mobula.session.CountedHandle;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.value.Encoded;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param large the object that holds the captures if they are too large for a message
  * @param kept refs and actor holds that must stay reachable while the task is owned
  */
-record SubmittedWork(BodyCode code, Encoded captures, Cell cell, Optional<CellRef<?>> large, List<Object> kept)
+record SubmittedWork(BodyCode code, Encoded captures, Cell cell, Optional<CellRef<?>> large, List<CountedHandle> kept)
         implements LocalWork, EncodedWork {
     @Override
     public String name() {
@@ -28,11 +29,25 @@ record SubmittedWork(BodyCode code, Encoded captures, Cell cell, Optional<CellRe
         return captures.sizeBytes();
     }
 
+    @Override
+    public void remembered() {
+        large.ifPresent(CellRef::addUse);
+    }
+
+    @Override
+    public void forgotten() {
+        large.ifPresent(CellRef::endUse);
+    }
+
     /** Keeps only the task's large captures, which nothing else holds. The user may release all other refs. */
     @Override
     public SubmittedWork lasting() {
         return new SubmittedWork(
-                code, captures, cell, large, large.<List<Object>>map(List::of).orElse(List.of()));
+                code,
+                captures,
+                cell,
+                large,
+                large.<List<CountedHandle>>map(List::of).orElse(List.of()));
     }
 
     @Override

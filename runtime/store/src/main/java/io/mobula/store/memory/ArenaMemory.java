@@ -50,6 +50,11 @@ public final class ArenaMemory implements Memory {
                 .map(extent -> new ArenaBlock(extent, file.map().asSlice(extent.offset(), extent.length())));
     }
 
+    @Override
+    public Optional<ArenaMemory> arena() {
+        return Optional.of(this);
+    }
+
     /** Empty unless the bytes lie in this arena. Needs no lock. */
     public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
         long offset = bytes.address() - file.map().address();

@@ -36,6 +36,11 @@ public interface Memory {
     /** Free memory that the process has already got from the system. */
     long warmBytes();
 
+    /** The part that other processes can map. Needs no lock. */
+    default Optional<ArenaMemory> arena() {
+        return Optional.empty();
+    }
+
     /** Kind and place of the memory, for reports. */
     String description();
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Memory that this process allocates outside the heap. Used by drivers, embedded nodes, and nodes without an arena. */
 public final class NativeMemory implements Memory {
-    private final long capacityBytes;
+    private long capacityBytes;
     private final WarmBlocks warm = new WarmBlocks();
     private final ConcurrentLinkedQueue<NativeBlock> surplus = new ConcurrentLinkedQueue<>();
     private long usedBytes;
@@ -14,6 +14,12 @@ public final class NativeMemory implements Memory {
 
     public NativeMemory(long capacityBytes) {
         this.capacityBytes = capacityBytes;
+    }
+
+    /** Blocks in use stay, even if they exceed the new capacity. */
+    void setCapacity(long bytes) {
+        capacityBytes = bytes;
+        shrink();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mobula.store.spill;
 
+import io.mobula.api.resource.Bytes;
 import io.mobula.core.store.FolderRotation;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
@@ -51,14 +52,31 @@ public final class SpillFiles {
 
     /** Opens the folders and deletes the files that an earlier process of the same owner left there. */
     public SpillFiles(SpillSettings settings, SpillQuota quota) {
-        this.settings = settings;
-        this.quota = quota;
-        this.folders = settings.folders().stream()
-                .map(folder -> new SpillFolder(folder.resolve("mobula-" + settings.owner()), settings.disk()))
-                .toList();
-        this.rotation = new FolderRotation(folders.size(), settings.retry().toNanos());
+        this(
+                settings,
+                quota,
+                settings.folders().stream()
+                        .map(folder -> new SpillFolder(folder.resolve("mobula-" + settings.owner()), settings.disk()))
+                        .toList());
         long now = System.nanoTime();
         for (int i = 0; i < folders.size(); i++) room(i, now);
+    }
+
+    private SpillFiles(SpillSettings settings, SpillQuota quota, List<SpillFolder> folders) {
+        this.settings = settings;
+        this.quota = quota;
+        this.folders = folders;
+        this.rotation = new FolderRotation(folders.size(), settings.retry().toNanos());
+    }
+
+    /**
+     * The files of a program, limited only by the disk. Their subfolder is made at the first write, and only this user can
+     * read it. Deletes the subfolders that dead programs have left.
+     */
+    public static SpillFiles ofProgram(Path folder) {
+        ProgramFolders.removeLeft(folder);
+        var settings = SpillSettings.of(List.of(folder), "program", Bytes.of(Long.MAX_VALUE));
+        return new SpillFiles(settings, SpillQuota.NONE, List.of(ProgramFolders.next(folder)));
     }
 
     /** Writes the objects into one new file. Returns their places in the same order. */

@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.util.Optional;
 
 /** A folder for spilled objects, locked for this process. Confined to the thread that writes. */
@@ -22,11 +23,14 @@ final class SpillFolder {
 
     final Path path;
     private final Disk disk;
+    private final FileAttribute<?>[] attributes;
     private Optional<FileChannel> lock = Optional.empty();
     /** True once the files of an earlier process were deleted. */
     private boolean own;
 
-    SpillFolder(Path path, Disk disk) {
+    /** @param attributes of the folder, when it is created */
+    SpillFolder(Path path, Disk disk, FileAttribute<?>... attributes) {
+        this.attributes = attributes;
         this.path = path;
         this.disk = disk;
     }
@@ -35,7 +39,7 @@ final class SpillFolder {
     void open() throws IOException {
         if (lock.isPresent() && Files.isDirectory(path)) return;
         unlock();
-        Files.createDirectories(path);
+        Files.createDirectories(path, attributes);
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock held = channel.tryLock();
