@@ -12,7 +12,8 @@ from java_side import JavaSide
 from remote_tools import CLUSTER, LIMIT_SECONDS
 
 import mobula
-from mobula._flow.code_hash import project_roots
+from mobula._protocol import connection
+from mobula._snapshot.code_hash import project_roots
 from mobula._worker import libraries, targets
 from mobula._worker.calls import Calls
 
@@ -55,12 +56,14 @@ def java(monkeypatch, project):
     monkeypatch.setattr(targets, "_folder_after_imports", None)
     ours, theirs = socket.socketpair()
     java = JavaSide(ours)
+    monkeypatch.setattr(connection, "active", None)
     java.worker = threading.Thread(target=Calls(theirs).run, daemon=True)
+    opened = connection.active
     java.worker.start()
     yield java
     java.close()
     java.worker.join(60)
-    theirs.close()
+    opened.close()
 
 
 @pytest.fixture(scope="session")

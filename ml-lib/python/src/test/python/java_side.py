@@ -1,5 +1,6 @@
 """Java's end of the connection to a worker."""
 
+import collections
 import json
 import pickle
 import struct
@@ -8,7 +9,16 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from mobula._protocol import messages
+
 TAG = "\0"
+KINDS = [kind.__name__ for kind in messages.KINDS]
+
+
+class Question(NamedTuple):
+    number: int
+    name: str
+    values: list
 
 
 class PythonValue(NamedTuple):
@@ -72,53 +82,100 @@ class JavaSide:
         self.socket = connection
         self.socket.settimeout(60)
         self._reader = connection.makefile("rb")
+        self._calls = 0
+        self._events = collections.defaultdict(list)
 
     def close(self):
         self._reader.close()
         self.socket.close()
 
     def call(self, target, /, *arguments, form="exact", **keywords):
-        self._send([target, form, arguments, keywords])
-        while True:
-            match self._read():
-                case ["result", value]:
-                    return value
-                case ["error", *parts]:
-                    raise Failure(*parts)
-                case ["rethrow", number]:
-                    raise JavaException(number)
-                case ["imported", names]:
-                    self.imported += names
-                case ["room", size, kind]:
-                    self.rooms.append((size, kind))
-                    self._send(self.place)
-                case ["ask", kind, values]:
-                    self.asks.append((kind, *values))
-                    try:
-                        self._send(["answer", self.answer(kind, *values)])
-                    except JavaException as thrown:
-                        self._send(["threw", thrown.number, ["java.io.IOException"], "The disk is full"])
-                case other:
-                    raise AssertionError(f"Java does not know the message {other}")
+        number = self.start(target, *arguments, form=form, **keywords)
+        while isinstance(event := self.event(number), Question):
+            self.asks.append((event.name, *event.values))
+            try:
+                self.reply(event, self.answer(event.name, *event.values))
+            except JavaException as thrown:
+                texts = [b"IOException", b"The disk is full", b"java.io.IOException"]
+                self.socket.sendall(_frame("Refusal", [event.number, 1, 1, thrown.number, 0], texts))
+        return event
 
-    def _send(self, body):
-        blobs = []
+    def start(self, target, /, *arguments, **more):
+        """Returns the number of the call."""
+        self.socket.sendall(self.message_of_call(target, *arguments, **more))
+        return self._calls
 
-        def tagged(blob):
-            blobs.append(blob.content)
-            return {TAG: [blob.kind, len(blobs) - 1, *blob.more]}
+    def message_of_call(self, target, /, *arguments, form="exact", is_concurrent=False, **keywords):
+        self._calls += 1
+        numbers, blobs = _value([arguments, keywords])
+        head = [self._calls, 0, 1, 0, 1, is_concurrent, 1, 1]  # no code, a name, no key, a form, one result and value
+        return _frame("Run", head + numbers, [target.encode(), form.encode(), *blobs])
 
-        text = json.dumps(body, default=tagged).encode()
-        head = json.dumps([one if isinstance(one, list) else len(one) for one in blobs]).encode() if blobs else b""
-        copied = b"".join(one for one in blobs if not isinstance(one, list))
-        self.socket.sendall(struct.pack(">II", len(head), len(text)) + head + text + copied)
+    def read_drops(self):
+        """They follow the result of a call."""
+        self.call("builtins:int")
+        self.call("builtins:int")
+
+    def stop(self, call):
+        self.socket.sendall(_frame("Stop", [call], []))
+
+    def reply(self, question, answer):
+        numbers, blobs = _value(answer)
+        self.socket.sendall(_frame("Answer", [question.number, 1, *numbers], blobs))
+
+    def event(self, call):
+        """The next `Question` of the call, or its result. Raises its failure."""
+        while not self._events[call]:
+            self._read()
+        if isinstance(event := self._events[call].pop(0), Exception):
+            raise event
+        return event[0]
 
     def _read(self):
-        head, text = map(self._reader.read, struct.unpack(">II", self._reader.read(8)))
-        described, ended = json.loads(head or "[[], []]")
-        self.ended_loans += ended
-        blobs = [self._reader.read(one) if isinstance(one, int) else self._filled(*one) for one in described]
-        body = json.loads(text.decode("ascii"), object_hook=lambda fields: _untagged(fields, blobs, self.keeps_pickles))
+        _, kind, number_count, blob_count = struct.unpack("<4q", self._reader.read(32))
+        head = struct.unpack(f"<{number_count + blob_count}q", self._reader.read(8 * (number_count + blob_count)))
+        numbers, blobs = iter(head[:number_count]), iter([self._reader.read(size) for size in head[number_count:]])
+
+        def texts():
+            return [next(blobs).decode() for _ in range(next(numbers))]
+
+        match KINDS[kind]:
+            case "Drop":
+                self.ended_loans += list(numbers)[1:]
+            case "Imported":
+                self.imported += texts()
+            case "Returned":
+                call, _ = next(numbers), next(numbers)
+                self._events[call].append([self._loaded(numbers, blobs)])
+            case "Failed":
+                call, code, types = next(numbers), texts(), texts()
+                summary, traceback, cause = next(blobs).decode(), next(blobs).decode(), [*numbers, None][1]
+                self._events[call].append(
+                    Failure(code[0], types, summary, traceback, cause) if code else JavaException(cause)
+                )
+            case "Ask":
+                number, call = next(numbers), next(numbers) if next(numbers) else self._calls
+                self._take(call, Question(number, next(blobs).decode(), self._loaded(numbers, blobs)))
+            case other:
+                raise AssertionError(f"Java does not expect the message {other}")
+
+    def _take(self, call, question):
+        if question.name != "room":
+            self._events[call].append([question])
+            return
+        self.rooms.append(tuple(question.values))
+        numbers, blobs = [question.number, 0], []
+        if self.place:
+            loan, file, offset, size = self.place
+            numbers, blobs = [question.number, 1, 0, 1, loan, offset, size, 0], [file.encode()]
+        self.socket.sendall(_frame("Answer", numbers, blobs))
+
+    def _loaded(self, numbers, contents):
+        assert next(numbers) == 0, "The value holds objects"
+        blobs = [self._filled(loan) if (loan := next(numbers)) else next(contents) for _ in range(next(numbers))]
+        assert next(numbers) == 1, "The value is no data"
+        text = next(contents).decode("ascii")
+        body = json.loads(text, object_hook=lambda fields: _untagged(fields, blobs, self.keeps_pickles))
         assert blobs == [None] * len(blobs), "The message has a blob that it does not name"
         return body
 
@@ -127,6 +184,28 @@ class JavaSide:
         assert loan == number
         with open(file, "rb") as store:
             return store.read()[offset : offset + self.rooms[-1][0]]
+
+
+def _frame(kind, numbers, blobs):
+    head = [KINDS.index(kind), len(numbers), len(blobs), *numbers, *map(len, blobs)]
+    size = 8 * (len(head) + 1) + sum(map(len, blobs))
+    return struct.pack(f"<{len(head) + 1}q", size, *head) + b"".join(blobs)
+
+
+def _value(body):
+    given = []
+
+    def tagged(blob):
+        blob = Blob("bytes", blob) if isinstance(blob, bytes) else blob
+        given.append(blob.content)
+        return {TAG: [blob.kind, len(given) - 1, *blob.more]}
+
+    text = json.dumps(body, default=tagged).encode()
+    numbers, blobs = [0, len(given)], []
+    for one in given:
+        numbers += [one[0], *one[2:]] if isinstance(one, list) else [0]
+        blobs.append(one[1].encode() if isinstance(one, list) else one)
+    return [*numbers, 1], [*blobs, text]
 
 
 def _untagged(fields, blobs, keeps_pickles):

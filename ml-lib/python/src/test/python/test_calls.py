@@ -1,18 +1,19 @@
 """What Java relies on when it calls a worker."""
 
 import socket
-import struct
 import sys
 
 import pytest
 from java_side import Failure, JavaException
 
-from mobula._worker import ask, libraries
+from mobula._protocol.caller import ask
+from mobula._worker import libraries
 
 WORK = """
 import asyncio, os, sys
 from os.path import join
-from mobula._worker import JavaError, ask
+from mobula._errors import JavaError
+from mobula._protocol.caller import ask
 
 LIMIT = 3
 
@@ -161,10 +162,9 @@ def test_a_thread_cannot_ask_after_its_call_has_ended(java):
         ask("save")
 
 
-@pytest.mark.parametrize("size", [0, 3, 9, 20, -1])
+@pytest.mark.parametrize("size", [0, 3, 40, 150, -1])
 def test_a_call_that_is_cut_off_ends_the_worker_and_does_not_run(java, folder, size):
-    head, body = b"[5]", b'["os:mkdir", "drop", ["made"], {}]'
-    java.socket.sendall((struct.pack(">II", len(head), len(body)) + head + body + b"12345")[:size])
+    java.socket.sendall(java.message_of_call("os:mkdir", "made")[:size])
     java.socket.shutdown(socket.SHUT_WR)
     java.worker.join(60)
     assert not java.worker.is_alive() and not (folder / "made").exists()

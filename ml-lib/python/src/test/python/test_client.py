@@ -12,7 +12,7 @@ import pytest
 from control_api import Raw, problem
 
 import mobula
-from mobula._worker import pickles
+from mobula._values import pickles
 
 FLOWS = """
 import mobula

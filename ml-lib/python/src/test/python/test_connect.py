@@ -16,7 +16,7 @@ from control_api import ControlApi, Raw, problem
 
 import mobula
 from mobula._client import cluster
-from mobula._client.variables import refuse_misspelt
+from mobula._settings.variables import refuse_misspelt
 
 
 @pytest.fixture

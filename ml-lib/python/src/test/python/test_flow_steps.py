@@ -8,7 +8,7 @@ import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
 from mobula._flow import failures
-from mobula._flow.digest import digest
+from mobula._snapshot.digest import digest
 from mobula._worker.flow import _changed_by
 
 HEAD = """\

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from mobula._flow.digest import digest
+from mobula._snapshot.digest import digest
 from mobula._worker import folders, targets
 
 DAY = 24 * 3600
@@ -20,7 +20,7 @@ def enter(monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", list(sys.path))
     monkeypatch.setattr(targets, "_folder_after_imports", None)
-    monkeypatch.setattr(folders, "_code_name", b"")
+    monkeypatch.setattr("mobula._snapshot.digest.code_name", b"")
     monkeypatch.setattr(folders, "current", None)
     monkeypatch.setattr(folders, "_hold", lambda home: home.mkdir(exist_ok=True))
 

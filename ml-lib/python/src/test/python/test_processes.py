@@ -44,8 +44,8 @@ class Parent:
         return next(line for line in self.process.stdout if line.strip()).strip().removeprefix("mobula ")
 
     def start(self):
-        messages, output = (self._cleanup.enter_context(socket.socket(socket.AF_UNIX)) for _ in range(2))
-        for connection in (messages, output):
+        messages, output, errors = (self._cleanup.enter_context(socket.socket(socket.AF_UNIX)) for _ in range(3))
+        for connection in (messages, output, errors):
             connection.settimeout(60)
             connection.connect("home/socket")
         java = self._cleanup.enter_context(contextlib.closing(JavaSide(messages)))
@@ -101,7 +101,7 @@ def test_a_kill_ends_one_worker_with_its_children_and_the_end_of_java_ends_all(p
 def test_a_fork_of_the_user_ends_as_a_program_would_and_never_answers_java(parent):
     worker = parent.start()
     codes = {"pass": 0, "sys.exit()": 0, "sys.exit(3)": 3, "sys.exit('text')": 1, "1 / 0": 1}
-    codes["import mobula._worker as w; w.ask('report')"] = 1
+    codes["import mobula._protocol.caller as c; c.ask('report')"] = 1
 
     assert {ending: worker.java.call("work:fork", ending) for ending in codes} == codes
 

@@ -13,7 +13,8 @@ from pathlib import Path
 import pytest
 
 import mobula
-from mobula._client import cluster, starter
+from mobula._client import cluster
+from mobula._settings import starter
 from mobula._worker.flow import describe
 
 STARTED = {"id": "job-1", "state": "succeeded", "run": "flow-1", "mistakes": [], "notes": [], "output": []}

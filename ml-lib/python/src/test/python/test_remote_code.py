@@ -10,7 +10,7 @@ from numpy.random import rand
 
 from mobula import get, put, remote
 from mobula._remote.code import Code
-from mobula._remote.connection import current
+from mobula._remote.program import current
 
 pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
 

@@ -58,7 +58,7 @@ def test_ctrl_c_ends_only_the_wait_and_a_kill_ends_everything(start, tmp_path):
         get(idle.call.remote(note, PIDS))
         refs = [busy.call.remote(hang, PIDS), call.remote(hang, PIDS)]
         try:
-            print(mobula._remote.connection.active._jvm.process.pid)
+            print(mobula._protocol.connection.active._jvm.process.pid)
             get(refs)
         except KeyboardInterrupt:
             print(get(idle.add.remote(1)), mobula.wait(refs, timeout=0)[0])
@@ -114,14 +114,14 @@ def test_another_python_and_a_dead_jvm_are_reported(start):
     program = start("""
         from unittest import mock
         init = mobula.init
-        with mock.patch("sys.version_info", (3, 99)):
+        with mock.patch("mobula._remote.program.PYTHON", "3.99"):
             init()
         for _ in range(2):
             try:
                 get(echo.remote(1))
             except mobula.MobulaError as error:
                 print(repr(str(error)))
-            mobula._remote.connection.active._jvm.process.kill()
+            mobula._protocol.connection.active._jvm.process.kill()
     """)
     version, death = lines(program)
     assert "runs in Python 3.99" in version

@@ -19,17 +19,11 @@ from remote_tools import CLUSTER, Keeper, call, echo, fail, hang, has_ended, not
 
 import mobula
 from mobula import exceptions, get, put, remote
-from mobula._remote.messages import Kind
 from mobula.experimental.tqdm_ray import tqdm
 
 pytestmark = pytest.mark.usefixtures("shared_init", "time_limit")
 
 light = call.options(num_cpus=0)
-
-
-def test_both_ends_have_the_same_kinds(pytestconfig):
-    java = pytestconfig.rootpath / "ml-lib/python/src/main/java/io/mobula/python/remote/Kind.java"
-    assert re.findall(r"^    ([A-Z_]+)", java.read_text(), re.MULTILINE) == [kind.name for kind in Kind]
 
 
 def test_only_direct_refs_become_values():

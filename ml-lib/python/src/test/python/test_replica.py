@@ -1,14 +1,13 @@
-"""A replica behind its socket, with the messages of Java's `RequestConnection`."""
+"""A replica in a worker, with the calls of Java's `ReplicaProcess`."""
 
 import asyncio
 import contextlib
 import json
 import queue
-import socket
-import struct
 import threading
 
 import pytest
+from java_side import Failure, Question
 
 import mobula
 from mobula import serving
@@ -90,69 +89,71 @@ class Checked:
         EVENTS.put("closed")
 
 
-class Connection:
-    def __init__(self):
-        self._socket = socket.socket(socket.AF_UNIX)
-        self._socket.settimeout(60)
-        self._socket.connect("socket")
-        self._reader = self._socket.makefile("rb")
+class Client:
+    """Makes one request at a time."""
+
+    def __init__(self, java):
+        self._java = java
+        self._element = None
+
+    def call(self, method, *arguments):
+        self._call = self._java.start(method, *arguments, is_concurrent=True)
+        return self
 
     def send(self, style, name, inputs, *contents):
-        pieces = [json.dumps([style, name, inputs]).encode(), *contents]
-        self._socket.sendall(struct.pack(f">{len(pieces) + 1}i", len(pieces), *map(len, pieces)) + b"".join(pieces))
-        return self
+        return self.call(".request", None, json.dumps([style, name, inputs]).encode(), *contents)
 
     def post(self, name, body, style="SINGLE"):
         return self.send(style, name, [BODY], json.dumps(body).encode())
 
     def answer(self):
-        count = int.from_bytes(self._reader.read(4), "big")
-        return [self._reader.read(size).decode() for size in struct.unpack(f">{count}i", self._reader.read(4 * count))]
+        try:
+            event = self._java.event(self._call)
+        except Failure as failure:
+            return ["FAILED", " ".join(failure.types), str(failure), failure.traceback]
+        if isinstance(event, Question):
+            self._element = event
+            return ["MORE", *map(bytes.decode, event.values)]
+        return ["REFUSED", event] if isinstance(event, str) else ["DONE", *map(bytes.decode, event or [])]
 
     def next(self):
-        self._socket.sendall(bytes(4))
+        self._java.reply(self._element, True)
         return self.answer()
 
     def close(self):
-        self._reader.close()
-        self._socket.close()
+        self._java.stop(self._call)
+        if self._element:
+            self._java.reply(self._element, False)
 
 
 def events(count):
     return [EVENTS.get(timeout=60) for _ in range(count)]
 
 
-def replica_of(kind, routes, max_ongoing=16):
+def settings_of(kind, routes, max_ongoing=16):
     arguments = '{"rate": 3}' if kind is Shop else "{}"
     folders = ["/model"] if kind is Shop else []
     routes = [[*route, f"{route[1]} /{route[0]}", []] for route in routes]
     settings = {"files": {"notes": "/copy"}, "folders": folders, "arguments": arguments, "routes": routes}
-    return Replica(
-        f"{__name__}:{kind.__name__}", settings | {"max_ongoing": max_ongoing, "takes_turns": False}, "socket"
-    )
+    return f"{__name__}:{kind.__name__}", settings | {"max_ongoing": max_ongoing, "takes_turns": False}
+
+
+def replica_of(kind, routes):
+    return Replica(*settings_of(kind, routes))
 
 
 @pytest.fixture(autouse=True)
-def fresh_state(monkeypatch, tmp_path):
-    monkeypatch.chdir(tmp_path)  # the whole path may be too long for a socket
+def fresh_state(monkeypatch):
     monkeypatch.setattr(serving, "_files", {})
     monkeypatch.setitem(globals(), "EVENTS", queue.SimpleQueue())
 
 
 @pytest.fixture
-def connect():
-    """Opens a connection to a shop that runs one request at a time."""
-    thread = threading.Thread(target=replica_of(Shop, ROUTES, max_ongoing=1).serve, daemon=True)
-    thread.start()
-    with contextlib.ExitStack() as connections:
-
-        def opened():
-            return connections.enter_context(contextlib.closing(Connection()))
-
-        yield opened
-        assert opened().send("CLOSE", "close", []).answer() == ["DONE"]
-    thread.join(60)
-    assert not thread.is_alive()
+def connect(java):
+    """Makes a client of a shop that runs one request at a time."""
+    java.call("mobula._worker.replica:Replica", *settings_of(Shop, ROUTES, max_ongoing=1), form="keep")
+    yield lambda: Client(java)
+    assert Client(java).call(".close").answer() == ["DONE"]
 
 
 def test_java_learns_the_body_of_each_route():
@@ -246,7 +247,7 @@ def test_a_plain_method_keeps_its_slot_after_its_client_has_left(connect):
     first.close()
     connect().post("price", 1).close()
     waiting = connect().post("price", 2)
-    assert connect().send("CHECK", "check_health", []).answer() == ["DONE"]  # needs no slot
+    assert connect().call(".check_health", None).answer() == ["DONE"]  # needs no slot
 
     Shop.gate.release()
 
@@ -254,11 +255,9 @@ def test_a_plain_method_keeps_its_slot_after_its_client_has_left(connect):
     assert events(2) == ["ended", "price 2"]
 
 
-def test_the_health_check_and_close_of_the_object_are_called():
-    replica = replica_of(Checked, [])
-    threading.Thread(target=replica.serve, daemon=True).start()
-    with contextlib.closing(Connection()) as connection:
-        assert replica.has_health_check()
-        assert connection.send("CHECK", "check_health", []).answer()[2] == "OSError: no disk"
-        assert connection.send("CLOSE", "close", []).answer() == ["DONE"]
+def test_the_health_check_and_close_of_the_object_are_called(java):
+    java.call("mobula._worker.replica:Replica", *settings_of(Checked, []), form="keep")
+    assert java.call(".has_health_check")
+    assert Client(java).call(".check_health", None).answer()[2] == "OSError: no disk"
+    assert Client(java).call(".close").answer() == ["DONE"]
     assert events(1) == ["closed"]

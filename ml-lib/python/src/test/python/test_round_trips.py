@@ -14,9 +14,9 @@ from hypothesis import given
 from java_side import Blob, Failure, stored
 
 import mobula
-from mobula._client.inputs import INPUT_FILE, python_input
-from mobula._flow.digest import digest
-from mobula._worker import pickles
+from mobula._flow.inputs import INPUT_FILE, python_input
+from mobula._snapshot.digest import digest
+from mobula._values import pickles
 
 HELD = []
 

@@ -13,16 +13,18 @@ from pathlib import Path
 import pytest
 
 import mobula
-from mobula._flow.code_hash import code_hash
-from mobula._flow.digest import digest
 from mobula._flow.step_code import step_code
 from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, reader, writer
-from mobula._worker import pickles
+from mobula._snapshot.code_hash import code_hash
+from mobula._snapshot.digest import digest
+from mobula._values import pickles
 
 WORKER = """
 import os, pathlib, sys
-from mobula._client.reads import WorkflowGlobals
-from mobula._worker import pickles, resolve, targets
+from mobula._settings.reads import WorkflowGlobals
+from mobula._values import pickles
+from mobula._worker.targets import resolve
+from mobula._worker import targets
 targets.set_folder(os.getcwd())
 def load(file): return pickles.load(memoryview(pathlib.Path(file).read_bytes()))
 sys.stdout.buffer.writelines(pickles.Pickle(eval(sys.argv[1])).pieces())

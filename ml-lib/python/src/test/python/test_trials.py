@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 from java_side import Blob, Failure, PythonValue, stored
 
-from mobula._worker.metrics import plain_metrics
+from mobula._values.metrics import plain_metrics
 from mobula.tuning import Trial
 
 

@@ -16,7 +16,7 @@ import numpy as np
 import pytest
 from java_side import TAG, Blob, Failure, PythonValue, stored
 
-from mobula._worker import pickles, private_pages
+from mobula._values import pickles, private_pages
 
 HELD = []
 Point = collections.namedtuple("Point", "x y")
@@ -222,11 +222,11 @@ def test_a_lent_view_shows_the_store_until_python_drops_it(java, received, store
     view = received(Blob("view", loan))[1:]
     with open(loan[1], "r+b") as file:
         os.pwrite(file.fileno(), b"B", loan[2] + 1)
-    java.call("builtins:int")
+    java.read_drops()
     assert (bytes(view), view.readonly, java.ended_loans.count(99)) == (b"Bcd", True, 0)
 
     del view
-    java.call("builtins:int")
+    java.read_drops()
     assert java.ended_loans.count(99) == 1
 
 

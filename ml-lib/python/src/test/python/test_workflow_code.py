@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 import mobula
-from mobula._flow.code_hash import code_hash
-from mobula._flow.digest import digest
 from mobula._names import folder_of, has_name, target_of
+from mobula._snapshot.code_hash import code_hash
+from mobula._snapshot.digest import digest
 
 MAIN = '''
 import math
@@ -48,7 +48,7 @@ def test_the_hash_ignores_the_rest(tmp_path, old, new):
 
 
 def test_a_digest_is_the_same_in_each_process():
-    program = "from mobula._flow.digest import digest; print(digest({'k': [set('abcdefgh')]}))"
+    program = "from mobula._snapshot.digest import digest; print(digest({'k': [set('abcdefgh')]}))"
     variables = {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
     digests = {
         subprocess.check_output([sys.executable, "-Bc", program], env=variables | {"PYTHONHASHSEED": seed})
@@ -60,7 +60,7 @@ def test_a_digest_is_the_same_in_each_process():
 @pytest.mark.parametrize("argument", ["parts.fit", "[parts.Model()]", "functools.partial(parts.fit, 1)"])
 def test_a_digest_covers_the_code_of_an_argument(tmp_path, argument):
     program = (
-        "import functools, pathlib, parts; from mobula._flow.digest import digest;"
+        "import functools, pathlib, parts; from mobula._snapshot.digest import digest;"
         f" print(digest({argument}, (pathlib.Path.cwd(),)))"
     )
     variables = {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}

@@ -1,4 +1,4 @@
-"""The exceptions of the client and of workflows."""
+"""The exceptions of the package, except those with Ray's names."""
 
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -57,3 +57,21 @@ class StepFailed(MobulaError):
         super().__init__(code, message)
         self.step = step
         self.types = list(types)
+
+
+class JavaError(BaseException):
+    """Java has answered `ask` with an exception. Not an `Exception`, so that user code does not swallow it."""
+
+    def __init__(self, number: int, types: list[str], message: str) -> None:
+        super().__init__(message)
+        self.number = number
+        self.types = types
+        self.message = message
+
+
+class TargetError(Exception):
+    """`module:name` names nothing that can be called."""
+
+
+class UnfitValue(Exception):
+    """A value cannot be sent to Java."""

@@ -59,3 +59,18 @@ def of_both_classes(
         return make(type(kind.__name__, bases, members), cause.args, _attributes(cause) | attributes)
     except TypeError:
         return None
+
+
+def summary(error: BaseException) -> str:
+    """For example `KeyError: 'age'`."""
+    try:
+        text = str(error)
+    except Exception:
+        text = "(its text cannot be printed)"
+    return type(error).__name__ + (": " + text if text else "")
+
+
+def type_name(kind: type) -> str:
+    """The name under which users know a class, such as `mobula.BadInput` or `ValueError`."""
+    module = "mobula" if kind.__module__.startswith("mobula._") else kind.__module__
+    return kind.__qualname__ if module == "builtins" else f"{module}.{kind.__qualname__}"

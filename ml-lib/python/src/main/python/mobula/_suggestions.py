@@ -5,7 +5,7 @@ import operator
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
-from mobula._flow import choices as literals
+from mobula._values import choices as literals
 
 T = TypeVar("T")
 

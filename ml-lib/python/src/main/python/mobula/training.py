@@ -28,13 +28,13 @@ class Worker:
     @cached_property
     def checkpoint(self) -> Any:
         """The checkpoint from which this attempt continues, or None at the start of the run."""
-        from mobula._worker import ask
+        from mobula._protocol.caller import ask
 
         return ask("checkpoint")
 
     def should_checkpoint(self) -> bool:
         """Whether the next report should have a checkpoint, because a node is going away. All ranks agree."""
-        from mobula._worker import ask
+        from mobula._protocol.caller import ask
 
         return bool(ask("should_checkpoint"))
 
@@ -43,8 +43,9 @@ class Worker:
 
         The checkpoint is any value that pickle takes. That of rank 0 is saved before this method returns.
         """
-        from mobula._worker import ask, pickled
-        from mobula._worker.metrics import plain_metrics
+        from mobula._protocol.caller import ask
+        from mobula._values.metrics import plain_metrics
+        from mobula._values.values import pickled
 
         ask("report", plain_metrics(metrics), *([] if checkpoint is None else [pickled(checkpoint)]))
         self.iteration += 1

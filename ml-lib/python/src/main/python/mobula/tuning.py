@@ -9,9 +9,11 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, SupportsFloat
 
+from mobula._protocol import connection
+from mobula._protocol.caller import ask
 from mobula._suggestions import Suggestions
-from mobula._worker import ask, pickled
-from mobula._worker.metrics import plain_metrics
+from mobula._values.metrics import plain_metrics
+from mobula._values.values import pickled
 
 
 class TrialStopped(BaseException):
@@ -140,7 +142,10 @@ def copy_checkpoint(checkpoint: Mapping[str, Any], folder: str | os.PathLike[str
 
     For the code of a step, and for the constructor of a deployment. A program calls `Run.copy_checkpoint`.
     """
-    return Path(ask("copy_checkpoint", *_address_of(checkpoint), os.path.abspath(folder)))
+    address = _address_of(checkpoint)
+    if connection.active is None:
+        raise RuntimeError("This process has no connection. After connect(), call Run.copy_checkpoint")
+    return Path(connection.active.ask("copy_checkpoint", *address, os.path.abspath(folder)))
 
 
 def _address_of(checkpoint: object) -> tuple[str, int, str]:

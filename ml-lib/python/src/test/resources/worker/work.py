@@ -9,7 +9,9 @@ import sys
 import threading
 from pathlib import Path
 
-from mobula._worker import JavaError, ask, data, pickled
+from mobula._errors import JavaError
+from mobula._protocol.caller import ask
+from mobula._values.values import data, pickled
 
 KEPT = []
 

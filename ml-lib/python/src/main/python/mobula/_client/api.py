@@ -2,7 +2,6 @@
 
 import http.client
 import json
-import re
 import ssl
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -12,6 +11,7 @@ from urllib.parse import quote, urlencode, urlsplit
 
 from mobula._client import preview
 from mobula._errors import MobulaError
+from mobula._values.plain import json_bytes
 
 WAIT_MILLIS = 20_000
 """The longest wait of one request for a change."""
@@ -22,17 +22,6 @@ SERVER_IS_AWAY = ("CONNECTION_REFUSED", "UNAVAILABLE")
 _TIMEOUT_SECONDS = 150  # above the server's limit for an operation
 _READ_PAUSES_SECONDS = (0.5, 1, 2, 4, 8, 15)  # together longer than the restart of a node
 
-_NOT_IN_YAML = re.compile("[\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
-_TEXT_OR_WHOLE_FLOAT = re.compile(r'"(?:[^"\\]|\\.)*"|(\d\.\d{16})e\+16')
-
-
-def json_bytes(value: object, indent: int | None = None) -> bytes:
-    """JSON that is YAML too."""
-    text = json.dumps(value, indent=indent, ensure_ascii=False)
-    if "e+16" in text:  # without a digit after the point, Java would take such a float for an integer
-        text = _TEXT_OR_WHOLE_FLOAT.sub(lambda found: f"{found[1]}0e+16" if found[1] else found[0], text)
-    return _NOT_IN_YAML.sub(lambda found: f"\\u{ord(found[0]):04x}", text).encode()
-
 
 def path_of(*parts: str) -> str:
     return "".join("/" + quote(part, safe="") for part in parts)
@@ -40,6 +29,9 @@ def path_of(*parts: str) -> str:
 
 class Api:
     """Uses no proxy and follows no redirect, so the token goes only to this server. For any thread."""
+
+    stays_because = "it holds the token of this program"
+    """Keeps it out of a snapshot."""
 
     def __init__(self, url: str, token: str, ca: Path | None, reopen: Callable[[], str] | None = None) -> None:
         """`reopen` is for a URL that leads into an SSH tunnel. It opens the tunnel again, and returns its URL."""

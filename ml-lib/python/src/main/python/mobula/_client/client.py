@@ -10,16 +10,17 @@ from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
 from mobula._client import cluster, jupyter, preview
-from mobula._client.api import Api, json_bytes, path_of
+from mobula._client.api import Api, path_of
 from mobula._client.deployment import Deployment
-from mobula._client.inputs import INPUT_FILE, json_file, key_of, python_input, refuse_keywords_of_optuna, step_options
 from mobula._client.program import Program
 from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake, MobulaError
-from mobula._flow.plain import to_json
+from mobula._flow.inputs import INPUT_FILE, json_file, key_of, python_input, refuse_keywords_of_optuna, step_options
 from mobula._flow.workflow import Workflow, require_workflow
-from mobula._worker import models, pickles
+from mobula._settings.variables import check_named
+from mobula._values import models, pickles
+from mobula._values.plain import json_bytes, to_json
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -60,7 +61,7 @@ def connect(
             ' under `if __name__ == "__main__":`'
         )
     program = Program(dict(env or {}), dict(secrets or {}), None)
-    program.check()
+    check_named(program.env, program.secrets)
     api = cluster.find(address, token, project)
     api.request("GET", "/workflows", {"limit": 1})  # a wrong address or token fails here, and at once
     return Client(api, None if folder is None else Path(folder), program._replace(starter=cluster.starter_of(address)))

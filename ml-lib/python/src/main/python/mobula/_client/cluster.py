@@ -11,11 +11,12 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula._client import preview, starter
+from mobula._client import preview
 from mobula._client.api import Api, path_of
-from mobula._client.variables import refuse_misspelt
 from mobula._errors import MobulaError
 from mobula._launcher import launcher
+from mobula._settings import starter
+from mobula._settings.variables import refuse_misspelt
 
 
 class _Answer(NamedTuple):

@@ -10,7 +10,7 @@ from mobula._client import jupyter, preview
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
 from mobula._names import register_main, target_of
-from mobula._worker import pickles
+from mobula._values import pickles
 
 
 class Deployment:

@@ -8,10 +8,10 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from mobula import _globals
 from mobula._client.archive import listed
-from mobula._client.reads import Reads, reads_of
-from mobula._client.starter import Starter, is_setting
+from mobula._settings import checksums
+from mobula._settings.reads import Reads, reads_of
+from mobula._settings.starter import Starter, is_setting
 
 if TYPE_CHECKING:
     from mobula._snapshot.writer import Snapshot
@@ -31,16 +31,6 @@ class Program(NamedTuple):
     starter: Starter | None
     """The program that has started the cluster with `connect()`. It may be this one."""
 
-    def check(self) -> None:
-        for option, variables in (("env", self.env), ("secrets", self.secrets)):
-            for name, value in variables.items():
-                if not (isinstance(name, str) and isinstance(value, str)):
-                    raise TypeError(f"{option}[{name!r}] is a {type(value).__name__}. Names and values must be texts")
-                if not name or "=" in name or "\0" in name + value:
-                    raise ValueError(f"{option}[{name!r}] cannot be a variable: it has no name, or has = or NUL in it")
-        if both := self.env.keys() & self.secrets.keys():
-            raise ValueError(f"Both env and secrets have {listed(sorted(both))}. Leave out one of them")
-
     def files_for(self, target: str | None, folder: Path, snapshot: "Snapshot | None") -> dict[str, bytes]:
         """The files with the settings, if there are any. The target is `module:name`, or None for a YAML file."""
         named = {*self.env, *self.secrets}
@@ -59,7 +49,7 @@ class Program(NamedTuple):
         if target is not None and logging.root.level < logging.WARNING:
             settings["logLevel"] = max(1, logging.root.level)
         settings = {key: value for key, value in settings.items() if value}
-        files = {_FILE: settings, _globals.FILE: {str(target): reads.expected} if reads.expected else {}}
+        files = {_FILE: settings, checksums.FILE: {str(target): reads.expected} if reads.expected else {}}
         return {name: json.dumps(content, sort_keys=True).encode() for name, content in files.items() if content}
 
     def _check_reads(self, reads: Reads, named: Collection[str]) -> None:
@@ -69,10 +59,10 @@ class Program(NamedTuple):
         refusals = []
         if reads.changed:
             refusals.append(
-                f"The code reads {listed(reads.changed)}, which this program has changed. {_globals.REMEDY}"
+                f"The code reads {listed(reads.changed)}, which this program has changed. {checksums.REMEDY}"
             )
         if reads.doubtful:
-            note(f"The code reads {listed(reads.doubtful)}, which this program may have changed. {_globals.REMEDY}")
+            note(f"The code reads {listed(reads.doubtful)}, which this program may have changed. {checksums.REMEDY}")
         if read and self.starter is None:
             note(f"The code gets {listed(read)} from its node, and not from this program. {_VARIABLE_REMEDY}")
         elif read:

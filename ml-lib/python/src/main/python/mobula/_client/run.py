@@ -13,7 +13,7 @@ from mobula._client.program import note
 from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
-from mobula._flow.plain import to_json
+from mobula._values.plain import to_json
 
 R = TypeVar("R")
 

@@ -13,9 +13,9 @@ from typing import Any, Literal, SupportsFloat
 
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
-from mobula._flow import choices
 from mobula._suggestions import Suggestions
-from mobula._worker.metrics import plain_metrics
+from mobula._values import choices
+from mobula._values.metrics import plain_metrics
 from mobula.tuning import _address_of
 
 Metrics = SupportsFloat | Mapping[str, object]

@@ -11,7 +11,7 @@ from mobula._client.archive import pack
 from mobula._client.program import Program
 from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, target_of
 from mobula._snapshot import environment, reader
-from mobula._worker import pickles
+from mobula._values import pickles
 
 if TYPE_CHECKING:
     from mobula._snapshot.writer import Snapshot

@@ -5,10 +5,9 @@ from typing import Any
 
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
-from mobula._flow import choices
 from mobula._names import register_main
-from mobula._worker import pickles, sharing
-from mobula._worker.values import TAG
+from mobula._values import choices, pickles, sharing
+from mobula._values.values import TAG
 
 _KEYS_OF_SWEEPS = {"trial", "config", "metrics", "trials", "failed", "checkpoint"}
 

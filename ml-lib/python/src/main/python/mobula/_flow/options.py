@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import timedelta
 from typing import Any
 
-from mobula._client.program import Program
+from mobula._settings.variables import check_named
 
 Seconds = float | timedelta
 Options = Mapping[str, Any]
@@ -73,7 +73,7 @@ _CONVERTERS: dict[str, Callable[[Any], object]] = {
 def merged(earlier: Options, later: Options) -> dict[str, Any]:
     """Variables and secrets add up. Any other option replaces the earlier one."""
     env, secrets = ({**earlier.get(name, {}), **later.get(name, {})} for name in ("env", "secrets"))
-    Program(env, secrets, None).check()
+    check_named(env, secrets)
     return {**earlier, **later} | ({"env": env} if env else {}) | ({"secrets": secrets} if secrets else {})
 
 

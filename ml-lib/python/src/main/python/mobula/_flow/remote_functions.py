@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from mobula._flow.code_hash import code_hash
 from mobula._flow.step_code import StepCode, step_code
+from mobula._snapshot.code_hash import code_hash
 
 
 def unwrapped(function: Any) -> tuple[Any, Mapping[str, Any]]:

@@ -3,17 +3,16 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from mobula._client import inputs
-from mobula._client.reads import WorkflowGlobals
-from mobula._flow import choices, options, remote_functions
-from mobula._flow.code_hash import code_hash, project_roots
-from mobula._flow.digest import digest
+from mobula._flow import inputs, options, remote_functions
 from mobula._flow.options import Options
-from mobula._flow.plain import to_json
 from mobula._flow.workflow import Workflow
 from mobula._names import has_name, label_of, target_of
-from mobula._worker import models
-from mobula._worker.values import mixed, pickled
+from mobula._settings.reads import WorkflowGlobals
+from mobula._snapshot.code_hash import code_hash, project_roots
+from mobula._snapshot.digest import digest
+from mobula._values import choices, models
+from mobula._values.plain import to_json
+from mobula._values.values import mixed, pickled
 
 Code = Callable[..., object] | str
 Arguments = tuple[tuple[object, ...], Mapping[str, object]]

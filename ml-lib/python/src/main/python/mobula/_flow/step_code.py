@@ -5,8 +5,8 @@ import inspect
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula._flow.code_hash import code_hash, hash_of
 from mobula._names import has_name, label_of, target_of
+from mobula._snapshot.code_hash import code_hash, hash_of
 from mobula._snapshot.reader import require_cloudpickle
 
 

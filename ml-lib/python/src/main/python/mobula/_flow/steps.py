@@ -7,11 +7,12 @@ from datetime import datetime, timedelta, timezone
 from os import PathLike
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, TypeVar
 
-from mobula._client.reads import WorkflowGlobals
 from mobula._flow import failures, options
 from mobula._flow.options import Options, Seconds
 from mobula._flow.requests import Code, Request, Requests
-from mobula._worker import ask, data
+from mobula._protocol.caller import ask
+from mobula._settings.reads import WorkflowGlobals
+from mobula._values.values import data
 
 P = ParamSpec("P")
 R = TypeVar("R")

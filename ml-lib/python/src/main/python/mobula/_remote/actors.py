@@ -7,12 +7,12 @@ import pickle
 from collections.abc import Callable
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from mobula._protocol.messages import Call, Held
+from mobula._protocol.packing import Inside, Objects
 from mobula._remote import calls, java, options, state
 from mobula._remote.code import Code, Constant
-from mobula._remote.connection import Held, current
-from mobula._remote.messages import Incoming, Kind, Outgoing
 from mobula._remote.options import Given
-from mobula._remote.values import Inside
+from mobula._remote.program import current
 from mobula._snapshot import by_value
 
 F = TypeVar("F")
@@ -88,10 +88,9 @@ class ActorClass(Constant):
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
         code = Code(kind, self.__name__, outlives_program=True) if own["isDetached"] else self._code
-        question = connection.name(Outgoing(Kind.START), sent, code.held(connection))
         arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), options.of_children(given))
-        arguments.write(connection, question, self.__name__)
-        handle = ask_for_handle(question)
+        packed, dependencies = arguments.pack(self.__name__)
+        handle = _ask_for_handle("start", sent, code.held(connection), packed, Objects(dependencies))
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description
         return handle
@@ -141,9 +140,8 @@ class _Actor:
         """For an actor that was found by its name, this waits for the constructor."""
         if self.description is None:
             connection = current()
-            question = connection.name(Outgoing(Kind.DESCRIBE), self.held)
             with connection.waiting():
-                text = connection.ask(question, lambda answer: next(answer.blobs, None))
+                text = connection.ask("describe", self.held)
             self.description = _OF_JAVA if text is None else _Description(*pickle.loads(base64.b64decode(text)))
         return self.description
 
@@ -206,12 +204,15 @@ class ActorMethod(Constant):
                 "retriesExceptions": bool(retried),
             }
             self._options = options.send(connection, own)
-        order = connection.name(Outgoing(Kind.CALL), self._options, self._actor.held)
+        dependencies: list[Held] = []
         if description.is_java:
-            java.arguments(self._name, args, kwargs).write(connection, order).numbers.append(0)  # no refs follow
+            arguments = java.arguments(self._name, args, kwargs)
         else:
-            calls.Arguments(list(args), kwargs, retried).write(connection, order, self._name)
-        return calls.submit(connection, order, self._results)
+            packed, dependencies = calls.Arguments(list(args), kwargs, retried).pack(self._name)
+            arguments = packed.value(connection)
+        made = connection.new_objects(self._results + 1 if self._results > 1 else 1)
+        connection.send(Call(made, self._options, self._actor.held, arguments, dependencies))
+        return calls.results(made, self._results, made[-1])
 
     def options(self, **changes: Any) -> ActorMethod:
         """This method with other options."""
@@ -226,18 +227,13 @@ class ActorMethod(Constant):
         raise TypeError(f"{self._name} is a method of an actor. Call {self._name}.remote(…), and get() its result")
 
 
-def ask_for_handle(question: Outgoing) -> ActorHandle | None:
-    connection = current()
-
-    def read(answer: Incoming) -> ActorHandle | None:
-        number = next(answer.numbers, None)
-        return None if number is None else ActorHandle(_Actor(Held(connection, number), answer.text(), None))
-
-    return connection.ask(question, read)
+def _ask_for_handle(name: str, *arguments: object) -> ActorHandle | None:
+    found = current().ask(name, *arguments)
+    return found and ActorHandle(_Actor(found["handle"], found["id"], None))
 
 
 def own_handle() -> ActorHandle:
-    if (handle := ask_for_handle(Outgoing(Kind.OWN_HANDLE))) is None:
+    if (handle := _ask_for_handle("own_handle")) is None:
         raise RuntimeError("current_actor exists only inside an actor. The handle of a key is by_key(name).of(key)")
     handle._mobula.description = _Description(*own_description)
     return handle
@@ -246,7 +242,7 @@ def own_handle() -> ActorHandle:
 def get_actor(name: str, namespace: str | None = None) -> ActorHandle:
     """Finds an actor by its name, also one that Java has started. Raises ValueError if there is none."""
     namespace = namespace or current().namespace
-    if (handle := ask_for_handle(Outgoing(Kind.FIND).text(namespace, name))) is None:
+    if (handle := _ask_for_handle("find", namespace, name)) is None:
         raise ValueError(
             f"The namespace {namespace!r} has no actor {name!r}. An actor ends with its last handle, unless it is"
             " detached. Two programs share names only if both give init() the same namespace."
@@ -259,7 +255,4 @@ def kill(actor: ActorHandle, *, no_restart: bool = True) -> None:
     """Ends an actor at once. With `no_restart=False`, it restarts within its `max_restarts`."""
     if not isinstance(actor, ActorHandle):
         raise ValueError(f"kill() takes an actor's handle, not a {type(actor).__name__}. For a task, use cancel()")
-    connection = current()
-    question = connection.name(Outgoing(Kind.KILL), actor._mobula.held)
-    question.numbers.append(not no_restart)
-    connection.confirm(question)
+    current().ask("kill", actor._mobula.held, not no_restart)

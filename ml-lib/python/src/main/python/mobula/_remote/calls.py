@@ -3,12 +3,11 @@
 import inspect
 from typing import Any, NamedTuple
 
-from mobula._remote import options
-from mobula._remote.connection import Connection
+from mobula._protocol import packing
+from mobula._protocol.messages import Held, Value
+from mobula._remote import options, values
 from mobula._remote.generators import ObjectRefGenerator
-from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.refs import ObjectRef
-from mobula._remote.values import Packed, Received
 
 
 class Arguments(NamedTuple):
@@ -20,22 +19,20 @@ class Arguments(NamedTuple):
     puts_each: bool = False
     """Whether the result is a list with a ref for each yielded value."""
 
-    def write(self, connection: Connection, message: Outgoing, callee: str) -> Outgoing:
+    def pack(self, callee: str) -> tuple[packing.Packed, list[Held]]:
         """Takes the refs out. The JVM waits for their values."""
         every: tuple[tuple[int | str, Any], ...] = (*enumerate(self.positional), *self.named.items())
         refs = {place: value._held for place, value in every if isinstance(value, ObjectRef)}
         for place in refs:
             self._set(place, None)
-        Packed((*self, list(refs)), f"An argument of {callee}").write(connection, message)
-        message.numbers.append(len(refs))
-        return connection.name(message, *refs.values())
+        return values.pack((*self, list(refs)), f"An argument of {callee}"), list(refs.values())
 
     @staticmethod
-    def load(values: list[Received]) -> "Arguments":
-        *parts, places = values[0].load()
+    def load(received: list[Value]) -> "Arguments":
+        *parts, places = packing.load(received[0])
         arguments = Arguments(*parts)
-        for place, value in zip(places, values[1:], strict=True):
-            arguments._set(place, value.load())
+        for place, value in zip(places, received[1:], strict=True):
+            arguments._set(place, packing.load(value))
         return arguments
 
     def _set(self, place: int | str, value: Any) -> None:
@@ -45,14 +42,13 @@ class Arguments(NamedTuple):
             self.named[place] = value
 
 
-def submit(connection: Connection, order: Outgoing, results: int) -> Any:
-    """A generator, None, a ref or a list of refs."""
-    is_method = order.kind is Kind.CALL
-    made = connection.order(order, results + is_method if results > 1 else 1)
-    if results == options.STREAM:
+def results(made: list[Held], count: int, method_call: Held | None = None) -> Any:
+    """A ref, a generator, None or a list of refs."""
+    if count == 1:
+        return ObjectRef(made[0], None, method_call)
+    if count == options.STREAM:
         return ObjectRefGenerator(made[0])
-    refs: list[ObjectRef[Any]] = [ObjectRef(held, None, made[-1] if is_method else None) for held in made[:results]]
-    return refs[0] if results == 1 else refs or None
+    return [ObjectRef[Any](held, None, method_call) for held in made[:count]] or None
 
 
 def is_generator(function: Any) -> bool:

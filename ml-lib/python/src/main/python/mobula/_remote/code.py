@@ -5,24 +5,22 @@ import dis
 import functools
 import linecache
 import os
-import sys
 import types
 import warnings
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
+from mobula._protocol.connection import Connection
+from mobula._protocol.messages import Held
+from mobula._protocol.packing import Packed
 from mobula._remote import modules
-from mobula._remote.connection import Connection, Held
-from mobula._remote.expected import ExpectedSettings
-from mobula._remote.messages import Kind, Outgoing
-from mobula._remote.values import Packed, Received
-from mobula._snapshot.by_value import CodeClasses, Pickler
+from mobula._remote.values import pack
+from mobula._settings import logs
+from mobula._snapshot.by_value import Pickler
 from mobula._snapshot.reader import CACHED_FUNCTION
-from mobula._worker import libraries, processes
 
 _MAX_BYTES = 100 << 20
 _MAX_QUIET_BYTES = 1 << 20
-_DEFAULT_LOG_LEVEL = 30
 _REMEDY = "Store large values with put(), and pass their refs"
 _MISSING = object()
 _USES_OF_GLOBALS = ("LOAD_GLOBAL", "LOAD_NAME", "STORE_GLOBAL", "DELETE_GLOBAL")
@@ -77,7 +75,7 @@ class Code:
         by_value: list[Any] = []
         settings = _Settings(connection, by_value, is_sent=not self._outlives_program)
         packed = self._pack(by_value, settings)
-        variables = [*variables_of(by_value), Variable("the log level", _log_level, _log_level())]
+        variables = [*variables_of(by_value), Variable("the log level", logs.level, logs.level())]
         can_change = any(isinstance(part, type) for part in by_value) or not all(
             map(is_constant, [self.target, *(variable.value for variable in variables)])
         )
@@ -93,7 +91,7 @@ class Code:
         if sent and sent.content == content:
             held = sent.held
         else:
-            (held,) = connection.order(packed.write(connection, Outgoing(Kind.CODE, int(os.urandom(7).hex(), 16))))
+            held = connection.make("code", int(os.urandom(7).hex(), 16), packed)
         self._sent = _Version(held, content, None if can_change else variables)
         return held
 
@@ -103,10 +101,10 @@ class Code:
     def _pack(self, by_value: list[Any], settings: "_Settings") -> Packed:
         pickler = functools.partial(_ListingPickler, by_value, settings.by_name)
         try:
-            packed = Packed((self.target, _Sources(by_value), _log_level(), settings), self.name, pickler)
+            packed = Packed((self.target, _Sources(by_value), logs.level(), settings), self.name, pickler)
         except TypeError:
             for variable in reversed(list(variables_of(by_value))):
-                Packed(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
+                pack(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
             raise
         if packed.size > _MAX_BYTES:
             raise ValueError(
@@ -128,35 +126,6 @@ class FixedCode(Code):
 
     def _warn_of_size(self, size: int) -> None:
         """It is pickled only once."""
-
-
-def _log_level() -> int:
-    return sys.modules["logging"].root.level if "logging" in sys.modules else _DEFAULT_LOG_LEVEL
-
-
-class ReceivedCode:
-    """A function or class in a worker. Its first use loads it."""
-
-    def __init__(self, received: Received) -> None:
-        self._received = received
-        self._classes = CodeClasses()
-
-    def use(self) -> Any:
-        """Returns the function or class."""
-        self._classes.use()
-        target, refusal = self._loaded
-        if refusal:
-            raise ValueError(refusal)
-        return target
-
-    @functools.cached_property
-    def _loaded(self) -> tuple[Any, str | None]:
-        with libraries.watching():
-            target, sources, log_level, expected = self._classes.load(self._received.load)
-        linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
-        if log_level < _DEFAULT_LOG_LEVEL:
-            processes.set_log_level(max(1, log_level))
-        return target, ExpectedSettings(*expected).refusal() if expected else None
 
 
 def name_of(target: Any) -> str:

@@ -1,14 +1,13 @@
 """Facts about the cluster, and about the task or actor that runs here."""
 
 import collections
-import json
 import os
 from typing import Any, NoReturn
 
-from mobula._remote import options, turns
+from mobula._protocol import caller
+from mobula._remote import options
 from mobula._remote.actors import ActorHandle, own_handle
-from mobula._remote.connection import current
-from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._remote.program import current
 
 
 class ActorExit(BaseException):
@@ -28,23 +27,23 @@ class RuntimeContext:
 
     @property
     def was_current_actor_reconstructed(self) -> bool:
-        return bool(_ask(Kind.CONTEXT).get("restarts"))
+        return bool(_context().get("restarts"))
 
     def get_job_id(self) -> str:
-        return current().program
+        return str(current().program)
 
     def get_task_id(self) -> str | None:
         """None in an actor."""
-        facts: dict[str, str] = _ask(Kind.CONTEXT)
+        facts: dict[str, str] = _context()
         return None if "actor" in facts else facts.get("task")
 
     def get_actor_id(self) -> str | None:
-        facts: dict[str, str] = _ask(Kind.CONTEXT)
+        facts: dict[str, str] = _context()
         return facts.get("actor")
 
     def get_node_id(self) -> str:
         """The node's name. A program belongs to no node, unless there is only one."""
-        names = [node] if (node := _ask(Kind.CONTEXT).get("node")) else [one["NodeID"] for one in nodes()]
+        names = [node] if (node := _context().get("node")) else [one["NodeID"] for one in nodes()]
         if len(names) != 1:
             raise RuntimeError("This program runs on none of the nodes. nodes() lists them")
         return str(names[0])
@@ -53,22 +52,22 @@ class RuntimeContext:
         """Lets this actor by key get the call `on_timer(name)` later. The timer is saved with the state."""
         if not hasattr(kind := _class_of_key(), "on_timer"):
             raise TypeError(f"{kind.__name__} sets a timer, but has no method on_timer(self, name)")
-        current().confirm(
-            Outgoing(Kind.SET_TIMER, options.nanos("The delay", seconds)).text(options.text("name", name))
+        current().ask(
+            "set_timer", options.text("name", name), options.nanos("The delay", seconds), turn=caller.key_turn()
         )
 
     def cancel_timer(self, name: str) -> None:
         _class_of_key()
-        current().confirm(Outgoing(Kind.SET_TIMER, -1).text(options.text("name", name)))
+        current().ask("cancel_timer", options.text("name", name), turn=caller.key_turn())
 
     def saved_map(self, name: str) -> NoReturn:
         raise NotImplementedError("Only Java's actors have saved maps. Use a dict in the snapshot, or more keys")
 
 
 def _class_of_key() -> Any:
-    if (turn := turns.this_thread.turn) is None:
+    if caller.key_turn() is None:
         raise RuntimeError("Only actors by key have timers, on the thread of their call. See mobula.by_key")
-    return turn.keys.kind
+    return caller.this_thread.keys.kind
 
 
 def get_runtime_context() -> RuntimeContext:
@@ -77,16 +76,16 @@ def get_runtime_context() -> RuntimeContext:
 
 def exit_actor() -> NoReturn:
     """Ends the actor whose method runs. It does not restart. A key is deleted, and its call returns None."""
-    if "actor" not in _ask(Kind.CONTEXT):
+    if "actor" not in _context():
         raise TypeError("exit_actor() works only inside an actor")
-    if turns.this_thread.turn is not None:
-        current().confirm(Outgoing(Kind.EXIT_KEY))
+    if turn := caller.key_turn():
+        current().ask("exit_key", turn=turn)
     raise ActorExit
 
 
 def get_gpu_ids() -> list[int | str]:
     """The GPUs of this task or actor."""
-    visible = os.environ.get("CUDA_VISIBLE_DEVICES", "") if "node" in _ask(Kind.CONTEXT) else ""
+    visible = os.environ.get("CUDA_VISIBLE_DEVICES", "") if "node" in _context() else ""
     return [int(name) if name.isdigit() else name for name in visible.split(",") if name]
 
 
@@ -100,7 +99,7 @@ def nodes() -> list[dict[str, Any]]:
             "Alive": True,
             "Resources": {options.RAY_NAMES.get(one, one): amount for one, amount in amounts.items() if ":" not in one},
         }
-        for name, address, amounts in _ask(Kind.NODES)
+        for name, address, amounts in current().ask("nodes")
     ]
 
 
@@ -112,5 +111,5 @@ def cluster_resources() -> dict[str, float]:
     return dict(total)
 
 
-def _ask(kind: Kind) -> Any:
-    return json.loads(current().ask(Outgoing(kind), Incoming.text))
+def _context() -> Any:
+    return current().ask("context", turn=caller.key_turn())

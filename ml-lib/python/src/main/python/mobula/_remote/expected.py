@@ -4,8 +4,7 @@ import os
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula import _globals
-from mobula._worker import folders
+from mobula._settings import checksums
 
 named_variables: set[str] = set()
 """The variables that this worker has from `env_vars`. They may differ from the program's own."""
@@ -13,22 +12,20 @@ named_variables: set[str] = set()
 
 def checksum_of_variable(name: str) -> str | None:
     value = os.environ.get(name)
-    return None if value is None else _globals.checksum_of_text(value)
+    return None if value is None else checksums.checksum_of_text(value)
 
 
 class ExpectedSettings(NamedTuple):
     """Has only short checksums of the values, which may be passwords."""
 
     folder: str
-    globals: list[_globals.Expected]
+    globals: list[checksums.Expected]
     variables: dict[str, str]
 
-    def refusal(self) -> str | None:
+    def refusal(self, own_folder: str | None) -> str | None:
         """Call it after the imports of the code, which may set both kinds of values."""
         # A path may lie in the program's folder or in this worker's copy.
-        in_either = (
-            _globals.unlike(self.globals, Path(one).resolve()) for one in (self.folder, folders.current) if one
-        )
+        in_either = (checksums.unlike(self.globals, Path(one).resolve()) for one in (self.folder, own_folder) if one)
         changed = sorted(set.intersection(*map(set, in_either)))
         for name, wanted in self.variables.items():
             if name not in named_variables and checksum_of_variable(name) != wanted:
@@ -38,5 +35,5 @@ class ExpectedSettings(NamedTuple):
                     " options(). To use the node's value, remove the variable from the program"
                 )
         if changed:
-            return f"The code reads {', '.join(changed)}, which has another value in the program. {_globals.REMEDY}"
+            return f"The code reads {', '.join(changed)}, which has another value in the program. {checksums.REMEDY}"
         return None

@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NoReturn, overload
 
+from mobula._protocol.connection import Connection
+from mobula._protocol.messages import Held, Submit
 from mobula._remote import calls, options
 from mobula._remote.actors import ActorClass
 from mobula._remote.code import Code, Constant, name_of
-from mobula._remote.connection import Connection, Held, current
-from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.options import Given
+from mobula._remote.program import current
 
 DEFAULT_RETRIES = 3
 
@@ -55,10 +56,14 @@ class RemoteFunction(Constant):
             calls.check_arguments(self._code.target, self.__name__, args, kwargs)
             self._checked = shape
         connection = current()
-        order = connection.name(Outgoing(Kind.SUBMIT), self._sent_options(connection), self._code.held(connection))
+        sent, code = self._sent_options(connection), self._code.held(connection)
         retried, inherited = self._given.get("retry_exceptions"), options.of_children(self._given)
-        calls.Arguments(list(args), kwargs, retried, inherited, self._puts_each).write(connection, order, self.__name__)
-        return calls.submit(connection, order, self._results)
+        packed, dependencies = calls.Arguments(list(args), kwargs, retried, inherited, self._puts_each).pack(
+            self.__name__
+        )
+        arguments, made = packed.value(connection), connection.new_objects(max(1, self._results))
+        connection.send(Submit(made, sent, code, arguments, dependencies))
+        return calls.results(made, self._results)
 
     def _sent_options(self, connection: Connection) -> Held:
         can_reuse = options.strategy_of(self._given) is None  # a strategy places each task anew

@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
+import functools
 import threading
 from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any
 
-from mobula._remote.connection import Answer, Held
-from mobula._remote.messages import Incoming, Kind, Outgoing
+from mobula._protocol.connection import Connection, Reply
+from mobula._protocol.messages import Held
 from mobula._remote.refs import ObjectRef, loop_callback
 from mobula.exceptions import TaskCancelledError
 
-_Next = Answer["tuple[ObjectRef[Any], bool] | None"]
-"""A ref, and whether it has the generator's failure."""
+_Next = Callable[[], "tuple[ObjectRef[Any], bool] | None"]
+"""Returns a ref, and whether it has the generator's failure. None is the end."""
 
 
 class ObjectRefGenerator:
@@ -42,7 +43,7 @@ class ObjectRefGenerator:
         if not was_asked:
             connection = self._held.connection
             try:
-                connection.ask_later(connection.name(Outgoing(Kind.NEXT), self._held), self._read, self._arrived)
+                connection.ask_later(connection.question("next", self._held), self._arrived)
             except Exception:
                 self._is_asked = False
                 raise
@@ -52,13 +53,9 @@ class ObjectRefGenerator:
         with self._lock:
             self._listeners.discard(listener)
 
-    def _read(self, answer: Incoming) -> tuple[ObjectRef[Any], bool] | None:
-        number = next(answer.numbers, None)
-        return None if number is None else (ObjectRef(Held(self._held.connection, number)), bool(answer.number()))
-
-    def _arrived(self, answer: _Next) -> None:
+    def _arrived(self, reply: Reply) -> None:
         with self._lock:
-            self._next, self._is_asked = answer, False
+            self._next, self._is_asked = functools.partial(_element_in, self._held.connection, reply), False
             listeners, self._listeners = self._listeners, set()
         for listener in listeners:
             listener(None)
@@ -68,11 +65,11 @@ class ObjectRefGenerator:
         with self._lock:
             if self._next is None:
                 return None
-            if (found := self._next.get()) is None:
+            if (found := self._next()) is None:
                 if self._is_cancelled:
                     raise TaskCancelledError("TASK_CANCELLED", "The generator was cancelled")
                 raise end
-            self._next = Answer(None) if found[1] else None
+            self._next = (lambda: None) if found[1] else None
             return found[0]
 
     def __iter__(self) -> ObjectRefGenerator:
@@ -99,3 +96,8 @@ class ObjectRefGenerator:
 
     def __reduce__(self) -> tuple[Any, ...]:
         raise TypeError("only the caller of a remote generator can read it, but the refs that it gives can travel")
+
+
+def _element_in(connection: Connection, reply: Reply) -> tuple[ObjectRef[Any], bool] | None:
+    found = connection.answer_in(reply)
+    return found and (ObjectRef(found["ref"]), found["isFailure"])

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import dataclasses
-import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from mobula._protocol.messages import Held
 from mobula._remote import options
-from mobula._remote.connection import Held, current
-from mobula._remote.messages import Kind, Outgoing
+from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get
-from mobula._remote.values import Packed
+from mobula._remote.values import pack
 from mobula.exceptions import GetTimeoutError
 
 _STRATEGIES = ("PACK", "SPREAD", "STRICT_PACK", "STRICT_SPREAD")
@@ -74,18 +73,13 @@ def placement_group(bundles: Sequence[Mapping[str, float]], strategy: str = "PAC
     if not bundles or not all(isinstance(bundle, Mapping) and any(bundle.values()) for bundle in bundles):
         raise ValueError(f'bundles is {bundles!r}, but must be a list of resources, such as [{{"CPU": 1}}]')
     specs = [{name: float(amount) for name, amount in bundle.items()} for bundle in bundles]
-    connection = current()
-    question = Outgoing(Kind.RESERVE).text(json.dumps({"bundles": list(map(_own_names, specs)), "strategy": strategy}))
-    return connection.ask(
-        Packed(True, "True").write(connection, question),
-        lambda answer: PlacementGroup(specs, *(ObjectRef[Any](Held(connection, one)) for one in answer.numbers)),
-    )
+    group, ready = current().ask("reserve", list(map(_own_names, specs)), strategy, pack(True, "True"))
+    return PlacementGroup(specs, ObjectRef(group), ObjectRef(ready))
 
 
 def remove_placement_group(placement_group: PlacementGroup) -> None:
     """Frees the bundles, and ends the tasks and actors in them."""
-    connection = current()
-    connection.confirm(connection.name(Outgoing(Kind.UNRESERVE), placement_group._group._held))
+    current().ask("unreserve", placement_group._group._held)
 
 
 @dataclasses.dataclass(frozen=True)

@@ -12,10 +12,10 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
+from mobula._protocol.packing import Inside, cannot_travel
 from mobula._remote.actors import ActorClass
 from mobula._remote.code import Constant
 from mobula._remote.functions import RemoteFunction
-from mobula._remote.values import Inside, cannot_travel
 from mobula._remote.watch import VariableWatch
 from mobula._snapshot.by_value import Pickler
 

@@ -7,12 +7,13 @@ import inspect
 from collections.abc import Iterator
 from typing import Any, NoReturn
 
+from mobula._protocol import caller
+from mobula._protocol.packing import Objects
 from mobula._remote import actors, calls, options, state
 from mobula._remote.code import Code, Constant
-from mobula._remote.connection import Held, current
 from mobula._remote.generators import ObjectRefGenerator
-from mobula._remote.messages import Kind, Outgoing
 from mobula._remote.options import Given
+from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef
 
 
@@ -44,9 +45,9 @@ class ActorsByKey(Constant):
         sleep = {"sleepNanos": options.nanos("sleep_after", given["sleep_after"])} if "sleep_after" in given else {}
         code = Code(kind, kind.__name__, outlives_program=True)
         named = options.send(connection, {**own, **where, **sleep}), code.held(connection)
-        question = connection.name(self._question(Kind.DEFINE_KEYS), *named)
+        packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(kind.__name__)
         with connection.waiting():
-            connection.confirm(calls.Arguments(list(args), kwargs, None).write(connection, question, kind.__name__))
+            self._ask("define_keys", *named, packed, Objects(dependencies))
         return self
 
     def options(self, **changes: Any) -> ActorsByKey:
@@ -59,22 +60,21 @@ class ActorsByKey(Constant):
 
     def keys(self, prefix: str = "") -> Iterator[str]:
         """The keys that have a state, in their order. They are read in pages."""
-        connection = current()
-        (listing,) = _ask_for_objects(self._question(Kind.LIST_KEYS).text(options.text("The prefix", prefix)))
-        while page := connection.ask(connection.name(Outgoing(Kind.NEXT_KEYS), listing), lambda got: list(got.blobs)):
-            yield from (key.decode() for key in page)
+        listing = self._ask("list_keys", options.text("The prefix", prefix))
+        while page := current().ask("next_keys", listing):
+            yield from page
 
     def delete(self, key: str) -> None:
         """Waits for the key's earlier calls, and deletes its state and timers."""
         with current().waiting():
-            current().confirm(self._question(Kind.DELETE_KEY).text(options.text("The key", key)))
+            self._ask("delete_key", options.text("The key", key), turn=caller.key_turn())
 
     def remove(self) -> None:
         """Deletes the definition and all keys."""
-        current().confirm(self._question(Kind.REMOVE_KEYS))
+        self._ask("remove_keys")
 
-    def _question(self, kind: Kind) -> Outgoing:
-        return Outgoing(kind).text(self.namespace, self.name)
+    def _ask(self, question: str, *arguments: object, turn: int | None = None) -> Any:
+        return current().ask(question, self.namespace, self.name, *arguments, turn=turn)
 
 
 def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
@@ -115,7 +115,7 @@ class KeyMethod(Constant):
 
     def remote(self, /, *args: Any, **kwargs: Any) -> ObjectRef[Any]:
         """Calls the method. The ref gets its value when the key's state is saved."""
-        (held,) = self._call(1, args, kwargs)
+        held = self._call(1, args, kwargs)
         return ObjectRef(held, None, held)
 
     def send(self, /, *args: Any, **kwargs: Any) -> None:
@@ -124,20 +124,15 @@ class KeyMethod(Constant):
 
     def stream(self, /, *args: Any, **kwargs: Any) -> ObjectRefGenerator:
         """Calls a generator."""
-        return ObjectRefGenerator(*self._call(options.STREAM, args, kwargs))
+        return ObjectRefGenerator(self._call(options.STREAM, args, kwargs))
 
-    def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[Held]:
-        question = self._actors._question(Kind.CALL_KEY).text(self._key, self._name)
-        question.numbers.append(results)
-        return _ask_for_objects(calls.Arguments(list(args), kwargs, None).write(current(), question, self._name))
+    def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(self._name)
+        call = self._key, self._name, results, packed, Objects(dependencies)
+        return self._actors._ask("call_key", *call, turn=caller.key_turn())
 
     def options(self, **changes: Any) -> NoReturn:
         raise ValueError(f"The calls of keys have no options, but got: {', '.join(changes)}")
 
     def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
         raise TypeError(f"{self._name} is a method of an actor. Call {self._name}.remote(…), and get() its result")
-
-
-def _ask_for_objects(question: Outgoing) -> list[Held]:
-    connection = current()
-    return connection.ask(question, lambda answer: [Held(connection, number) for number in answer.numbers])

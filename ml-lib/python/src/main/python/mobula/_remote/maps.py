@@ -7,10 +7,10 @@ from typing import Any, TypeVar
 from mobula._remote import calls, options
 from mobula._remote.batches import BatchRunner
 from mobula._remote.code import FixedCode, name_of
-from mobula._remote.connection import current
 from mobula._remote.functions import DEFAULT_RETRIES, RemoteFunction
 from mobula._remote.items import Source, ThreadSource, code_of
 from mobula._remote.parallel_map import ParallelMap
+from mobula._remote.program import current
 
 T = TypeVar("T")
 R = TypeVar("R")

@@ -10,7 +10,7 @@ import weakref
 from collections.abc import Iterable
 
 from mobula._names import MAIN
-from mobula._remote.connection import Connection
+from mobula._protocol.connection import Connection
 
 _first_uses: "weakref.WeakKeyDictionary[Connection, dict[str, tuple[int, object]]]" = weakref.WeakKeyDictionary()
 """For each file, its time and the spec of its module. A reload gives the module a new spec."""

@@ -1,13 +1,13 @@
 """Checks the options that users give, and turns them into those that `Options` reads in Java."""
 
-import json
 import math
 import numbers
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from mobula._remote.connection import Connection, Held
-from mobula._remote.messages import Kind, Outgoing
+from mobula._protocol.connection import Connection
+from mobula._protocol.messages import Held
+from mobula._values.values import data
 
 STREAM = -1
 _UNLIMITED = 1_000_000_000
@@ -172,7 +172,7 @@ def text(subject: str, value: Any) -> str:
 
 
 def send(connection: Connection, own: Given, *named: Held) -> Held:
-    return connection.order(connection.name(Outgoing(Kind.OPTIONS).text(json.dumps(own)), *named))[0]
+    return connection.make("options", data(own), *named)
 
 
 def send_placed(connection: Connection, given: Given, own: Given, *, is_actor: bool) -> Held:

@@ -8,10 +8,12 @@ from collections.abc import Generator
 from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
-from mobula._remote import connection, context, failures, options, waiting
+from mobula._protocol import connection
+from mobula._remote import context, failures, options, waiting
 from mobula._remote.batches import Answer, BatchSize
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.items import Items, Limit, Source, thaw
+from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
 from mobula._snapshot.by_value import keeping
 
@@ -46,7 +48,7 @@ class ParallelMap:
     def __init__(self, source: Source, task: RemoteFunction) -> None:
         self._source = source
         self._task = task
-        self._connection = connection.current()
+        self._connection = current()
         self._news = threading.Event()
         self._parts: list[_Part] = []
         self._size = BatchSize()

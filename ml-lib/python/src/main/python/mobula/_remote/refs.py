@@ -7,10 +7,13 @@ import threading
 from collections.abc import Callable, Generator
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
+from mobula._protocol import caller, packing
+from mobula._protocol.connection import Connection, Reply
+from mobula._protocol.messages import Get, Held, Question
+from mobula._protocol.packing import Inside
 from mobula._remote.code import Constant
-from mobula._remote.connection import Answer, Connection, Held, current
-from mobula._remote.messages import Incoming, Kind, Outgoing
-from mobula._remote.values import Inside, Packed, Received
+from mobula._remote.program import current
+from mobula._remote.values import pack
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -40,30 +43,29 @@ class ObjectRef(Constant, Generic[T]):
         future: Future[T] = Future()
         future.set_running_or_notify_cancel()
 
-        def complete(answer: Answer[list[Received]]) -> None:
+        def complete(reply: Reply) -> None:
             try:
                 waiting.close()
-                value = answer.get()[0].load()
+                value = connection.answer_in(reply)
             except BaseException as error:
                 future.set_exception(error)
             else:
                 future.set_result(value)
 
         connection = current()
-        question = _question(connection, [self], None)
+        question = Get(connection.next_number(), None, None, [self._held])
         waiting = contextlib.ExitStack()
         waiting.enter_context(connection.waiting())  # a future does not tell when somebody begins to wait for it
         connection.ask_later(
-            *question,
-            lambda answer: threading.Thread(target=complete, args=(answer,), daemon=True).start(),
+            question, lambda reply: threading.Thread(target=complete, args=(reply,), daemon=True).start()
         )
         return future
 
     def __await__(self) -> Generator[Any, None, T]:
         connection = current()
         with connection.waiting():
-            values = yield from ask_async(connection, *_question(connection, [self], None)).__await__()
-        value: T = values[0].load()
+            question = Get(connection.next_number(), None, None, [self._held])
+            value: T = yield from ask_async(connection, question).__await__()
         return value
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -84,9 +86,7 @@ def put(value: T) -> ObjectRef[T]:
     """Stores a copy of the value, so that many tasks can read it."""
     if isinstance(value, ObjectRef):
         raise TypeError("put() got a ref. Pass that ref on, or put it in a list")
-    connection = current()
-    question = Packed(value, "The value").as_object(connection)
-    return connection.ask(question, lambda answer: ObjectRef(Held(connection, answer.number())))
+    return ObjectRef(pack(value, "The value").put(current()))
 
 
 @overload
@@ -104,25 +104,16 @@ def get(object_refs: Any, *, timeout: float | None = None) -> Any:
                 " A ref that is an argument of a task arrives as its value"
             )
     connection = current()
+    question = Get(connection.next_number(), caller.key_turn(), nanoseconds(timeout), [ref._held for ref in refs])
     with connection.waiting():
-        received = connection.ask(*_question(connection, refs, timeout))
-    values = [value.load() for value in received]
-    return values if is_list else values[0]
+        received = connection.values_in(connection.reply_to(question))
+    return [packing.load(value) for value in received] if is_list else packing.load(received[0])
 
 
-def _question(
-    connection: Connection, refs: list[ObjectRef[Any]], timeout: float | None
-) -> tuple[Outgoing, Callable[[Incoming], list[Received]]]:
-    count = len(refs)
-    question = connection.name(Outgoing(Kind.GET, nanoseconds(timeout), count), *[ref._held for ref in refs])
-    return question, lambda answer: [Received.read(connection, answer) for _ in range(count)]
-
-
-def nanoseconds(timeout: float | None) -> int:
-    """-1 without a limit."""
+def nanoseconds(timeout: float | None) -> int | None:
     if timeout is not None and not timeout >= 0:
         raise ValueError(f"timeout is {timeout}. Give seconds from 0 on, or None")
-    return -1 if timeout is None else int(min(timeout, _MAX_SECONDS) * 1e9)
+    return None if timeout is None else int(min(timeout, _MAX_SECONDS) * 1e9)
 
 
 def loop_callback() -> tuple[Any, Callable[[Any], None]]:
@@ -143,11 +134,11 @@ def loop_callback() -> tuple[Any, Callable[[Any], None]]:
     return future, complete
 
 
-async def ask_async(connection: Connection, question: Outgoing, read: Callable[[Incoming], T]) -> T:
+async def ask_async(connection: Connection, question: Question) -> Any:
     future, complete = loop_callback()
-    number = connection.ask_later(question, read, complete)
+    connection.ask_later(question, complete)
     try:
-        answer: Answer[T] = await future
+        reply = await future
     finally:
-        connection.abandon(number)
-    return answer.get()
+        connection.abandon(question)
+    return connection.answer_in(reply)

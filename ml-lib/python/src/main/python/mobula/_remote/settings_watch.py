@@ -15,13 +15,13 @@ from pathlib import Path
 from types import CodeType, FunctionType, ModuleType, NoneType
 from typing import Any
 
-from mobula._client.reads import Comparison, Global, Project, Walk
-from mobula._client.starter import is_setting
-from mobula._globals import REMEDY, checksum, name_of, part_of
 from mobula._names import MAIN
 from mobula._remote.code import is_constant
 from mobula._remote.expected import ExpectedSettings, checksum_of_variable
 from mobula._remote.settings import SentFunction, names_in
+from mobula._settings.checksums import REMEDY, checksum, name_of, part_of
+from mobula._settings.reads import Comparison, Global, Project, Walk
+from mobula._settings.starter import is_setting
 
 _OF_NODE = re.compile(r"HOSTNAME|PYTHON.*|(LD|CONDA|SLURM|KUBERNETES)_.*|.*_NUM_THREADS")
 """Each node, or Mobula, gives a worker its own values of these variables."""

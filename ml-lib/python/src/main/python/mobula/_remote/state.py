@@ -7,8 +7,9 @@ import pickle
 import types
 from typing import Any
 
+from mobula._errors import UnfitValue
+from mobula._raised import summary
 from mobula._remote import code
-from mobula._worker.errors import UnfitValue, summary
 
 _sent: dict[tuple[str, str], set[Any]] = {}
 """The classes and functions that have come with the actor class of this worker, by module and name."""

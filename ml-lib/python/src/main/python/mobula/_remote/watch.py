@@ -7,9 +7,9 @@ import zlib
 from collections.abc import Iterator
 from typing import Any
 
+from mobula._protocol.packing import Packed
 from mobula._remote import code
 from mobula._remote.code import Variable
-from mobula._remote.values import Packed
 from mobula._snapshot.by_value import Pickler
 
 _REPR_GUARD = "repr_running"

@@ -14,9 +14,9 @@ from typing import Any, TypeVar
 
 import cloudpickle
 
-from mobula._flow.digest import digest_with
 from mobula._names import MAIN, has_name, random_module_of
 from mobula._snapshot import Version
+from mobula._snapshot.digest import digest_with
 from mobula._snapshot.reader import CACHED_FUNCTION
 
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes, tuple, list, dict))

@@ -13,12 +13,11 @@ from typing import Any
 
 import cloudpickle
 
-from mobula._client.api import Api
 from mobula._names import MAIN, has_name, label_of
+from mobula._raised import summary
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, by_value, reader
 from mobula._snapshot.pickler import FunctionPickler
 from mobula._snapshot.versions import Describer
-from mobula._worker.errors import summary
 
 _MAX_BYTES = 32 << 20
 """Half of the limit of a project."""
@@ -128,8 +127,8 @@ class _Pickler(FunctionPickler):
         """For tracebacks. The other lines of a cell stay behind, because they may have passwords."""
 
     def reducer_override(self, part: Any) -> Any:
-        if isinstance(part, Api):
-            raise ValueError("it holds the token of this program")
+        if reason := getattr(type(part), "stays_because", None):
+            raise ValueError(reason)
         if isinstance(part, CodeType):
             self._add_source(part)
         if isinstance(part, functools.cached_property):  # has a lock until Python 3.11

@@ -14,7 +14,8 @@ import traceback
 from types import FrameType
 from typing import Any, NoReturn
 
-from mobula._worker import errors, folders, hook
+from mobula._errors import TargetError
+from mobula._worker import folders, hook
 
 _PACKAGE = os.path.dirname(os.path.dirname(__file__))
 
@@ -60,7 +61,7 @@ def _take_terminal(command_pid: int) -> None:
             os.dup2(os.open(path, os.O_WRONLY | os.O_NOCTTY), 1)
             os.dup2(1, 2)
     except OSError as error:
-        raise errors.TargetError(f"pdb needs Linux, and a terminal or a pipe that you own: {error}") from None
+        raise TargetError(f"pdb needs Linux, and a terminal or a pipe that you own: {error}") from None
 
 
 def _copy_run_folder() -> None:

@@ -1,5 +1,6 @@
 """The roles of durable workflows: the workflow's function, and one of its tasks."""
 
+import contextlib
 import functools
 import inspect
 import os
@@ -8,15 +9,18 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from mobula import _globals
-from mobula._client.reads import WorkflowGlobals
 from mobula._errors import StepFailed
-from mobula._flow import attempt, failures, remote_functions
-from mobula._flow.code_hash import project_roots
-from mobula._flow.plain import for_any_language, for_python, is_json
+from mobula._flow import failures, remote_functions
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
-from mobula._worker import ask, folders, hook, resolve
+from mobula._protocol import connection
+from mobula._protocol.caller import WorkerConnection, ask
+from mobula._settings import checksums
+from mobula._settings.reads import WorkflowGlobals
+from mobula._snapshot.code_hash import project_roots
+from mobula._values.plain import for_any_language, for_python, is_json
+from mobula._worker import folders, hook
+from mobula._worker.targets import resolve
 
 _LISTS = ("pyproject.toml", "requirements.txt")
 _TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
@@ -56,8 +60,13 @@ def _project_folder() -> Path:
 
 
 def attempt_task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
-    with attempt.running():
+    """Sends an exception to Java as a pickle, before it fails the call as usual."""
+    try:
         return task(target, arguments, *item)
+    except Exception as error:
+        with contextlib.suppress(RuntimeError):  # in a forked process
+            ask("raised", failures.pack(error))
+        raise
 
 
 def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
@@ -67,7 +76,7 @@ def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
     """
     is_by_value = arguments[3:] and arguments[3] is not None
     function = arguments[3] if is_by_value else remote_functions.unwrapped(resolve(target))[0]
-    if arguments[2:] and (names := _globals.unlike(arguments[2], _project_folder())):
+    if arguments[2:] and (names := checksums.unlike(arguments[2], _project_folder())):
         raise ValueError(
             f"The task reads {', '.join(names)}, which has another value in the workflow. A task runs in another"
             " process, and imports only its own module. Pass the value as an argument"
@@ -81,6 +90,11 @@ def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
 
 
 def _load(target: str) -> Workflow[..., Any]:
+    if isinstance(connection.active, WorkerConnection):
+        connection.active.refusal = (
+            "The function of a workflow runs again in each replay, so only its tasks can use remote functions."
+            " Call w.task(name, function)"
+        )
     found = resolve(target)
     if not isinstance(found, Workflow):
         raise TypeError(f"{target} is not a workflow. Put @mobula.workflow before its definition")

@@ -7,14 +7,15 @@ these workers holds until its end, and a `state` that tells whether the copy has
 import contextlib
 import fcntl
 import os
-import re
 import shutil
 import sys
 import time
 import zlib
 from pathlib import Path
 
-from mobula._worker import ask, ignored, targets
+from mobula._protocol.caller import ask
+from mobula._snapshot import digest
+from mobula._worker import ignored, targets
 
 _MIN_IDLE_SECONDS = 60
 _MAX_IDLE_SECONDS = 7 * 24 * 3600
@@ -23,8 +24,6 @@ _MAX_KEPT_BYTES = 10 << 30
 _MAX_CHECKED = 4
 """Bounds the time that the start of a run spends on the folders of others."""
 
-_NAME = re.compile(rb"work-[0-9a-f]{32}")
-_code_name = b""
 
 current: str | None = None
 """The copy that this worker uses."""
@@ -47,8 +46,7 @@ def use(folder: str, original: str) -> None:
 
 def enter(folder: str, original: str) -> None:
     """Uses the folder of a run. If it has no copy yet, Java writes one."""
-    global _code_name
-    _code_name = os.fsencode(Path(original).parent.name)
+    digest.code_name = os.fsencode(Path(original).parent.name)
     home = Path(folder).parent
     _hold(home)
     with open(home / "copying", "wb") as turn:
@@ -63,15 +61,6 @@ def enter(folder: str, original: str) -> None:
     if is_new:
         _delete_unused(home.parent)
     use(folder, original)
-
-
-def without_run(data: bytes) -> bytes:
-    """Makes a path in the folder of a run count like the same path in the node's original copy.
-
-    So a task whose argument comes from `__file__` is the same task in a replay, and in a run of an earlier release.
-    Both names have the same length, which a pickle needs.
-    """
-    return _NAME.sub(_code_name, data) if _code_name else data
 
 
 def _hold(home: Path) -> None:

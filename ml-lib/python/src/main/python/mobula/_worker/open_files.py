@@ -9,7 +9,7 @@ import stat
 import sys
 import traceback
 import weakref
-from typing import Any
+from collections.abc import Callable
 
 
 class OpenFiles:
@@ -34,13 +34,13 @@ class OpenFiles:
                 stream.flush()
 
 
-def close_all(project: str, owners: list[Any]) -> None:
-    """Frees the owners and the modules of the project, as the end of a program would, and then closes all files.
+def close_all(project: str, free_objects: Callable[[], None]) -> None:
+    """Frees the objects and the modules of the project, as the end of a program would, and then closes all files.
 
     A wrapper comes before its file, since a format such as zip or gzip writes its end only when it is closed.
     """
     streams = [stream for stream in _streams() if _has_file(stream)]
-    owners.clear()
+    free_objects()
     for name in [name for name, module in list(sys.modules.items()) if _file_of(module).startswith(project + os.sep)]:
         del sys.modules[name]
     gc.collect()

@@ -1,8 +1,8 @@
 """The parent process of workers, and the beginning and end of each worker.
 
-The parent imports the heavy libraries once. Java connects twice to its socket for each worker: for messages, and for
-output. The parent reports `started PID` and `ended PID STATUS` on standard output, and reads `kill PID` and
-`interrupt PID` from standard input. When that pipe closes, the JVM is gone, and the parent kills all workers.
+The parent imports the heavy libraries once. Java connects three times to its socket for each worker: for messages, for
+output, and for errors. The parent reports `started PID` and `ended PID STATUS` on standard output, and reads `kill PID`
+and `interrupt PID` from standard input. When that pipe closes, the JVM is gone, and the parent kills all workers.
 """
 
 import atexit
@@ -11,6 +11,7 @@ import faulthandler
 import gc
 import glob
 import importlib
+import io
 import os
 import select
 import shutil
@@ -24,6 +25,8 @@ from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._worker import folders, open_files, sigterm
 from mobula._worker.calls import Calls
 
+_errors: socket.socket | None = None
+
 
 def main(role: str, *arguments: str) -> None:
     """The arguments of a parent are `fork` or `spawn`, the project's folder, and the modules to import.
@@ -36,7 +39,7 @@ def main(role: str, *arguments: str) -> None:
         sys.path.insert(2, cloudpickle)
     faulthandler.enable()
     if role == "worker":
-        _work(socket.socket(fileno=int(rest[0])), socket.socket(fileno=int(rest[1])))
+        _work(*(socket.socket(fileno=int(descriptor)) for descriptor in rest))
     _Parent(role == "fork", folder).run(rest)
 
 
@@ -99,12 +102,12 @@ class _Parent:
                     else:
                         os.kill(int(pid), signal.SIGINT)
             if self._listener.fileno() in ready:
-                with self._listener.accept()[0] as messages, self._listener.accept()[0] as output:
-                    self._start(messages, output)
+                with contextlib.ExitStack() as accepted:
+                    self._start([accepted.enter_context(self._listener.accept()[0]) for _ in range(3)])
 
-    def _start(self, messages: socket.socket, output: socket.socket) -> None:
+    def _start(self, sockets: list[socket.socket]) -> None:
         try:
-            pid = os.fork() if self._forks else self._spawn(messages, output)
+            pid = os.fork() if self._forks else self._spawn(*sockets)
         except OSError as error:
             self._report(f"refused {error}")
             return
@@ -115,7 +118,7 @@ class _Parent:
             self._listener.close()
             for descriptor in (self._orders, self._reports, self._wake, self._woken):
                 os.close(descriptor)
-            _work(messages, output)
+            _work(*sockets)
         self._workers.add(pid)
         self._report(f"started {pid}")
 
@@ -158,7 +161,8 @@ def _kill(worker: int) -> None:
         os.killpg(worker, signal.SIGKILL)
 
 
-def _work(messages: socket.socket, output: socket.socket) -> NoReturn:
+def _work(messages: socket.socket, output: socket.socket, errors: socket.socket) -> NoReturn:
+    global _errors
     try:
         os.setsid()
         sigterm.survive()
@@ -166,11 +170,13 @@ def _work(messages: socket.socket, output: socket.socket) -> NoReturn:
         os.dup2(output.fileno(), 1)
         os.dup2(output.fileno(), 2)
         output.close()
+        errors.set_inheritable(False)
+        _errors = errors
         _reseed()
-        owners = [Calls(messages)]  # it has the object of an actor, which must outlive the exit handlers
-        owners[0].run()
+        calls = Calls(messages)
+        calls.run()
         atexit._run_exitfuncs()
-        open_files.close_all(folders.current or sys.path[1], owners)
+        open_files.close_all(folders.current or sys.path[1], calls.free_objects)  # after the exit handlers
     except BaseException:
         traceback.print_exc()
         os._exit(1)
@@ -192,11 +198,10 @@ def set_variables(variables: dict[str, str]) -> None:
     os.environ.update(variables)
 
 
-def set_log_level(level: int) -> None:
-    """Shows the lines of `logging` that the program would show. Adds no handler, so `basicConfig` still works."""
-    import logging  # slow to import
-
-    logging.root.setLevel(level)
-    if logging.lastResort is not None:
-        logging.lastResort.setLevel(level)
-        logging.lastResort.setFormatter(logging.Formatter(logging.BASIC_FORMAT))
+def split_output() -> None:
+    """Gives errors their own socket, which loses their order among the other lines. Threads then print whole lines."""
+    if _errors is not None:
+        os.dup2(_errors.fileno(), 2)
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(line_buffering=True, write_through=False)

@@ -10,8 +10,8 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from mobula._worker import resolve
-from mobula._worker.errors import TargetError
+from mobula._errors import TargetError
+from mobula._worker.targets import resolve
 from mobula.training import Worker
 
 # A rank with a broken connection waits this long for the rank at the other end to be named as the cause.

@@ -1,10 +1,4 @@
-"""Runs the requests of a replica on the user's object.
-
-Java opens one connection for each request that runs at the same time, and each connection has a thread. A message is a
-list of byte strings. Java cancels a request by closing its connection.
-"""
-
-from __future__ import annotations
+"""Runs the requests of a replica on the user's object. Each is a call with a thread of its own."""
 
 import asyncio
 import contextlib
@@ -13,18 +7,16 @@ import functools
 import gc
 import inspect
 import json
-import select
-import socket
-import struct
 import threading
 import weakref
 from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mapping
 from typing import Any
 
 from mobula import serving
-from mobula._worker import models, pickles, resolve
+from mobula._protocol import caller
+from mobula._values import models, pickles
 from mobula._worker.bindings import Binding, route_schema
-from mobula._worker.errors import describe
+from mobula._worker.call import Call, open_calls
 from mobula._worker.routes import (
     Query,
     body_of,
@@ -39,58 +31,39 @@ from mobula._worker.routes import (
     warn_of_unfilled,
     write_result,
 )
+from mobula._worker.targets import resolve
 
 _LOOK_SECONDS = 0.1
 _END = object()
 
 
 class _Cancelled(BaseException):
-    """Java has closed the connection."""
+    """Java has stopped the call."""
 
 
-class _Connection:
-    def __init__(self, accepted: socket.socket) -> None:
-        self.socket = accepted
-        self.reader = accepted.makefile("rb")
+def _reason(refused: serving.BadInput) -> str:
+    """Java takes a result that is a text for the refusal of its request."""
+    return str(refused).encode(errors="backslashreplace").decode()
 
-    def _read(self, size: int) -> bytes:
-        try:
-            data = self.reader.read(size)
-        except OSError:
-            raise _Cancelled from None
-        if len(data) < size:
+
+def _this_call() -> Call:
+    assert caller.this_thread.call is not None
+    return open_calls[caller.this_thread.call]
+
+
+@contextlib.contextmanager
+def _holding(room: threading.Semaphore) -> Iterator[None]:
+    """Waits for room, unless the request is cancelled first."""
+    call = _this_call()
+    while not room.acquire(timeout=_LOOK_SECONDS):
+        if call.is_stopped:
             raise _Cancelled
-        return data
-
-    def receive(self) -> list[bytes]:
-        (count,) = struct.unpack(">i", self._read(4))
-        return [self._read(size) for size in struct.unpack(f">{count}i", self._read(4 * count))]
-
-    def send(self, pieces: list[bytes]) -> None:
-        sizes = struct.pack(f">{len(pieces) + 1}i", len(pieces), *map(len, pieces))
-        try:
-            self.socket.sendall(b"".join([sizes, *pieces]))
-        except OSError:
-            raise _Cancelled from None
-
-    def is_closed(self) -> bool:
-        """Java sends nothing while it waits for an answer, so only the end can be read."""
-        poll = select.poll()
-        poll.register(self.socket, select.POLLIN)
-        return bool(poll.poll(0))
-
-    @contextlib.contextmanager
-    def holding(self, room: threading.Semaphore) -> Iterator[None]:
-        """Waits for room, unless the request is cancelled first."""
-        while not room.acquire(timeout=_LOOK_SECONDS):
-            if self.is_closed():
-                raise _Cancelled
-        try:
-            if self.is_closed():
-                raise _Cancelled
-            yield
-        finally:
-            room.release()
+    try:
+        if call.is_stopped:
+            raise _Cancelled
+        yield
+    finally:
+        room.release()
 
 
 class Replica:
@@ -100,12 +73,12 @@ class Replica:
     kind is `GET` or `POST`, or the `source` of a `Binding`.
     """
 
-    def __init__(self, target: str, settings: dict[str, Any], address: str) -> None:
+    def __init__(self, target: str, settings: dict[str, Any]) -> None:
         serving._files.update(settings["files"])
         self._routes = settings["routes"]
         model = map(models.load, settings["folders"])
         self._create = functools.partial(resolve(target), *model, **json.loads(settings["arguments"]))
-        self._of_keys: dict[bytes, Replica] = {}
+        self._of_keys: dict[str, Replica] = {}
         self._users = 0
         self._unused = threading.Condition()
         if settings.get("per_key"):
@@ -118,11 +91,7 @@ class Replica:
         self._slots = threading.Semaphore(settings["max_ongoing"])
         self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
         self._loop = asyncio.new_event_loop()
-        self._closed = False
-        self._address = address
-        self._listener = socket.socket(socket.AF_UNIX)
-        self._listener.bind(address)
-        self._listener.listen(socket.SOMAXCONN)
+        threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()
 
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
         self._model = model
@@ -163,57 +132,43 @@ class Replica:
     def has_health_check(self) -> bool:
         return callable(getattr(self._model, "check_health", None))
 
-    def serve(self) -> None:
-        """Accepts connections until the user's object is closed."""
-        threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()
-        while not self._closed:
-            connection = _Connection(self._listener.accept()[0])
-            threading.Thread(target=self._answer_all, args=[connection], name="mobula-request", daemon=True).start()
+    def request(self, key: str | None, head: bytes, *contents: bytes) -> list[bytes] | str:
+        """Returns the type and the bytes of each result, or the reason why the input is bad."""
+        # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
+        with self._using(key) as replica, _holding(self._slots):
+            try:
+                return replica._run(*json.loads(head), contents=contents)
+            except serving.BadInput as refused:
+                return _reason(refused)
 
-    def _answer_all(self, connection: _Connection) -> None:
-        with connection.socket, connection.reader, contextlib.suppress(_Cancelled):
-            while True:
-                connection.send(self._answer(connection, connection.receive()))
+    def scaling_metric(self, key: str | None) -> float:
+        with self._using(key) as replica:
+            return float(self._awaited(method_of(replica._model, "scaling_metric")()))
 
-    def _answer(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
-        try:
-            style, name, heads = json.loads(request[0])
-            if style == "KEY":
-                return self._answer_for_key(connection, request)
-            if style == "LOAD":
-                return self._load(request[1])
-            if style == "DROP":
-                return self._drop(connection, request[1])
-            if style == "METRIC":
-                return [b"DONE", *write_result(float(self._awaited(method_of(self._model, name)(), connection)))]
-            if style in ("CHECK", "CLOSE"):
-                return self._maintain(connection, style, name)
-            # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
-            with connection.holding(self._slots):
-                return self._run(connection, style, name, heads, request[1:])
-        except _Cancelled:
-            raise
-        except serving.BadInput as refused:
-            return [b"REFUSED", str(refused).encode(errors="backslashreplace")]
-        except BaseException as failure:
-            types, summary, traceback = describe(failure)[2:5]
-            texts = ["FAILED", " ".join(types), summary, traceback]
-            return [text.encode(errors="backslashreplace") for text in texts]
+    def check_health(self, key: str | None) -> None:
+        with self._using(key) as replica:
+            replica._call_if_present("check_health")
 
-    def _load(self, key: bytes) -> list[bytes]:
+    def close(self) -> None:
+        self._call_if_present("close")
+
+    def load(self, key: str) -> dict[str, Any] | str:
         """The copy shares the limits and the event loop. A load takes no turn, so that loaded keys keep answering."""
         of_key = copy.copy(self)
-        of_key._bind(self._create(key=key.decode(), **copy.deepcopy(self._create.keywords)), self._routes)
+        try:
+            of_key._bind(self._create(key=key, **copy.deepcopy(self._create.keywords)), self._routes)
+        except serving.BadInput as refused:
+            return _reason(refused)
         self._of_keys[key] = of_key
-        return [b"DONE", *write_result(of_key.bodies()), *write_result(of_key.has_health_check())]
+        return {"bodies": of_key.bodies(), "hasHealthCheck": of_key.has_health_check()}
 
-    def _drop(self, connection: _Connection, key: bytes) -> list[bytes]:
+    def drop(self, key: str) -> None:
         with self._unused:
             of_key = self._of_keys.pop(key)
             # A cancelled method still runs, although Java counts its request as ended.
             self._unused.wait_for(lambda: not of_key._users)
         try:
-            return of_key._maintain(connection, "DROP", "close")
+            of_key.close()
         finally:
             # The next object may need the memory. A collection stops all requests, so it runs only if it can help.
             watch = weakref.ref(of_key._model) if type(of_key._model).__weakrefoffset__ else None
@@ -221,29 +176,26 @@ class Replica:
             if watch is None or watch() is not None:
                 gc.collect()
 
-    def _answer_for_key(self, connection: _Connection, request: list[bytes]) -> list[bytes]:
+    def _using(self, key: str | None) -> contextlib.AbstractContextManager["Replica"]:
+        return contextlib.nullcontext(self) if key is None else self._using_key(key)
+
+    @contextlib.contextmanager
+    def _using_key(self, key: str) -> Iterator["Replica"]:
         with self._unused:
-            of_key = self._of_keys[request[1]]
+            of_key = self._of_keys[key]
             of_key._users += 1
         try:
-            return of_key._answer(connection, request[2:])
+            yield of_key
         finally:
             with self._unused:
                 of_key._users -= 1
                 self._unused.notify_all()
 
-    def _maintain(self, connection: _Connection, style: str, name: str) -> list[bytes]:
-        try:
-            if callable(method := getattr(self._model, name, None)):
-                self._awaited(method(), connection)
-            return [b"DONE"]
-        finally:
-            if style == "CLOSE":
-                self._closed = True
-                with socket.socket(socket.AF_UNIX) as waker:
-                    waker.connect(self._address)
+    def _call_if_present(self, name: str) -> None:
+        if callable(method := getattr(self._model, name, None)):
+            self._awaited(method())
 
-    def _run(self, connection: _Connection, style: str, name: str, heads: Any, contents: list[bytes]) -> list[bytes]:
+    def _run(self, style: str, name: str, heads: Any, *, contents: tuple[bytes, ...]) -> list[bytes]:
         method = method_of(self._model, name)
         keywords: dict[str, Any] = {}
         if style == "CALL":
@@ -259,15 +211,15 @@ class Replica:
             inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
             arguments = [inputs if style == "BATCH" else inputs[0]]
         is_async = inspect.iscoroutinefunction(method) or inspect.isasyncgenfunction(method)
-        with contextlib.nullcontext() if is_async else connection.holding(self._turn):
+        with contextlib.nullcontext() if is_async else _holding(self._turn):
             result = method(*arguments, **keywords)
             if style == "BATCH" and inspect.isgenerator(result):
                 result = list(result)
-        result = self._awaited(result, connection)
+        result = self._awaited(result)
         if style == "PICKLED":
             result = pickles.for_handle(result, f"The result of {name}")
         if style not in ("BATCH", "STREAM"):
-            return [b"DONE", *write_result(result)]
+            return write_result(result)
         if style == "STREAM" and isinstance(result, serving.WebResponse):
             result = [result]
         is_many = isinstance(result, Iterable) or (style == "STREAM" and isinstance(result, AsyncIterable))
@@ -281,53 +233,44 @@ class Replica:
                     f"The method {name} returned {len(answers)} results for a batch of {len(heads)}."
                     " It must return one for each input, in their order"
                 )
-            return [b"DONE", *(piece for answer in answers for piece in answer)]
-        self._stream(connection, result)
-        return [b"DONE"]
+            return [piece for answer in answers for piece in answer]
+        self._stream(result)
+        return []
 
-    def _stream(self, connection: _Connection, result: Any) -> None:
+    def _stream(self, result: Any) -> None:
         """Computes an element only when Java has asked for it."""
         is_async = isinstance(result, AsyncIterable)
         elements: Any = aiter(result) if is_async else iter(result)
         try:
             while True:
                 if is_async:
-                    element = self._awaited(anext(elements, _END), connection)
+                    element = self._awaited(anext(elements, _END))
                 else:
-                    with connection.holding(self._turn):
+                    with _holding(self._turn):
                         element = next(elements, _END)
-                if element is _END:
+                if element is _END or not caller.ask("yield", *write_result(element)):
                     return
-                connection.send([b"MORE", *write_result(element)])
-                connection.receive()
         finally:
             if close := getattr(elements, "aclose" if is_async else "close", None):
                 with contextlib.nullcontext() if is_async else self._turn:
-                    self._awaited(close(), None)
+                    self._awaited(close(), can_stop=False)
 
-    def _awaited(self, result: Any, connection: _Connection | None) -> Any:
+    def _awaited(self, result: Any, *, can_stop: bool = True) -> Any:
         if not inspect.isawaitable(result):
             return result
-        value, failure = asyncio.run_coroutine_threadsafe(self._outcome(result, connection), self._loop).result()
+        call = _this_call() if can_stop else None
+        value, failure = asyncio.run_coroutine_threadsafe(self._outcome(result, call), self._loop).result()
         if failure is None:
             return value
-        raise _Cancelled if connection and connection.is_closed() else failure
+        raise _Cancelled if call and call.is_stopped else failure
 
-    async def _outcome(self, work: Awaitable[Any], connection: _Connection | None) -> tuple[Any, BaseException | None]:
-        """Cancels the work when its connection closes. Catches everything, because SystemExit would end the loop."""
-        task = asyncio.current_task()
-
-        def cancel(closed: socket.socket) -> None:
-            self._loop.remove_reader(closed)
-            if task:
-                task.cancel()
-
-        if connection:
-            self._loop.add_reader(connection.socket, cancel, connection.socket)
+    async def _outcome(self, work: Awaitable[Any], call: Call | None) -> tuple[Any, BaseException | None]:
+        """Cancels the work when its call is stopped. Catches everything, because SystemExit would end the loop."""
+        if call and (task := asyncio.current_task()):
+            call.on_stop = functools.partial(self._loop.call_soon_threadsafe, task.cancel)
+            if call.is_stopped:
+                call.on_stop()
         try:
             return await work, None
         except BaseException as failure:
             return None, failure
-        finally:
-            if connection:
-                self._loop.remove_reader(connection.socket)

@@ -17,8 +17,8 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
+from mobula._values.values import has_times, is_numpy
 from mobula._worker.bodies import WANTED, is_pydantic, names_class
-from mobula._worker.values import has_times, is_numpy
 from mobula.serving import BadInput, Form, Media, Part, WebRequest, WebResponse
 
 Method = Callable[..., Any]

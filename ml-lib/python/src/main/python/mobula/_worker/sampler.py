@@ -12,8 +12,8 @@ from typing import Any, cast
 
 import optuna
 
-from mobula._flow import choices
-from mobula._worker import resolve
+from mobula._values import choices
+from mobula._worker.targets import resolve
 
 Facts = dict[str, Any]
 """The state of one trial, as `OptunaSampler` writes it in Java."""

@@ -4,7 +4,8 @@ import inspect
 import os
 from typing import Any
 
-from mobula._worker import hook, ignored, resolve
+from mobula._worker import hook, ignored
+from mobula._worker.targets import resolve
 
 
 def run(target: str, folder: str, arguments: dict[str, Any]) -> Any:

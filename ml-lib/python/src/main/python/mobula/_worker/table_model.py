@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from mobula._worker import resolve
+from mobula._worker.targets import resolve
 
 
 class TableModel:

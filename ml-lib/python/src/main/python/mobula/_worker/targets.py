@@ -6,11 +6,11 @@ import os
 from pathlib import Path
 from typing import Any
 
-from mobula import _globals
+from mobula._errors import TargetError
 from mobula._names import MAIN
+from mobula._settings import checksums
 from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
-from mobula._worker.errors import TargetError
 
 _MAX_LISTED = 30
 
@@ -55,9 +55,9 @@ def resolve(target: str) -> Any:
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
-    if names := _globals.differing(target, file):
+    if names := checksums.differing(target, file):
         raise ValueError(
-            f"The code reads {', '.join(names)}, which has another value in the program. {_globals.REMEDY}"
+            f"The code reads {', '.join(names)}, which has another value in the program. {checksums.REMEDY}"
         )
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()

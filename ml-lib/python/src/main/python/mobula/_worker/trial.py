@@ -9,9 +9,10 @@ import time
 from collections.abc import Collection, Mapping
 from typing import Any, SupportsFloat
 
-from mobula._flow import choices
-from mobula._worker import ask, resolve
-from mobula._worker.errors import TargetError
+from mobula._errors import TargetError
+from mobula._protocol.caller import ask
+from mobula._values import choices
+from mobula._worker.targets import resolve
 from mobula.tuning import Trial, TrialPruned, TrialStopped
 
 

@@ -2,14 +2,15 @@
 
 import contextlib
 import os
+import socket
 import threading
 from multiprocessing.connection import wait
 from typing import Any
 
-from mobula._child_jvm import ChildJvm, socket_folder
-from mobula._worker import values
-from mobula._worker.errors import UnfitValue
-from mobula._worker.link import Closed, Link
+from mobula._errors import UnfitValue
+from mobula._protocol.child_jvm import ChildJvm, socket_folder
+from mobula._protocol.connection import Connection, Reply
+from mobula._protocol.messages import Ask, Refusal
 from mobula.testing._replacements import Replacements
 
 _OF_CLUSTERS = ("MOBULA_ADDRESS", "MOBULA_TOKEN", "MOBULA_JOB_TOKEN", "MOBULA_PROJECT", "MOBULA_DASHBOARD_PORT")
@@ -34,45 +35,49 @@ class Jvm:
             return
         with contextlib.ExitStack() as resources:
             self.folder = resources.enter_context(socket_folder())
-            # A worker would print to the second connection.
-            jvm = ChildJvm(["io.mobula.python.testing.KitMain"], 2, self._variables | {"MOBULA_DIR": self.folder})
+            jvm = ChildJvm(["io.mobula.python.testing.KitMain"], self._variables | {"MOBULA_DIR": self.folder})
             resources.callback(jvm.end)
-            self._messages, _ = map(resources.enter_context, jvm.channels)
-            self._link = Link(self._messages)
+            self._connection = resources.enter_context(contextlib.closing(Connection(jvm.channel, lambda _: None)))
             self._resources, self._is_running = resources.pop_all(), True
 
     def ask(self, replacements: Replacements, kind: str, *arguments: object) -> Any:
         """Waits for the answer, and meanwhile calls replacements on this thread."""
         __tracebackhide__ = True
-        encoder = values.Encoder()
         try:
-            encoded = [encoder.encode(argument, "The input") for argument in arguments]
+            question = self._connection.question(kind, *arguments)
         except UnfitValue as unfit:
-            raise TypeError(str(unfit)) from None
+            raise TypeError(str(unfit).replace(f"The value for '{kind}'", "The input", 1)) from None
         if not self._asking.acquire(blocking=False):
             raise RuntimeError("The kit is waiting already. Replacements and other threads cannot use it or its runs")
         try:
-            self._await_answer(replacements, ["ask", kind, encoded], encoder.blobs)
-            outcome, *rest = self._link.read()
-        except Closed:
-            self.close()
-            raise RuntimeError("Mobula's JVM has ended. The test's output may say why") from None
+            reply = self._await_reply(replacements, question)
         finally:
             self._asking.release()
-        if outcome == "threw":
-            _, types, message = rest
-            raise _ERRORS.get(types[0], RuntimeError)(message)
-        return rest[0]
+        if reply is None:
+            self.close()
+            raise RuntimeError("Mobula's JVM has ended. The test's output may say why")
+        if isinstance(reply, Refusal):
+            raise _ERRORS.get(reply.types[0], RuntimeError)(reply.message)
+        return self._connection.answer_in(reply)
 
-    def _await_answer(self, replacements: Replacements, question: list[Any], blobs: list[list[memoryview]]) -> None:
+    def _await_reply(self, replacements: Replacements, question: Ask) -> Reply:
         __tracebackhide__ = True
+        replies: list[Reply] = []
+        arrival, arrived = socket.socketpair()
+
+        def take(reply: Reply) -> None:
+            replies.append(reply)
+            arrived.close()
+
         try:
-            self._link.send(self._link.prepare(question, blobs))
-            while self._messages not in wait([self._messages, replacements.listener]):
-                replacements.answer_one()
-        except BaseException:  # the next question would get this one's answer
+            with arrival:
+                self._connection.ask_later(question, take)
+                while arrival not in wait([arrival, replacements.listener]):
+                    replacements.answer_one()
+        except BaseException:  # the JVM still works on the question
             self.close()
             raise
+        return replies[0]
 
     def close(self) -> None:
         self._is_running = False

@@ -16,10 +16,11 @@ from mobula._client.run import State
 from mobula._client.upload import Upload
 from mobula._errors import RunFailed
 from mobula._flow.options import Seconds, millis
-from mobula._flow.plain import for_python, to_json
 from mobula._flow.workflow import Workflow, require_workflow
 from mobula._names import folder_of, has_name
-from mobula._worker import data
+from mobula._settings.variables import check_named
+from mobula._values.plain import for_python, to_json
+from mobula._values.values import data
 from mobula.testing._jvm import Jvm
 from mobula.testing._replacements import Replacements
 
@@ -90,7 +91,7 @@ class TestKit:
     ) -> None:
         """Sets these options of `mobula.connect` for the next runs."""
         program = Program(dict(env or {}), dict(secrets or {}), None)
-        program.check()
+        check_named(program.env, program.secrets)
         self._program, self._folder = program, None if folder is None else Path(folder)
 
     def set_secret(self, name: str, value: str) -> None:

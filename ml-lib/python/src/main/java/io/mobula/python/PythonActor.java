@@ -45,7 +45,7 @@ public class PythonActor implements AutoCloseable {
 
     private record OfProject(PythonWorker worker) implements ActorObject {
         OfProject {
-            worker.whenLostWhileIdle(Providers.get().actorLoss());
+            worker.whenLost(Providers.get().actorLoss());
         }
 
         @Override

@@ -42,7 +42,7 @@ final class LoopStack {
 
     /** Whether the loop runs in a Python process, about which this thread's frames and collective calls say nothing. */
     static boolean isInPython(StackTraceElement[] stack) {
-        return own(stack).limit(1).anyMatch(frame -> frame.getClassName().startsWith("io.mobula.python.worker."));
+        return own(stack).limit(1).anyMatch(frame -> frame.getClassName().startsWith("io.mobula.python.protocol."));
     }
 
     /** The innermost frame of the loop, {@code app.Loop.run(Loop.java:7)}. Empty if the stack has none. */

@@ -2,8 +2,8 @@ package io.mobula.python.flow;
 
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.PythonException;
+import io.mobula.python.values.Received;
 import io.mobula.python.worker.PythonWorker;
-import io.mobula.python.worker.Received;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.run.exec.StepStarter;
 import io.mobula.workflow.Signal;

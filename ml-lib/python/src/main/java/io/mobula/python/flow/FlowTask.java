@@ -5,8 +5,7 @@ import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
-import io.mobula.python.remote.StepPeer;
-import io.mobula.python.worker.Asks;
+import io.mobula.python.protocol.Asks;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.exec.Debuggable;
@@ -65,11 +64,11 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
                 .toArray();
         Map<String, String> env = function.variables.map(Variables::env).orElse(Map.of());
         var raised = new ArrayList<byte[]>(1);
-        try (var worker = worker();
-                var remote = new StepPeer(worker.socketPath(), function.source, env)) {
-            Asks asks = (kind, values) -> kind.equals("raised")
+        try (var worker = worker()) {
+            worker.peer().passOn(env);
+            Asks asks = (name, values) -> name.equals("raised")
                     ? raised.add(values.getFirst().as(byte[].class))
-                    : remote.answer(kind, values);
+                    : Asks.NONE.answer(name, values);
             return worker.call(asks, Object.class, "mobula._worker.flow:attempt_task", all);
         } catch (PythonException failure) {
             raised.forEach(failure::setPickle);

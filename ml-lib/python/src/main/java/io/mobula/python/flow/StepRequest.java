@@ -3,7 +3,7 @@ package io.mobula.python.flow;
 import io.mobula.api.Retry;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
-import io.mobula.python.worker.Received;
+import io.mobula.python.values.Received;
 import io.mobula.workflow.CodeMap;
 import io.mobula.workflow.CodeTask;
 import io.mobula.workflow.Steps;

@@ -3,7 +3,6 @@ package io.mobula.python.project;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,9 +23,7 @@ public interface ProgramEnvironment {
     }
 
     /** The environment of a program with remote functions, whose cloudpickle always travels. */
-    static ProgramEnvironment ofBase64(Map<String, String> encoded) {
-        var files = new HashMap<String, byte[]>();
-        encoded.forEach((name, text) -> files.put(name, Base64.getDecoder().decode(text)));
+    static ProgramEnvironment of(Map<String, byte[]> files) {
         return new ProgramEnvironment() {
             @Override
             public Map<String, byte[]> files() {

@@ -3,35 +3,46 @@ package io.mobula.python.remote;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorNameTakenException;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the {@link Questions} that start, find and kill actors. */
+/** Answers the {@link Questions} that start, find and kill actors. */
 record ActorQuestions(Peer peer, Peer.Scope scope) {
-    Peer.Answer read(Message question) {
-        HeldObjects held = peer.held;
-        return switch (question.kind) {
-            case START -> start(held.read(question), held.read(question), Orders.inputs(question, held));
-            case FIND ->
-                answer -> scope.session()
-                        .withNamespace(question.text())
-                        .find(Object.class, question.text())
-                        .ifPresent(actor -> write(actor, answer));
-            case DESCRIBE -> describe(held.read(question));
-            case KILL -> kill(held.read(question), question.flag());
-            case OWN_HANDLE -> answer -> scope.actor().ifPresent(actor -> write(actor.self(RemoteActor.class), answer));
-            default -> throw new IllegalStateException(question.kind + " is not about an actor");
+    @Nullable
+    Object answer(String name, AskedValues in) {
+        return switch (name) {
+            case "start" -> start(in.held(), in.held(), in.inputs());
+            case "find" ->
+                scope.session()
+                        .withNamespace(in.text())
+                        .find(Object.class, in.text())
+                        .map(this::described)
+                        .orElse(null);
+            case "own_handle" ->
+                scope.actor()
+                        .map(actor -> described(actor.self(RemoteActor.class)))
+                        .orElse(null);
+            case "describe" ->
+                inSideGroup(in.held())
+                        .map(side -> side.call(RemoteActor::description).get(Questions.FOR_EVER))
+                        .orElse(null);
+            default -> {
+                kill(in.held(), in.flag());
+                yield null;
+            }
         };
     }
 
-    private Peer.Answer start(Options options, Code code, Inputs inputs) {
+    private Map<String, ?> start(Options options, Code code, Inputs inputs) {
         var factory = new RemoteActor.Factory(
-                scope.program().with(options.variables()),
+                peer.program().with(options.variables()),
                 code,
                 options.text("type").orElseThrow(),
                 options.flag("isSaved"),
                 options.text("description").orElseThrow(),
                 inputs);
-        return answer -> write(findOrStart(options, factory), answer);
+        return described(findOrStart(options, factory));
     }
 
     /** {@code getOrStart} would not tell whether this process has started the actor. */
@@ -51,8 +62,8 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
         }
     }
 
-    private void write(ActorHandle<?> actor, Message answer) {
-        answer.add(peer.held.add(actor)).add(actor.id());
+    private Map<String, ?> described(ActorHandle<?> actor) {
+        return Map.of("handle", peer.held.give(actor), "id", actor.id());
     }
 
     /** Empty if Java has started the actor. */
@@ -64,19 +75,14 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
         }
     }
 
-    private static Peer.Answer describe(ActorHandle<RemoteActor> actor) {
-        return answer -> inSideGroup(actor)
-                .ifPresent(
-                        side -> answer.add(side.call(RemoteActor::description).get(Questions.FOR_EVER)));
-    }
-
-    private static Peer.Answer kill(ActorHandle<RemoteActor> actor, boolean mayRestart) {
-        if (!mayRestart) return _ -> actor.kill();
-        ActorHandle<RemoteActor> side = inSideGroup(actor)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("Mobula does not have no_restart=False for Java's actors"));
-        return _ -> {
-            var _ = side.run(RemoteActor::crash).outcome();
-        };
+    private static void kill(ActorHandle<RemoteActor> actor, boolean mayRestart) {
+        if (!mayRestart) actor.kill();
+        else {
+            var _ = inSideGroup(actor)
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("Mobula does not have no_restart=False for Java's actors"))
+                    .run(RemoteActor::crash)
+                    .outcome();
+        }
     }
 }

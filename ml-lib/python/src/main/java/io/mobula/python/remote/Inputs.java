@@ -2,6 +2,8 @@ package io.mobula.python.remote;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.spi.Providers;
+import io.mobula.python.values.Held;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,14 @@ import org.jspecify.annotations.Nullable;
  * ref is a dependency only if a body holds it directly.
  */
 record Inputs(Object first, @Nullable Inputs rest) implements Task<List<Pickled>> {
-    static Inputs of(List<?> values) {
+    static Inputs of(Pickled arguments, List<?> dependencies) {
+        if (dependencies.isEmpty()) return new Inputs(arguments, null);
+        var values = new ArrayList<Object>(List.of(arguments));
+        for (Object ref : dependencies) values.add(Held.usable(ref));
+        return of(values);
+    }
+
+    private static Inputs of(List<?> values) {
         if (values.size() == 1) return new Inputs(values.getFirst(), null);
         int half = values.size() / 2;
         return new Inputs(
@@ -21,13 +30,25 @@ record Inputs(Object first, @Nullable Inputs rest) implements Task<List<Pickled>
     @Override
     public List<Pickled> call() {
         var values = new ArrayList<Pickled>(2);
-        addTo(values);
+        for (Object part : parts()) values.add((Pickled) (part instanceof ObjectRef<?> ref ? ref.get() : part));
         return values;
     }
 
-    private void addTo(List<Pickled> values) {
-        if (first instanceof Inputs inner) inner.addTo(values);
-        else values.add((Pickled) (first instanceof ObjectRef<?> ref ? ref.get() : first));
-        if (rest != null) rest.addTo(values);
+    /** Like {@link #call}, for a body that nothing will use again. */
+    List<Pickled> take() {
+        List<Pickled> values = call();
+        if (values.size() > 1) refs().forEach(Providers.get()::release);
+        return values;
+    }
+
+    List<ObjectRef<?>> refs() {
+        return parts().stream().skip(1).<ObjectRef<?>>map(ObjectRef.class::cast).toList();
+    }
+
+    private List<Object> parts() {
+        if (rest == null) return List.of(first);
+        var parts = new ArrayList<>(first instanceof Inputs inner ? inner.parts() : List.of(first));
+        parts.addAll(rest.parts());
+        return parts;
     }
 }

@@ -1,57 +1,83 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.ActorContext;
 import io.mobula.api.Emitter;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.TaskCancelledException;
+import io.mobula.api.spi.Providers;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.protocol.OpenCall;
+import io.mobula.python.values.Value;
 import io.mobula.python.worker.ActorObject;
-import io.mobula.python.worker.DataPickles;
+import io.mobula.python.worker.DataCall;
 import io.mobula.python.worker.PythonWorker;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The Python object of an actor, in its worker. {@code mobula._remote.runner} has the methods whose names are in angle brackets.
+ * The Python object of an actor, in its worker. {@code mobula._worker.program_calls} has the methods whose names are in angle brackets.
  *
  * @param key empty if the worker has only this object
  */
-record Instance(Worker worker, Optional<Key> key) implements ActorObject {
-    /** @param number differs each time the key wakes */
-    record Key(String text, long number) {}
+record Instance(PythonWorker worker, Optional<Message.Key> key) implements ActorObject {
 
     void construct(Code code, List<Pickled> inputs) throws InterruptedException {
         OpenCall call;
         synchronized (worker) { // only the first of several keys brings the code, and none may overtake it
-            call = worker.run(Worker.Target.constructor(code, key), 0, inputs);
+            call = start(
+                    Optional.of(key.isEmpty() ? code.giveTo(worker) : code.lendTo(worker)),
+                    "<init>",
+                    0,
+                    inputs,
+                    asks(Optional.empty()));
         }
-        var _ = await(call, OpenCall.NO_STREAM);
+        var _ = await(call);
     }
 
-    OpenCall start(MethodCall call) {
-        return worker.run(
-                Worker.Target.method(call.method(), key, Optional.empty()),
-                call.results(),
-                call.inputs().call());
+    OpenCall start(MethodCall method, Asks asks) {
+        return start(
+                Optional.empty(),
+                method.method(),
+                method.results(),
+                key.isEmpty() ? method.inputs().take() : method.inputs().call(),
+                asks);
     }
 
-    private OpenCall start(Class<?> result, String method, List<?> arguments) {
-        Pickled input = Pickled.withoutRefs(DataPickles.write(arguments, "the arguments of " + method));
-        return worker.run(Worker.Target.method(method, key, Optional.of(PythonWorker.form(result))), 1, List.of(input));
+    /** The runtime may use the inputs of a key again, so those are only lent. */
+    private OpenCall start(Optional<Message.Code> code, String method, int results, List<Pickled> inputs, Asks asks) {
+        List<Value> values = key.isEmpty()
+                ? worker.peer().held.giveAll(inputs)
+                : inputs.stream().map(Value::of).toList();
+        return worker.start(
+                number -> new Message.Run(
+                        number, code, Optional.of(method), key, Optional.empty(), false, results, values),
+                asks);
     }
 
-    List<Pickled> call(MethodCall call, Emitter<? super Pickled> stream) throws InterruptedException {
-        return await(start(call), stream);
+    Asks asks(Optional<Emitter<? super Pickled>> stream) {
+        return new CallAsks(
+                worker.peer(), stream, key.isEmpty() ? Optional.of(ActorContext.current()) : Optional.empty());
+    }
+
+    List<Pickled> call(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException {
+        OpenCall call = start(method, asks(stream));
+        Providers.get().afterResult(call::releaseResult);
+        return Pickled.of(await(call));
     }
 
     @Override
     public <T> T call(Class<T> result, String method, List<?> arguments) throws InterruptedException {
-        Pickled end =
-                await(start(result, method, arguments), OpenCall.NO_STREAM).getFirst();
-        return DataPickles.result(end.bytes(), result, method);
+        return call(new DataCall<>(result, method, arguments), asks(Optional.empty()));
     }
 
-    private List<Pickled> await(OpenCall call, Emitter<? super Pickled> stream) throws InterruptedException {
+    private <T> T call(DataCall<T> call, Asks asks) throws InterruptedException {
+        return call.result(await(worker.start(call.message(key, false), asks)));
+    }
+
+    private List<Value> await(OpenCall call) throws InterruptedException {
         try {
-            return call.await(stream);
+            return call.await();
         } catch (InterruptedException interrupt) {
             // A loss interrupts the calls, and only those that end with the loss itself are retried.
             throw worker.loss().orElseThrow(() -> interrupt);
@@ -70,7 +96,7 @@ record Instance(Worker worker, Optional<Key> key) implements ActorObject {
 
     private <T> T callUnchecked(Class<T> result, String method, List<?> arguments) {
         try {
-            return call(result, method, arguments);
+            return call(new DataCall<>(result, method, arguments), key.isEmpty() ? Asks.NONE : asks(Optional.empty()));
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
             throw new TaskCancelledException(ErrorCode.TASK_CANCELLED, method + " was interrupted", interrupt);
@@ -81,6 +107,8 @@ record Instance(Worker worker, Optional<Key> key) implements ActorObject {
     @Override
     public void close() {
         if (key.isEmpty()) worker.close();
-        else Worker.awaitBriefly(start(Void.class, "<sleep>", List.of()).later());
+        else
+            PythonWorker.awaitBriefly(
+                    worker.start(new DataCall<>(Void.class, "<sleep>", List.of()).message(key, false), Asks.NONE));
     }
 }

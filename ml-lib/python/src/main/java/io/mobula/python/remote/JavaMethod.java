@@ -1,7 +1,7 @@
 package io.mobula.python.remote;
 
 import io.mobula.python.PythonException;
-import io.mobula.python.worker.DataPickles;
+import io.mobula.python.values.Received;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -101,7 +101,7 @@ record JavaMethod(Method method, List<JavaType> parameters) {
         for (int i = 0; i < arguments.size(); i++) {
             JavaType parameter = parameters.get(i);
             Type type = parameter.hasGenericTypes() ? parameter : parameter.getRawClass();
-            bound.add(DataPickles.bind(arguments.get(i), type, "Argument " + (i + 1) + " of " + this));
+            bound.add(new Received(arguments.get(i)).as(type, "Argument " + (i + 1) + " of " + this));
         }
         return bound;
     }

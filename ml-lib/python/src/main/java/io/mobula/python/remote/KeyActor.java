@@ -7,7 +7,8 @@ import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
 import io.mobula.api.spi.NamedBody;
 import io.mobula.python.PythonActor;
-import java.io.IOException;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.worker.PythonWorker;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,19 +39,18 @@ final class KeyActor extends PythonActor implements MethodCall.Receiver, Restora
     record Factory(Mobula session, String definition, Program program, Code code, String type, Inputs inputs)
             implements Fn<String, KeyActor>, NamedBody {
         @Override
-        public KeyActor apply(String key) throws IOException, InterruptedException {
+        public KeyActor apply(String key) throws InterruptedException {
             List<Pickled> values = inputs.call();
             KeyWorker shared = KeyWorker.join(definition, key);
             Runnable undo = shared::leave;
             try {
-                Worker worker = shared.worker(new Peer.Scope(session, program, Optional.empty(), Optional.empty()));
+                PythonWorker worker = shared.worker(session, program);
                 var actor = new KeyActor(
-                        shared,
-                        new Instance(worker, Optional.of(new Instance.Key(key, LAST_NUMBER.incrementAndGet()))));
+                        shared, new Instance(worker, Optional.of(new Message.Key(key, LAST_NUMBER.incrementAndGet()))));
                 undo = actor::close;
                 actor.instance.construct(code, values);
                 return actor;
-            } catch (IOException | InterruptedException | RuntimeException | Error failure) {
+            } catch (InterruptedException | RuntimeException | Error failure) {
                 undo.run();
                 throw failure;
             }
@@ -63,7 +63,7 @@ final class KeyActor extends PythonActor implements MethodCall.Receiver, Restora
     }
 
     @Override
-    public List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
+    public List<Pickled> run(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException {
         return instance.call(method, stream);
     }
 

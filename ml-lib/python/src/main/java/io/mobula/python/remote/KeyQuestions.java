@@ -1,85 +1,81 @@
 package io.mobula.python.remote;
 
-import io.mobula.api.ActorContext;
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.KeyHandle;
+import io.mobula.python.values.Held;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the {@link Questions} about actors by key. Even a call is a question: if a key makes it, the thread of that key's
+ * Answers the {@link Questions} about actors by key. Even a call is a question: if a key makes it, the thread of that key's
  * own call must submit it, and Python's next message must not overtake it.
  */
-record KeyQuestions(HeldObjects held, Peer.Scope scope) {
+record KeyQuestions(Peer peer, Peer.Scope scope) {
+
     private static final int KEYS_PER_ANSWER = 1_000;
 
-    Peer.Answer read(Message question) {
-        return switch (question.kind) {
-            case DEFINE_KEYS ->
-                define(actors(question), held.read(question), held.read(question), Orders.inputs(question, held));
-            case LIST_KEYS ->
-                answer -> answer.add(
-                        held.add(actors(question).keys(question.text()).iterator()));
-            case NEXT_KEYS -> next(held.read(question));
-            case REMOVE_KEYS -> _ -> actors(question).remove();
-            case CALL_KEY -> call(question);
-            case DELETE_KEY ->
-                _ -> actors(question).of(question.text()).delete().get(Questions.FOR_EVER);
-            case EXIT_KEY -> _ -> scope.actor().orElseThrow().exit();
-            case SET_TIMER -> _ -> setTimer(question.text(), question.number());
-            default -> throw new IllegalStateException(question.kind + " is not about keys");
-        };
+    @Nullable
+    Object answer(String name, AskedValues in) {
+        switch (name) {
+            case "exit_key" -> scope.actor().orElseThrow().exit();
+            case "set_timer" -> scope.actor().orElseThrow().setTimer(in.text(), Duration.ofNanos(in.number()));
+            case "cancel_timer" -> scope.actor().orElseThrow().cancelTimer(in.text());
+            case "define_keys" -> define(actors(Object.class, in), in.held(), in.held(), in.inputs());
+            case "remove_keys" -> actors(Object.class, in).remove();
+            case "delete_key" -> actors(Object.class, in).of(in.text()).delete().get(Questions.FOR_EVER);
+            case "list_keys" -> {
+                return new Held(actors(Object.class, in).keys(in.text()).iterator());
+            }
+            case "next_keys" -> {
+                return next(in.held());
+            }
+            default -> {
+                return call(
+                        actors(KeyActor.class, in),
+                        in.text(),
+                        new MethodCall(in.text(), (int) in.number(), in.inputs()));
+            }
+        }
+        return null;
     }
 
-    private ActorsByKey<Object> actors(Message question) {
-        return actors(Object.class, question);
+    private <A> ActorsByKey<A> actors(Class<A> type, AskedValues in) {
+        return scope.session().withNamespace(in.text()).byKey(type, in.text());
     }
 
-    private <A> ActorsByKey<A> actors(Class<A> type, Message question) {
-        return scope.session().withNamespace(question.text()).byKey(type, question.text());
-    }
-
-    private Peer.Answer define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs) {
+    private void define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs) {
         var factory = new KeyActor.Factory(
                 scope.session(),
                 UUID.randomUUID().toString(),
-                scope.program().with(options.variables()),
+                peer.program().with(options.variables()),
                 code,
-                options.text("type").orElseThrow(),
+                options.fields().text("type"),
                 inputs);
-        return _ -> actors.define(options.keys(), factory);
+        actors.define(options.keys(), factory);
     }
 
-    private static Peer.Answer next(Iterator<String> keys) {
-        return answer -> {
-            for (int count = 0; count < KEYS_PER_ANSWER && keys.hasNext(); count++) answer.add(keys.next());
-        };
+    private static List<String> next(Iterator<String> keys) {
+        var page = new ArrayList<String>();
+        while (page.size() < KEYS_PER_ANSWER && keys.hasNext()) page.add(keys.next());
+        return page;
     }
 
-    private Peer.Answer call(Message question) {
-        ActorsByKey<KeyActor> actors = actors(KeyActor.class, question);
-        KeyHandle<KeyActor> key = actors.of(question.text());
-        var call = new MethodCall(question.text(), (int) question.number(), Orders.inputs(question, held));
-        return answer -> {
-            try {
-                switch (call.results()) {
-                    case 0 -> key.send(new MethodCall.Sent(call));
-                    case Options.STREAM -> answer.add(held.add(key.stream(new MethodCall.Streamed(call))));
-                    default -> answer.add(held.add(key.call(call)));
-                }
-            } catch (IllegalArgumentException ofOtherClass) {
-                throw new IllegalArgumentException(
-                        "Python cannot call %s, because Java has defined them. Let a named Java actor call them"
-                                .formatted(actors),
-                        ofOtherClass);
-            }
-        };
-    }
-
-    private void setTimer(String name, long delayNanos) {
-        ActorContext key = scope.actor().orElseThrow();
-        if (delayNanos < 0) key.cancelTimer(name);
-        else key.setTimer(name, Duration.ofNanos(delayNanos));
+    private @Nullable Held call(ActorsByKey<KeyActor> actors, String key, MethodCall call) {
+        KeyHandle<KeyActor> handle = actors.of(key);
+        try {
+            if (call.results() == Options.STREAM) return peer.held.give(handle.stream(new MethodCall.Streamed(call)));
+            if (call.results() > 0) return peer.held.give(handle.call(call));
+            handle.send(new MethodCall.Sent(call));
+            return null;
+        } catch (IllegalArgumentException ofOtherClass) {
+            throw new IllegalArgumentException(
+                    "Python cannot call %s, because Java has defined them. Let a named Java actor call them"
+                            .formatted(actors),
+                    ofOtherClass);
+        }
     }
 }

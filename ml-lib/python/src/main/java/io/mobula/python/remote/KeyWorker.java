@@ -1,6 +1,7 @@
 package io.mobula.python.remote;
 
-import java.io.IOException;
+import io.mobula.api.Mobula;
+import io.mobula.python.worker.PythonWorker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class KeyWorker {
     /** Guarded by {@link #ALL}. */
     private int keys;
 
-    private volatile @Nullable Worker worker;
+    private volatile @Nullable PythonWorker worker;
 
     private KeyWorker(Place place) {
         this.place = place;
@@ -41,9 +42,11 @@ final class KeyWorker {
     }
 
     /** Starts the process if it does not run. */
-    synchronized Worker worker(Peer.Scope scope) throws IOException, InterruptedException {
-        Worker present = worker;
-        if (present == null || !present.isAlive()) worker = present = Worker.start(scope);
+    synchronized PythonWorker worker(Mobula session, Program program) throws InterruptedException {
+        PythonWorker present = worker;
+        if (present != null && present.isAlive()) return present;
+        worker = present = PythonWorker.start(program, Map.of());
+        present.peer().workFor(new Peer.Scope(session, Optional.empty(), Optional.empty()), program);
         return present;
     }
 
@@ -52,6 +55,6 @@ final class KeyWorker {
             if (--keys > 0) return;
             ALL.remove(place);
         }
-        Optional.ofNullable(worker).ifPresent(Worker::close);
+        Optional.ofNullable(worker).ifPresent(PythonWorker::close);
     }
 }

@@ -8,6 +8,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
 import io.mobula.api.spi.NamedBody;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send. */
@@ -19,12 +20,12 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
 
     /** An actor or a key. */
     interface Receiver {
-        List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException;
+        List<Pickled> run(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException;
     }
 
     @Override
     public Object on(Receiver actor) throws InterruptedException {
-        return result(actor.run(this, OpenCall.NO_STREAM));
+        return result(actor.run(this, Optional.empty()));
     }
 
     Object result(List<Pickled> values) {
@@ -49,6 +50,24 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         }
     }
 
+    /**
+     * Like {@link Started}, for a call whose arguments are not ready. Later calls may overtake it, because they may be what
+     * the arguments wait for.
+     *
+     * @param call in a list, so that its refs are no dependencies
+     */
+    record WhenReady(List<MethodCall> call) implements ActorCall<RemoteActor, CompletionStage<Object>>, NamedBody {
+        @Override
+        public CompletionStage<Object> on(RemoteActor actor) {
+            return actor.startWhenReady(call.getFirst());
+        }
+
+        @Override
+        public String taskName() {
+            return call.getFirst().taskName();
+        }
+    }
+
     record Streamed(MethodCall call) implements ActorStream<Receiver, Pickled>, NamedBody {
         @Override
         public String taskName() {
@@ -57,7 +76,7 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
 
         @Override
         public void on(Receiver actor, Emitter<? super Pickled> out) throws InterruptedException {
-            var _ = actor.run(call, out);
+            var _ = actor.run(call, Optional.of(out));
         }
     }
 

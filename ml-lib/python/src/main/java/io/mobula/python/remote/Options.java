@@ -12,53 +12,56 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.python.values.Fields;
+import io.mobula.python.values.Received;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /** The options of tasks, of an actor or of its calls, as {@code mobula._remote.options} has checked and named them. */
 record Options(
-        JsonNode json, Resources resources, Map<String, String> variables, Optional<PlacementGroup.Bundle> bundle) {
+        Fields fields, Resources resources, Map<String, String> variables, Optional<PlacementGroup.Bundle> bundle) {
+
     /** The value of {@link #results} for a generator. */
     static final int STREAM = -1;
 
-    static Options read(Message message, HeldObjects held) {
-        JsonNode json = message.json();
-        Optional<PlacementGroup.Bundle> bundle = json.optional("bundle")
-                .map(index ->
-                        held.<ObjectRef<PlacementGroup>>read(message).get().bundle(index.asInt()));
-        return new Options(json, resources(json.path("resources")), texts(json.path("variables")), bundle);
+    /** @param arguments the options, and the group if they name a bundle */
+    static Options read(List<Received> arguments) {
+        var fields = new Fields(arguments.getFirst());
+        Optional<PlacementGroup.Bundle> bundle = fields.find("bundle", Long.class)
+                .map(index -> arguments
+                        .getLast()
+                        .<ObjectRef<PlacementGroup>>held()
+                        .get()
+                        .bundle(index.intValue()));
+        return new Options(
+                fields,
+                resources(fields.mapOf("resources", Double.class)),
+                fields.mapOf("variables", String.class),
+                bundle);
     }
 
-    static Resources resources(JsonNode amounts) {
+    static Resources resources(Map<String, Double> amounts) {
         Resources all = Resources.none();
-        for (var amount : amounts.properties())
-            all = all.and(amount.getKey(), amount.getValue().asDouble());
+        for (var amount : amounts.entrySet()) all = all.and(amount.getKey(), amount.getValue());
         return all;
     }
 
-    static Map<String, String> texts(JsonNode object) {
-        return object.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, field -> field.getValue().asString()));
-    }
-
     Optional<String> text(String name) {
-        return json.optional(name).map(JsonNode::asString);
+        return fields.findText(name);
     }
 
     int number(String name) {
-        return json.path(name).asInt(0);
+        return (int) fields.number(name);
     }
 
     boolean flag(String name) {
-        return json.path(name).asBoolean(false);
+        return fields.flag(name);
     }
 
     private Optional<Duration> duration(String name) {
-        return json.optional(name).map(nanos -> Duration.ofNanos(nanos.asLong()));
+        return fields.find(name, Long.class).map(Duration::ofNanos);
     }
 
     int results() {

@@ -3,135 +3,123 @@ package io.mobula.python.remote;
 import io.mobula.api.ActorContext;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
-import io.mobula.api.error.CodedException;
-import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.Providers;
-import java.io.IOException;
-import java.lang.foreign.MemorySegment;
+import io.mobula.api.spi.SharedMemory;
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.WorkerSource;
+import io.mobula.python.protocol.Connection;
+import io.mobula.python.protocol.HeldObjects;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.values.Fields;
+import io.mobula.python.values.Received;
+import io.mobula.python.worker.ProgramSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The connection to one Python process. Its reading thread never writes, so the two ends cannot wait for each other. Thread safety: any thread. */
-final class Peer {
-    /** Writes the answer to a question. It may block. */
-    interface Answer {
-        void writeTo(Message answer) throws Exception;
-    }
+/** Does the work that one Python process wants from this JVM, for the program or the task that it runs. Thread safety: any thread. */
+public final class Peer implements Connection.Requests {
 
-    /** The code for which the process works now. A worker gets a new one with each task. */
-    record Scope(Mobula session, Program program, Optional<TaskContext> task, Optional<ActorContext> actor) {
-        static Scope ofThisThread(Program program, Optional<ActorContext> actor) {
-            return new Scope(Mobula.current(), program, Optional.of(TaskContext.current()), actor);
-        }
-    }
+    /** The code for which the process works now. A shared worker gets a new one with each task. */
+    record Scope(Mobula session, Optional<TaskContext> task, Optional<ActorContext> actor) {}
 
     final HeldObjects held;
     final StartedActors started = new StartedActors();
-    volatile Scope scope;
+    private final Consumer<List<String>> imports;
+    private volatile @Nullable Scope scope;
 
-    private final MessageSocket socket;
-    private final Orders orders = new Orders(this);
-    private final Questions questions = new Questions(this);
-    private final AnswerThreads answering = new AnswerThreads();
+    /** The source of a worker, or a program itself. */
+    private volatile @Nullable WorkerSource source;
 
-    Peer(MessageSocket socket, Scope scope) {
-        this.socket = socket;
-        this.scope = scope;
-        this.held = new HeldObjects(Providers.get().sharedMemory(scope.session));
+    private volatile @Nullable Program program;
+    private volatile Map<String, String> variablesOfChildren = Map.of();
+
+    /** @param imports takes the slow libraries that the process has imported */
+    public Peer(HeldObjects held, Consumer<List<String>> imports) {
+        this.held = held;
+        this.imports = imports;
     }
 
-    /** Returns when the connection has ended. */
-    void read(Consumer<Message> aboutCall) {
+    /** Outside a task or an actor, the process can use neither. */
+    public void workForThisThread(WorkerSource from) {
+        source = from;
+        program = from instanceof ProgramSource known ? known.program() : null;
+        variablesOfChildren = Map.of();
+        held.use(SharedMemory.current());
         try {
-            while (true) take(socket.read(), aboutCall);
-        } catch (IOException ended) {
-            // The process has ended, or this side has closed the connection.
-        } finally {
-            socket.close();
-            answering.interruptAll();
+            scope = new Scope(Mobula.current(), Optional.of(TaskContext.current()), Optional.empty());
+        } catch (IllegalStateException outsideATask) {
+            scope = null;
         }
     }
 
-    private void take(Message message, Consumer<Message> aboutCall) {
-        switch (message.kind) {
-            case DROP -> message.numbers.forEach(held::drop);
-            case CANCEL -> orders.cancel(message);
-            case OPTIONS, CODE, SUBMIT, CALL ->
-                held.make(message.list(message::number), () -> orders.carryOut(message));
-            case ABANDON -> answering.interrupt(message.number());
-            case PRINTED, BLOCKED, RESUMED, YIELDED, IN_TURN, RETURNED, RAISED, EXITED -> aboutCall.accept(message);
-            default -> answerLater(message.number(), message);
-        }
+    void workFor(Scope wanted, Program of) {
+        scope = wanted;
+        source = program = of;
+        held.use(Providers.get().sharedMemory(wanted.session));
     }
 
-    private void answerLater(long number, Message question) {
-        Answer answer = readQuestion(question);
-        answering.start(number, () -> send(answer(number, answer)));
+    /** Gives these variables also to the tasks and actors that the code of a step starts. */
+    public void passOn(Map<String, String> variables) {
+        variablesOfChildren = variables;
     }
 
-    /** Runs on the reading thread, because the next message may drop the objects that the question names. */
-    private Answer readQuestion(Message question) {
-        try {
-            return questions.read(question, scope);
-        } catch (RuntimeException failure) {
-            return _ -> {
-                throw failure;
-            };
-        }
+    /** The context of a task would keep its arguments alive. Threads that the task has left keep their session. */
+    public void forgetTask() {
+        started.forget();
+        Scope last = scope;
+        if (last != null) scope = new Scope(last.session, Optional.empty(), Optional.empty());
     }
 
-    /** Answers on this thread, which runs the call of a key. Python waits meanwhile, and keeps the named objects. */
-    void answerInTurn(long number, Message question) {
-        send(answer(
-                number,
-                answer -> questions
-                        .read(question, Scope.ofThisThread(scope.program, Optional.of(ActorContext.current())))
-                        .writeTo(answer)));
+    Scope scope() {
+        Scope present = scope;
+        if (present != null) return present;
+        throw new IllegalStateException(
+                "Java has called this Python code outside a task, so it cannot use tasks or actors. Submit it as a task");
     }
 
-    static Message answer(long question, Answer answer) {
-        try {
-            Message message = new Message(Kind.ANSWER).add(question);
-            answer.writeTo(message);
-            return message;
-        } catch (Exception | OutOfMemoryError failure) {
-            return failure(question, failure);
-        }
+    Program program() {
+        return Objects.requireNonNull(program);
     }
 
-    /** Has the first code that says more than that a task has failed, and the Python exception among the causes. */
-    private static Message failure(long question, Throwable failure) {
-        List<Throwable> causes =
-                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
-        Throwable telling = causes.stream()
-                .filter(cause -> cause instanceof CodedException && !(cause instanceof TaskFailedException))
-                .findFirst()
-                .orElse(failure);
-        Message message = new Message(Kind.FAILURE)
-                .add(question)
-                .add(
-                        telling instanceof CodedException coded
-                                ? coded.codeName()
-                                : telling.getClass().getSimpleName())
-                .add(Objects.requireNonNullElse(telling.getMessage(), telling.toString()));
-        return causes.getLast() instanceof RaisedException raised
-                ? message.add(true).add(MemorySegment.ofArray(raised.pickle))
-                : message.add(false);
+    /** Makes the code of a project a program of its own. */
+    void join(Fields given) {
+        var _ = scope();
+        if (!(source instanceof PackedProject project))
+            throw new IllegalStateException("This Python code has no project, from which its tasks could start");
+        program = new Program(
+                given.text("id"),
+                given.text("namespace"),
+                given.text("interpreter"),
+                given.text("python"),
+                ".",
+                Optional.of(project),
+                variablesOfChildren);
     }
 
-    /** After a failure the reading thread reports the end of the connection. */
-    void send(Message message) {
-        try {
-            socket.write(message);
-        } catch (IOException ended) {
-            socket.close();
-        }
+    @Override
+    public List<?> carryOut(Message.Order order) {
+        return new Orders(this).carryOut(order);
     }
 
-    void close() {
-        socket.close();
+    @Override
+    public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
+        if (!name.equals("join")) return new Questions(this, scope()).answer(name, arguments);
+        join(new Fields(arguments.getFirst()));
+        return null;
+    }
+
+    @Override
+    public void imported(List<String> modules) {
+        imports.accept(modules);
+    }
+
+    /** The actors that a lost worker or an actor has started end with it. */
+    public void ended(boolean isLost) {
+        Scope last = scope;
+        if (isLost || (last != null && last.actor.isPresent())) started.killAll();
     }
 }

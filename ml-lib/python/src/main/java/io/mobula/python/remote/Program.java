@@ -3,7 +3,7 @@ package io.mobula.python.remote;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramSettings;
-import io.mobula.python.project.WorkerSource;
+import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param python the program's minor version, such as 3.12. Pickled code runs in no other
  * @param project the files for a cluster; empty if the workers use the program's own folder and interpreter
  */
-record Program(
+public record Program(
         String id,
         String namespace,
         String interpreter,
@@ -28,7 +28,7 @@ record Program(
         String folder,
         Optional<PackedProject> project,
         Map<String, String> variables)
-        implements WorkerSource {
+        implements ProgramSource {
     Program with(Map<String, String> more) {
         if (more.isEmpty()) return this;
         var all = new HashMap<>(variables);
@@ -36,10 +36,24 @@ record Program(
         return new Program(id, namespace, interpreter, python, folder, project, all);
     }
 
-    PythonWorker startWorker() throws InterruptedException {
-        return project.isPresent()
-                ? PythonWorker.start(this, variables)
-                : PythonWorker.startIn(Path.of(folder), this, variables);
+    @Override
+    public Object sharingKey() {
+        return variables;
+    }
+
+    @Override
+    public Optional<Path> folderInPlace() {
+        return project.isPresent() ? Optional.empty() : Optional.of(Path.of(folder));
+    }
+
+    @Override
+    public void setUp(PythonWorker worker) throws InterruptedException {
+        worker.call(Void.class, "mobula._worker.joining:join", python, id, namespace, List.copyOf(variables.keySet()));
+    }
+
+    @Override
+    public Program program() {
+        return this;
     }
 
     /** A project without requirements runs in the program's interpreter on nodes that have it. */

@@ -9,6 +9,12 @@ import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramEnvironment;
+import io.mobula.python.protocol.Connection;
+import io.mobula.python.protocol.HeldObjects;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.protocol.MessageSocket;
+import io.mobula.python.values.Fields;
+import io.mobula.python.values.Received;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -16,21 +22,23 @@ import java.lang.foreign.MemorySegment;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** The JVM that {@code mobula.init()} starts beside a Python program. It ends with that program, however that ends. */
-public final class ProgramMain {
-    private final MessageSocket socket;
+public final class ProgramMain implements Connection.Requests {
+
+    private final Peer peer = new Peer(new HeldObjects(), _ -> {});
+    private final Connection connection;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private @Nullable Peer peer;
+    private volatile @Nullable Mobula session;
 
     private ProgramMain(MessageSocket socket) {
-        this.socket = socket;
+        connection = new Connection(socket, peer.held, this);
     }
 
     /** @param arguments the path of the program's socket */
@@ -42,22 +50,11 @@ public final class ProgramMain {
     private void run() {
         System.setOut(printingInPython(false));
         System.setErr(printingInPython(true));
-        try {
-            socket.write(Peer.answer(
-                    socket.read().number(),
-                    answer -> Providers.get().runningCluster().ifPresent(answer::add)));
-            Message settings = socket.read();
-            socket.write(Peer.answer(settings.number(), _ -> connect(settings.json())));
-        } catch (IOException programHasGivenUp) {
-            return;
-        }
-        Peer connected = peer;
-        if (connected == null) return;
         // The reader may be held up by too many open tasks, so the end of the input tells of the program's end too.
         endAfter(System.in::read);
-        endAfter(Executors.callable(() -> connected.read(_ -> {})));
+        endAfter(Executors.callable(connection::read));
         ended.join();
-        connected.scope.session().close();
+        Optional.ofNullable(session).ifPresent(Mobula::close);
     }
 
     private void endAfter(Callable<?> work) {
@@ -72,41 +69,54 @@ public final class ProgramMain {
         });
     }
 
-    private void connect(JsonNode settings) {
-        Optional<String> address = settings.optional("address").map(JsonNode::asString);
-        settings.optional("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name.asString()));
-        String folder = settings.path("folder").asString();
+    @Override
+    public List<?> carryOut(Message.Order order) {
+        return peer.carryOut(order);
+    }
+
+    @Override
+    public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
+        if (name.equals("address")) return Providers.get().runningCluster().orElse(null);
+        if (!name.equals("connect")) return peer.answer(name, arguments);
+        connect(new Fields(arguments.getFirst()));
+        return null;
+    }
+
+    private void connect(Fields settings) {
+        Optional<String> address = settings.findText("address");
+        settings.findText("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name));
+        String folder = settings.text("folder");
         var program = new Program(
-                settings.path("id").asString(),
-                settings.path("namespace").asString(),
-                settings.path("interpreter").asString(),
-                settings.path("python").asString(),
+                settings.text("id"),
+                settings.text("namespace"),
+                settings.text("interpreter"),
+                settings.text("python"),
                 folder,
                 address.map(_ -> PackedProject.of(
-                        Path.of(folder), ProgramEnvironment.ofBase64(Options.texts(settings.path("environment"))))),
-                Options.texts(settings.path("variables")));
-        Mobula session = address.isPresent()
-                ? Mobula.connect(ConnectOptions.to(address.get()))
+                        Path.of(folder), ProgramEnvironment.of(settings.mapOf("environment", byte[].class)))),
+                settings.mapOf("variables", String.class));
+        Mobula opened = address.isPresent()
+                ? Providers.get().connectWithStore(ConnectOptions.to(address.get()))
                 : Providers.get()
                         .embeddedWithStore(
-                                Options.resources(settings.path("resources")),
-                                Bytes.of(settings.path("storeBytes").asLong()));
-        peer = new Peer(socket, new Peer.Scope(session, program, Optional.empty(), Optional.empty()));
+                                Options.resources(settings.mapOf("resources", Double.class)),
+                                Bytes.of(settings.number("storeBytes")));
+        session = opened;
+        peer.workFor(new Peer.Scope(opened, Optional.empty(), Optional.empty()), program);
     }
 
     /** Python writes the lines to its own streams, which a notebook shows in the running cell. */
     private PrintStream printingInPython(boolean isError) {
         var messages = new OutputStream() {
             @Override
-            public void write(int one) throws IOException {
+            public void write(int one) {
                 write(new byte[] {(byte) one}, 0, 1);
             }
 
             @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                socket.write(new Message(Kind.PRINTED)
-                        .add(isError)
-                        .add(MemorySegment.ofArray(bytes).asSlice(offset, length)));
+            public void write(byte[] bytes, int offset, int length) {
+                connection.send(new Message.Printed(
+                        isError, MemorySegment.ofArray(bytes).asSlice(offset, length)));
             }
         };
         return new PrintStream(messages, false, UTF_8);

@@ -1,14 +1,26 @@
 package io.mobula.python.remote;
 
+import io.mobula.python.protocol.Message;
+
 /** Carries the exception of a remote function to the Python code that gets its result. */
-class RaisedException extends RuntimeException {
+public class RaisedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    final byte[] pickle;
+    private final byte[] pickle;
 
     RaisedException(String summary, byte[] pickle) {
         super(summary, null, false, false);
         this.pickle = pickle;
+    }
+
+    public static RaisedException of(Message.Raised raised) {
+        return raised.isRetried()
+                ? new Retryable(raised.summary(), raised.pickle())
+                : new RaisedException(raised.summary(), raised.pickle());
+    }
+
+    public byte[] pickle() {
+        return pickle;
     }
 
     /** One that the option {@code retry_exceptions} names. */

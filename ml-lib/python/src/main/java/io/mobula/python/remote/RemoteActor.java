@@ -3,14 +3,16 @@ package io.mobula.python.remote;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.Emitter;
+import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import io.mobula.api.spi.NamedBody;
 import io.mobula.api.spi.Providers;
 import io.mobula.python.PythonActor;
-import java.io.IOException;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.worker.PythonWorker;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The object of an actor of a Python program. Its worker has the instance. Thread safety: any thread. */
@@ -39,9 +41,16 @@ sealed class RemoteActor extends PythonActor implements MethodCall.Receiver perm
     record Factory(Program program, Code code, String type, boolean isSaved, String description, Inputs inputs)
             implements ActorFactory<RemoteActor>, NamedBody {
         @Override
-        public RemoteActor create() throws IOException, InterruptedException {
-            List<Pickled> values = inputs.call();
-            var worker = Worker.start(Peer.Scope.ofThisThread(program, Optional.of(ActorContext.current())));
+        public RemoteActor create() throws InterruptedException {
+            List<Pickled> values = inputs.take();
+            var worker = PythonWorker.start(program, Map.of());
+            worker.peer()
+                    .workFor(
+                            new Peer.Scope(
+                                    Mobula.current(),
+                                    Optional.of(TaskContext.current()),
+                                    Optional.of(ActorContext.current())),
+                            program);
             try {
                 var instance = new Instance(worker, Optional.empty());
                 instance.construct(code, values);
@@ -66,25 +75,22 @@ sealed class RemoteActor extends PythonActor implements MethodCall.Receiver perm
     }
 
     @Override
-    public List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
+    public List<Pickled> run(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException {
         return instance.call(method, stream);
     }
 
     CompletionStage<Object> start(MethodCall method) {
-        OpenCall call = instance.start(method);
-        var result = new CompletableFuture<Object>() {
-            @Override
-            public boolean cancel(boolean interrupts) {
-                instance.worker().loss().ifPresentOrElse(this::completeExceptionally, call::stop);
-                return super.cancel(interrupts);
-            }
-        };
-        var _ = call.later()
-                .thenApply(method::result)
-                .handleAsync(
-                        (value, failure) ->
-                                failure == null ? result.complete(value) : result.completeExceptionally(failure),
-                        Thread::startVirtualThread);
+        var result = new AsyncResult(instance.worker(), method);
+        Providers.get().afterResult(result::release);
+        result.follow(instance.start(method, instance.asks(Optional.empty())));
+        return result;
+    }
+
+    CompletionStage<Object> startWhenReady(MethodCall method) {
+        var result = new AsyncResult(instance.worker(), method);
+        Asks asks = instance.asks(Optional.empty());
+        Providers.get().afterResult(result::release);
+        result.followWhenReady(Mobula.current(), () -> instance.start(method, asks));
         return result;
     }
 

@@ -4,6 +4,7 @@ import io.mobula.api.Emitter;
 import io.mobula.api.Restorable;
 import io.mobula.python.PythonException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,7 @@ final class SavedActor extends RemoteActor implements Restorable<byte[]> {
     }
 
     @Override
-    public List<Pickled> run(MethodCall method, Emitter<? super Pickled> stream) throws InterruptedException {
+    public List<Pickled> run(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException {
         return saving(() -> instance.call(method, stream));
     }
 

@@ -7,7 +7,6 @@ import io.mobula.serve.ScalingMetric;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.RawValue;
@@ -43,12 +42,6 @@ interface PythonObject extends PythonModel, ScalingMetric {
                 result,
                 results(List.of(ReplicaProcess.head("CALL", method, Arrays.asList(arguments))), _ -> {})
                         .getFirst());
-    }
-
-    @Override
-    default double scalingMetric() throws InterruptedException {
-        List<Object> metric = results(List.of(ReplicaProcess.head("METRIC", "scaling_metric", List.of())), _ -> {});
-        return Objects.requireNonNull(read(Double.class, metric.getFirst()));
     }
 
     @SuppressWarnings("unchecked") // a cast would refuse the box of a primitive type

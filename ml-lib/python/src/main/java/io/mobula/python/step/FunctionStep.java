@@ -45,6 +45,7 @@ public record FunctionStep(
             StepVariables.setSecrets(variables, secrets);
             Object result;
             try (PythonWorker worker = PythonWorker.start(source, variables)) {
+                worker.peer().passOn(environment);
                 result = worker.call(Object.class, "mobula._worker.step:run", target, folder.toString(), arguments);
             }
             if (files.isPresent()) files.get().collect(folder);

@@ -3,8 +3,8 @@ package io.mobula.python.testing;
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.python.project.ProjectSource;
-import io.mobula.python.worker.Asks;
-import io.mobula.python.worker.Received;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Received;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Ending;
 import io.mobula.run.view.Words;
@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread. */
+/** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread at a time. */
 final class KitAsks implements Asks {
     private final TestEngine engine;
     private Workflows workflows;

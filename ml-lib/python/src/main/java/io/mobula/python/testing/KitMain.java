@@ -1,16 +1,21 @@
 package io.mobula.python.testing;
 
-import io.mobula.python.worker.AskingProgram;
-import io.mobula.python.worker.Asks;
-import io.mobula.python.worker.Received;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.protocol.Connection;
+import io.mobula.python.protocol.HeldObjects;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.protocol.MessageSocket;
+import io.mobula.python.values.Received;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The JVM beside pytest. It has one kit at a time, and ends with its standard input. */
-public final class KitMain implements Asks {
-    private Asks kit = Asks.NONE;
+public final class KitMain implements Connection.Requests {
+    private volatile Asks kit = Asks.NONE;
 
     /** Python raises it as an {@code AssertionError}. Only exceptions pass through {@link Asks}. */
     @SuppressWarnings("serial") // only its name and message travel
@@ -24,16 +29,19 @@ public final class KitMain implements Asks {
 
     /** @param arguments the path of pytest's socket */
     public static void main(String[] arguments) throws IOException {
-        // A question may wait for a task that never ends, so it must not keep the main thread from its input.
-        Thread.ofPlatform().daemon().name("mobula-test-kit").start(() -> {
-            try {
-                AskingProgram.answer(Path.of(arguments[0]), new KitMain());
-            } catch (IOException | InterruptedException interrupted) {
-                // pytest has given up the question, and closes the input next.
-            }
-        });
+        var socket = new MessageSocket(SocketChannel.open(UnixDomainSocketAddress.of(arguments[0])));
+        // A question may wait for a task that never ends, so only the input tells of pytest's end.
+        Thread.ofPlatform()
+                .daemon()
+                .name("mobula-test-kit")
+                .start(new Connection(socket, new HeldObjects(), new KitMain())::read);
         var _ = System.in.read();
         System.exit(0);
+    }
+
+    @Override
+    public List<?> carryOut(Message.Order order) {
+        throw new IllegalStateException("A test kit takes no orders");
     }
 
     @Override

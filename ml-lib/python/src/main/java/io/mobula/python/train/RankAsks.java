@@ -1,9 +1,9 @@
 package io.mobula.python.train;
 
 import io.mobula.python.PythonValue;
-import io.mobula.python.worker.Asks;
-import io.mobula.python.worker.Received;
-import io.mobula.python.worker.Writable;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Received;
+import io.mobula.python.values.Writable;
 import io.mobula.train.Worker;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.mobula.python.tune;
 
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonValue;
-import io.mobula.python.worker.Asks;
-import io.mobula.python.worker.Received;
-import io.mobula.python.worker.Writable;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Received;
+import io.mobula.python.values.Writable;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
 import io.mobula.tune.SavedFolder;

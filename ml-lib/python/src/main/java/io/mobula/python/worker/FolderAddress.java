@@ -2,6 +2,7 @@ package io.mobula.python.worker;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.python.values.Received;
 import io.mobula.run.log.RunData;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.state.FolderParts;
@@ -13,9 +14,6 @@ import java.util.TreeMap;
 
 /** Names a checkpoint that is a folder. It travels as plain data in place of the files, which {@code mobula.copy_checkpoint} fetches. */
 public final class FolderAddress {
-
-    /** The ask that copies a folder. Every call of Python answers it. */
-    static final String COPY = "copy_checkpoint";
 
     private FolderAddress() {}
 
@@ -35,11 +33,11 @@ public final class FolderAddress {
     }
 
     /** @param values the sweep, the trial, the hash and the target */
-    static String copy(List<Received> values) throws IOException {
-        var sweep = new RunData(RunStorage.of(Mobula.current()), values.get(0).as(String.class));
+    public static String copy(Mobula session, List<Received> values) throws IOException {
+        var sweep = new RunData(RunStorage.of(session), values.get(0).as(String.class));
         String target = values.get(3).as(String.class);
         FolderParts.find(sweep, values.get(1).as(Integer.class), values.get(2).as(String.class))
-                .copyTo(Mobula.current(), Path.of(target));
+                .copyTo(session, Path.of(target));
         return target;
     }
 }

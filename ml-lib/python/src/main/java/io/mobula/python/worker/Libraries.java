@@ -30,11 +30,9 @@ final class Libraries {
         return modules;
     }
 
-    synchronized void add(List<?> imported) {
+    synchronized void add(List<String> imported) {
         if (isGivenUp) return;
-        modules = Stream.concat(modules.stream(), imported.stream().map(String.class::cast))
-                .distinct()
-                .toList();
+        modules = Stream.concat(modules.stream(), imported.stream()).distinct().toList();
     }
 
     /** A parent has not survived these imports, so each worker does its own. */

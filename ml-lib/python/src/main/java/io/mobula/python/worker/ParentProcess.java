@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.project.Launch;
+import io.mobula.python.protocol.MessageSocket;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class ParentProcess {
     private static final int MAX_LOG_CHARS = 4_000;
 
     /** A process of this parent, and how it has ended. */
-    record Child(WorkerSockets sockets, CompletableFuture<Long> pid, CompletableFuture<String> end) {}
+    record Child(MessageSocket socket, CompletableFuture<Long> pid, CompletableFuture<String> end) {}
 
     private final Launch launch;
     private final Libraries libraries;
@@ -102,7 +103,7 @@ final class ParentProcess {
                 child.pid().get();
             } catch (InterruptedException | ExecutionException failure) {
                 var _ = child.pid().thenAccept(this::kill);
-                child.sockets().close();
+                child.socket().close();
                 throw failure;
             }
             return child;
@@ -125,21 +126,22 @@ final class ParentProcess {
         return isReady.getNow(false) || !imported.isEmpty();
     }
 
-    /** The parent pairs the connections in their order, so an interrupt must not come between them. */
+    /** The parent groups the connections in their order, so an interrupt must not come between them. */
     private synchronized Child connect() throws IOException {
         if (end != null) throw new IOException(end);
         var address = UnixDomainSocketAddress.of(home.resolve("socket"));
         SocketChannel messages = SocketChannel.open(StandardProtocolFamily.UNIX);
         SocketChannel output = SocketChannel.open(StandardProtocolFamily.UNIX);
-        var child =
-                new Child(new WorkerSockets(messages, output), new CompletableFuture<>(), new CompletableFuture<>());
+        SocketChannel errors = SocketChannel.open(StandardProtocolFamily.UNIX);
+        var child = new Child(
+                new MessageSocket(messages, output, errors), new CompletableFuture<>(), new CompletableFuture<>());
         starting.add(child);
         try {
             // Channels that do not block ignore interrupts, and those to a Unix socket connect at once.
-            if (messages.connect(address) && output.connect(address)) return child;
+            if (messages.connect(address) && output.connect(address) && errors.connect(address)) return child;
             throw new IOException("the parent process accepts no connection");
         } catch (IOException failure) {
-            child.sockets().close();
+            child.socket().close();
             end = "the parent process accepts no connection: " + failure.getMessage();
             process.destroy();
             throw failure;
@@ -206,7 +208,7 @@ final class ParentProcess {
     private void ended(long pid, String how) {
         Child child = Objects.requireNonNull(children.remove(pid));
         child.end().complete(how);
-        child.sockets().processEnded();
+        child.socket().processEnded();
     }
 
     private void ended() {

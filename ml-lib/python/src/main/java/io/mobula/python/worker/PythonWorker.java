@@ -2,143 +2,81 @@ package io.mobula.python.worker;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Gpus;
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.SharedMemory;
-import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.WorkerSource;
-import io.mobula.workflow.io.StepVariables;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.protocol.Message;
+import io.mobula.python.protocol.OpenCall;
+import io.mobula.python.remote.Peer;
+import io.mobula.python.values.Received;
+import io.mobula.python.values.Value;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A Python process that this JVM has started or borrowed. A target is {@code module:name}, or {@code .name} for a method
- * of the object that the worker keeps. {@code docs/python.md} lists the values that can be passed.
+ * of the object that the worker keeps. {@code docs/python.md} lists the values that can be passed. The worker's code can
+ * use tasks and actors, as a part of the task or actor on the thread that has got the worker.
  *
- * <p>Thread safety: any thread. Calls run one at a time. An interrupt of a running call kills the process.
+ * <p>Thread safety: any thread. Calls of {@link #call} run one at a time, and an interrupt of one kills the process.
  *
  * <p>Failure: {@link PythonException}, which the worker survives, or {@link WorkerLostException}.
  */
 public final class PythonWorker implements AutoCloseable {
-    /** Variables that the interpreter or a library reads before the fork. */
-    private static final Pattern READ_AT_START =
-            Pattern.compile("PYTHON.*|(LD|OMP|MKL|OPENBLAS|KMP|NPY|SCIPY|SKLEARN|ARROW|TORCH|PYTORCH)_.*");
 
-    private final WorkerProcess process;
-    private Places places = new Places(SharedMemory.current(), Optional.empty());
+    final WorkerProcess process;
 
-    /** Takes the process back; null if it is not shared. */
-    private final @Nullable Consumer<WorkerProcess> lender;
+    /** Present if the process is shared. */
+    private final Optional<IdleWorkers.Kind> kind;
 
+    private final ReentrantLock calling = new ReentrantLock(true);
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /** Moves a new worker into its copy of the project. */
-    private interface Setup {
-        void moveIn(PythonWorker worker) throws Exception;
+    PythonWorker(WorkerProcess process, WorkerSource source) {
+        this(process, source, Optional.empty());
     }
 
-    private PythonWorker(WorkerProcess process, @Nullable Consumer<WorkerProcess> lender) {
+    private PythonWorker(WorkerProcess process, WorkerSource source, Optional<IdleWorkers.Kind> kind) {
         this.process = process;
-        this.lender = lender;
+        this.kind = kind;
+        process.peer.workForThisThread(source);
     }
 
-    /**
-     * Starts a process that has run no call, in the {@link RunFolder} of its run or program. Most variables are set
-     * after the preloaded modules were imported.
-     */
+    /** Starts a process that has run no call, in the {@link RunFolder} of its run or program. */
     public static PythonWorker start(WorkerSource source, Map<String, String> variables) throws InterruptedException {
-        return start(source, variables, worker -> worker.enterRunFolder(source));
+        return new PythonWorker(
+                WorkerStart.start(source, variables, true, worker -> WorkerStart.enterRunFolder(worker, source)),
+                source);
     }
 
     /** Like {@link #start}, for the code between the steps of a workflow, which gets no secrets. */
     public static PythonWorker startForWorkflow(WorkerSource source) throws InterruptedException {
-        WorkerPool pool = WorkerPool.of(source, Map.of());
         return new PythonWorker(
-                fork(pool, Gpus.current().environment(), worker -> worker.enterRunFolder(source)), null);
+                WorkerStart.start(source, Map.of(), false, worker -> WorkerStart.enterRunFolder(worker, source)),
+                source);
     }
 
     /** Like {@link #start}, in a copy of the project that ends with the process. */
     public static PythonWorker startAlone(WorkerSource source, Map<String, String> variables)
             throws InterruptedException {
-        return start(source, variables, worker -> {
+        WorkerStart.Move move = worker -> {
             Path folder = worker.process.ownFolder();
             source.copyTo(folder);
-            worker.enter(Asks.NONE, "use", folder);
-        });
-    }
-
-    /** Like {@link #start}, in a copy of the project that the caller has made. */
-    public static PythonWorker startIn(Path folder, WorkerSource source, Map<String, String> variables)
-            throws InterruptedException {
-        return start(source, variables, worker -> worker.enter(Asks.NONE, "use", folder));
-    }
-
-    private static PythonWorker start(WorkerSource source, Map<String, String> variables, Setup setup)
-            throws InterruptedException {
-        var all = new HashMap<>(Gpus.current().environment());
-        all.putAll(variables);
-        all.forEach(ProcessVariables::checkPlain);
-        var ofParent = new HashMap<>(all);
-        ofParent.keySet().removeIf(READ_AT_START.asMatchPredicate().negate());
-        all.keySet().removeAll(ofParent.keySet());
-        WorkerPool pool = WorkerPool.of(source, ofParent);
-        secrets(pool).forEach(all::putIfAbsent);
-        return new PythonWorker(fork(pool, all, setup), null);
-    }
-
-    private static WorkerProcess fork(WorkerPool pool, Map<String, String> variables, Setup setup)
-            throws InterruptedException {
-        var worker = new PythonWorker(pool.fork(), null);
-        try {
-            setup.moveIn(worker);
-            if (!variables.isEmpty()) worker.call(Void.class, "mobula._worker.processes:set_variables", variables);
-            Optional<WorkerHook> hook = WorkerHook.find();
-            if (hook.isPresent()) hook.get().install(worker);
-            return worker.process;
-        } catch (InterruptedException | RuntimeException failure) {
-            worker.kill();
-            throw failure;
-        } catch (Exception failure) {
-            worker.kill();
-            throw new PythonException(
-                    PythonException.Code.PYTHON_START_FAILED, "Cannot copy the Python project: " + failure, failure);
-        }
-    }
-
-    private static Map<String, String> secrets(WorkerPool pool) {
-        var values = new HashMap<String, String>();
-        StepVariables.setSecrets(values, pool.launch().program().secrets());
-        return values;
-    }
-
-    private void enterRunFolder(WorkerSource source) throws Exception {
-        Path folder = RunFolder.of(process.launch(), RunFolder.owner());
-        Asks copy = (_, _) -> {
-            source.copyTo(folder);
-            return null;
+            WorkerStart.use(worker, folder);
         };
-        enter(copy, "enter", folder);
-    }
-
-    private void enter(Asks asks, String function, Path folder) throws Exception {
-        Launch launch = process.launch();
-        call(
-                asks,
-                Void.class,
-                "mobula._worker.folders:" + function,
-                folder.toString(),
-                launch.folder().toString());
-        int level = launch.program().logLevel();
-        if (level > 0) call(Void.class, "mobula._worker.processes:set_log_level", level);
+        return new PythonWorker(WorkerStart.start(source, variables, true, move), source);
     }
 
     /** Starts a process that {@linkplain #keep keeps} the result of the target. If that fails, the process ends. */
@@ -154,19 +92,30 @@ public final class PythonWorker implements AutoCloseable {
         }
     }
 
+    /** Like {@link #start}, in a copy of the project that the caller has made. */
+    public static PythonWorker startIn(Path folder, WorkerSource source, Map<String, String> variables)
+            throws InterruptedException {
+        return new PythonWorker(
+                WorkerStart.start(source, variables, true, worker -> WorkerStart.use(worker, folder)), source);
+    }
+
     /**
      * Borrows a process that may have run other calls of the same run, or outside a run of the same program. {@link #close} gives it back. Work on a GPU gets a
      * new process, because only its end frees the device.
      */
     public static PythonWorker shared(WorkerSource source) throws InterruptedException {
-        Gpus gpus = Gpus.current();
-        if (!gpus.isEmpty() || WorkerHook.find().isPresent()) return start(source, Map.of());
-        WorkerPool pool = WorkerPool.of(source, gpus.environment());
-        var owner = new WorkerPool.Owner(RunFolder.owner(), secrets(pool));
-        Optional<WorkerProcess> idle = pool.borrow(owner);
+        if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return start(source, Map.of());
+        int threads = ParentProcesses.threads();
+        IdleWorkers.Kind kind;
+        if (source instanceof ProgramSource program)
+            kind = new IdleWorkers.Kind(program.sharingKey(), program.program().id(), Map.of(), threads);
+        else {
+            Launch launch = ParentProcesses.prepare(source);
+            kind = new IdleWorkers.Kind(launch, RunFolder.owner(), WorkerStart.secrets(launch), threads);
+        }
+        Optional<WorkerProcess> idle = IdleWorkers.take(kind);
         return new PythonWorker(
-                idle.isPresent() ? idle.get() : fork(pool, owner.secrets(), worker -> worker.enterRunFolder(source)),
-                process -> pool.giveBack(process, owner));
+                idle.isPresent() ? idle.get() : start(source, Map.of()).process, source, Optional.of(kind));
     }
 
     /** One call on a shared worker, whose result the body returns unchanged. A large one is then written only once. */
@@ -174,17 +123,37 @@ public final class PythonWorker implements AutoCloseable {
             Class<?> body, WorkerSource source, Class<T> result, String target, @Nullable Object... arguments)
             throws InterruptedException {
         try (PythonWorker worker = shared(source)) {
-            if (result.isAssignableFrom(PythonValue.class))
-                worker.places = new Places(worker.places.store(), Optional.of(body));
-            return worker.call(result, target, arguments);
+            return worker.callUnchecked(
+                    result.isAssignableFrom(PythonValue.class) ? new OwnResult(body) : Asks.NONE,
+                    result,
+                    target,
+                    arguments);
+        }
+    }
+
+    private record OwnResult(Class<?> body) implements Asks {
+        @Override
+        public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
+            return NONE.answer(name, arguments);
+        }
+
+        @Override
+        public Optional<MemorySegment> resultPlace(long sizeBytes, String type) {
+            return SharedMemory.current()
+                    .reserveResult(body, new PythonValue(type, MemorySegment.ofArray(new byte[0])), sizeBytes);
         }
     }
 
     /** @param result {@code Void} drops the result. {@code Object} and {@link Received} keep it exact */
     @CanIgnoreReturnValue
     public <T> T call(Class<T> result, String target, @Nullable Object... arguments) throws InterruptedException {
+        return callUnchecked(Asks.NONE, result, target, arguments);
+    }
+
+    private <T> T callUnchecked(Asks asks, Class<T> result, String target, @Nullable Object... arguments)
+            throws InterruptedException {
         try {
-            return call(Asks.NONE, result, target, arguments);
+            return call(asks, result, target, arguments);
         } catch (InterruptedException | RuntimeException declared) {
             throw declared;
         } catch (Exception impossible) {
@@ -194,40 +163,64 @@ public final class PythonWorker implements AutoCloseable {
 
     /** Also throws an exception of {@code asks} that Python has not caught. */
     @CanIgnoreReturnValue
-    @SuppressWarnings({"unchecked", "NullAway"}) // None is null for every class
     public <T> T call(Asks asks, Class<T> result, String target, @Nullable Object... arguments) throws Exception {
         if (isClosed.get()) throw new WorkerLostException("Python worker " + pid() + " was closed");
-        List<@Nullable Object> positional = Arrays.asList(arguments);
-        Map<String, ?> named = Map.of();
-        if (!positional.isEmpty() && positional.getLast() instanceof Keywords keywords) {
-            positional = positional.subList(0, arguments.length - 1);
-            named = keywords.values();
+        if (calling.isHeldByCurrentThread()) throw new IllegalStateException("An answer must not call its own worker");
+        var data = new DataCall<>(result, target, Arrays.asList(arguments));
+        calling.lockInterruptibly();
+        try {
+            return data.result(awaitOrKill(start(data.message(Optional.empty(), false), asks)));
+        } catch (OpenCall.Uncaught ofAsks) {
+            throw ofAsks.thrown();
+        } finally {
+            calling.unlock();
         }
-        var call = ValueWriter.write(List.of(target, form(result), positional, named), "the arguments of " + target);
-        Object value = process.call(call, asks, places);
-        return result == void.class ? null : (T) ValueBinder.bind(value, result, "The result of " + target);
+    }
+
+    /** The state of a process whose call was given up is unknown. */
+    private List<Value> awaitOrKill(OpenCall call) throws InterruptedException {
+        try {
+            return call.await();
+        } catch (InterruptedException | RuntimeException | Error failure) {
+            if (!call.hasEnded())
+                process.stop(
+                        failure instanceof InterruptedException
+                                ? "was killed to stop a call"
+                                : "was killed after " + failure);
+            throw failure;
+        }
+    }
+
+    /** Calls a method on a thread of its own, beside other such calls. An interrupt only tells the method to stop. */
+    @CanIgnoreReturnValue
+    public <T> T callBeside(Asks asks, Class<T> result, String method, @Nullable Object... arguments)
+            throws InterruptedException {
+        var data = new DataCall<>(result, method, Arrays.asList(arguments));
+        OpenCall call = start(data.message(Optional.empty(), true), asks);
+        try {
+            return data.result(call.await());
+        } finally {
+            call.stop();
+        }
     }
 
     /** Calls the target, usually a class, and keeps its result in the process. */
     public void keep(String target, @Nullable Object... arguments) throws InterruptedException {
-        if (lender != null) throw new IllegalStateException("Start a worker of its own for " + target);
-        call(Kept.class, target, arguments);
+        if (kind.isPresent()) throw new IllegalStateException("Start a worker of its own for " + target);
+        call(DataCall.Kept.class, target, arguments);
     }
 
-    /** The type of a result that stays in the worker. */
-    private interface Kept {}
-
-    /** Tells Python how to send the result. */
-    public static String form(Class<?> result) {
-        if (result == Kept.class) return "keep";
-        if (result == Void.class || result == void.class) return "drop";
-        if (result == PythonValue.class) return "pickle";
-        return result == Object.class || result == Received.class ? "exact" : "data";
+    /** Sends any call. */
+    public OpenCall start(LongFunction<Message.Run> message, Asks asks) {
+        return process.connection.start(message, asks);
     }
 
-    /** A place for a Unix socket of the worker's own, in a private folder that is deleted with its parent process. */
-    public Path socketPath() {
-        return process.socketPath();
+    public Peer peer() {
+        return process.peer;
+    }
+
+    public SentCodes codes() {
+        return process.codes;
     }
 
     public long pid() {
@@ -243,26 +236,54 @@ public final class PythonWorker implements AutoCloseable {
         if (!process.isAlive()) throw process.lost();
     }
 
-    /** Tells why the process has ended, unless a call reports that. The listener must not block. */
-    public void whenLostWhileIdle(Consumer<String> listener) {
-        process.whenLostWhileIdle(listener);
+    /** Tells why the process has ended, unless it was closed or killed. The listener must not block. */
+    public void whenLost(Consumer<String> listener) {
+        var _ = process.loss.thenAccept(lost -> listener.accept(lost.why()));
     }
 
-    /** Sends SIGINT to the process. */
-    public void interrupt() {
+    /** Empty while the process lives, and after it was closed or killed. */
+    public Optional<WorkerLostException> loss() {
+        return process.loss.isDone() ? Optional.of(process.loss.join()) : Optional.empty();
+    }
+
+    /** Kills the process, which then counts as lost. */
+    public void crash(String why) {
+        process.loss.complete(new WorkerLostException(why));
+        kill();
+    }
+
+    /** Raises {@code KeyboardInterrupt} in the call, and then kills the process, whose state is unknown. */
+    public void interrupt(OpenCall call) {
         process.interrupt();
+        awaitBriefly(call);
+        kill();
+    }
+
+    /** Gives a call a moment for its {@code finally} blocks. */
+    public static void awaitBriefly(OpenCall call) {
+        var _ = call.later()
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, WorkerProcess.END_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Kills the process with its children, and returns when it has ended. */
     public void kill() {
-        if (lender == null || !isClosed.get()) process.kill();
+        if (kind.isEmpty() || !isClosed.get()) process.stop("was killed by its owner");
     }
 
-    /** Gives a shared process back. Any other ends before this returns; if it is idle, {@code atexit} runs first. */
+    /** Ends the process even if it is shared, and returns then. If it is idle, {@code atexit} runs first. */
+    public void end() {
+        if (!isClosed.getAndSet(true) || kind.isEmpty()) process.close();
+    }
+
+    /** Gives a shared process back, and {@linkplain #end ends} any other. */
     @Override
     public void close() {
-        if (isClosed.getAndSet(true) && lender != null) return;
-        if (lender != null && process.isIdle()) lender.accept(process);
-        else process.close();
+        if (kind.isEmpty() || !process.isIdle()) end();
+        else if (!isClosed.getAndSet(true)) {
+            process.peer.forgetTask();
+            IdleWorkers.giveBack(kind.get(), process);
+        }
     }
 }

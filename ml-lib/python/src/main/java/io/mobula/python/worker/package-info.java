@@ -1,7 +1,4 @@
-/**
- * Starts Python processes and calls functions in them (ADR 80). The other side is the package {@code mobula._worker},
- * whose modules {@code link} and {@code processes} describe the protocol.
- */
+/** Starts Python processes, keeps idle ones, and calls functions in them (ADR 80). {@code mobula._worker} is the other side. */
 @NullMarked
 package io.mobula.python.worker;
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
+import io.mobula.python.values.Received;
 import java.lang.foreign.MemorySegment;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -13,6 +13,8 @@ import io.mobula.api.spi.OutputTap;
 import io.mobula.python.Python;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Writable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;

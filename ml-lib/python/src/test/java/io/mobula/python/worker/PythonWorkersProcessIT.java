@@ -19,6 +19,7 @@ import io.mobula.python.PythonActor;
 import io.mobula.python.PythonFunction;
 import io.mobula.python.PythonProject;
 import io.mobula.python.PythonValue;
+import io.mobula.python.values.Writable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.python.Python;
 import io.mobula.python.PythonException;
+import io.mobula.python.protocol.Asks;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ class WorkerLifeTest {
         Map<String, String> ownParent = Map.of("PYTHONHASHSEED", "7");
         var loss = new CompletableFuture<String>();
         try (var worker = PythonWorker.start(WorkerProject.CODE.source(), ownParent)) {
-            worker.whenLostWhileIdle(loss::complete);
+            worker.whenLost(loss::complete);
             ProcessHandle process = ProcessHandle.of(worker.pid()).orElseThrow();
             process.parent().orElseThrow().destroyForcibly();
 

@@ -1,0 +1,44 @@
+package io.mobula.python.remote;
+
+import io.mobula.python.values.Received;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+
+/** Reads the arguments of a question one after the other. Not thread-safe. */
+final class AskedValues {
+
+    private final Iterator<Received> rest;
+
+    AskedValues(List<Received> arguments) {
+        rest = arguments.iterator();
+    }
+
+    String text() {
+        return rest.next().as(String.class);
+    }
+
+    long number() {
+        return rest.next().as(Long.class);
+    }
+
+    boolean flag() {
+        return rest.next().as(Boolean.class);
+    }
+
+    /** Nanoseconds, or {@code None} for no limit. */
+    Duration limit() {
+        return rest.next().value() instanceof Long nanos ? Duration.ofNanos(nanos) : Questions.FOR_EVER;
+    }
+
+    /** An object of this JVM, a pickle, or a list, whose type the question decides. */
+    @SuppressWarnings("TypeParameterUnusedInFormals") // as in Held
+    <T> T held() {
+        return rest.next().held();
+    }
+
+    /** The pickled arguments of a call, and its dependencies. */
+    Inputs inputs() {
+        return Inputs.of(held(), held());
+    }
+}

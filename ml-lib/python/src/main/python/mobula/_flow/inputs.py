@@ -1,0 +1,111 @@
+"""Writes the inputs of a run, and the options of a sweep or a training run, as files of an upload."""
+
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from mobula._errors import UnfitValue
+from mobula._flow import samplers
+from mobula._values import choices, values
+from mobula._values.plain import for_python, json_bytes, to_json
+
+INPUT_FILE = ".mobula-input.json"
+
+_PICKLES = ".pickles"
+"""The key of the input that lists the pickles. JSON never holds their bytes, because strangers may write JSON."""
+
+_OF_OPTUNA = {
+    "direction": 'maximize="accuracy" or minimize="loss"',
+    "pruner": 'a scheduler, such as scheduler={"median-stopping": 3}',
+    "n_trials": "trials",
+    "n_jobs": "concurrency",
+    "timeout": 'budget, such as budget="10m"',
+}
+
+
+def refuse_keywords_of_optuna(options: Mapping[str, object]) -> None:
+    if remedies := [f"In place of {name}, use {_OF_OPTUNA[name]}" for name in options if name in _OF_OPTUNA]:
+        raise TypeError(". ".join(["A sweep has other keywords than Optuna", *remedies]))
+
+
+def json_file(value: object) -> bytes:
+    """Has a line for each value, so that a mistake can be quoted."""
+    return json_bytes(value, indent=1)
+
+
+def python_input(
+    arguments: Mapping[str, object], place: str, names: Mapping[str, str] | None = None
+) -> dict[str, bytes]:
+    """The files from which Python code gets these arguments like their pickle.
+
+    Args:
+        names: the name of the input for each argument, if they differ.
+    """
+    encoder = values.Encoder()
+    try:
+        encoded = encoder.encode(for_python(dict(arguments)), place)
+    except UnfitValue as unfit:
+        raise TypeError(str(unfit)) from None
+    plain, files, listed = {}, {}, list[dict[str, str]]()
+    for key in arguments:
+        name = names[key] if names else key
+        if kind := values.pickled_type(encoded[key]):
+            files[f".mobula/inputs/{len(listed)}"] = b"".join(encoder.blobs[encoded[key][values.TAG][1]])
+            listed.append({"input": name, "type": kind})
+        else:
+            plain[name] = encoded[key]
+    return files | {INPUT_FILE: json_file(plain | ({_PICKLES: listed} if listed else {}))}
+
+
+def step_options(options: Mapping[str, object]) -> tuple[dict[str, Any], dict[str, Any], dict[str, bytes]]:
+    """The keys of a step `sweep` or `train`, the inputs of its workflow, and their files."""
+    keys, arguments, names = step_keys(options)
+    files = python_input(arguments, "with_", names) if isinstance(keys.get("with"), dict) else {}
+    return keys, {input: {"type": "any", "default": None} for input in names.values()}, files
+
+
+def step_keys(options: Mapping[str, object]) -> tuple[dict[str, Any], Mapping[str, object], dict[str, str]]:
+    """The keys of a step `sweep` or `train`, the arguments in `with_`, and the input from which it reads each."""
+    keys: dict[str, Any] = {}
+    names: dict[str, str] = {}
+    arguments: Mapping[str, object] = {}
+    for option, value in options.items():
+        key = key_of(option)
+        if key == "with" and isinstance(value, Mapping):
+            names = {name: _input_name(name, index) for index, name in enumerate(value)}
+            arguments = value
+            keys[key] = {name: f"${{{{ input.{input} }}}}" for name, input in names.items()}
+        elif key == "space" and isinstance(value, Mapping):
+            keys[key] = _as_text({name: _domain(domain, f"space[{name!r}]") for name, domain in value.items()})
+        elif key == "sampler" and not isinstance(value, Mapping):
+            keys[key] = samplers.written(value)
+        else:
+            keys[key] = to_json(value, option, converts=True)
+    return keys, arguments, names
+
+
+def key_of(option: str) -> str:
+    return option.removesuffix("_").replace("_", "-")
+
+
+def _input_name(argument: object, index: int) -> str:
+    if not isinstance(argument, str) or not argument.isidentifier():
+        raise TypeError(f"with_ has the key {argument!r:.100}, which cannot be the name of an argument")
+    return argument if re.fullmatch("[A-Za-z][A-Za-z0-9_]{0,79}", argument) else f"argument-{index}"
+
+
+def _domain(domain: object, place: str) -> Any:
+    if isinstance(domain, Mapping) and domain.keys() == {"choice"}:
+        given = domain["choice"]
+        if isinstance(given, list | tuple | range) or values.is_numpy(given, "ndarray"):
+            return {"choice": [choices.written(one, f"{place}['choice'][{n}]") for n, one in enumerate(given)]}
+    return to_json(domain, place, converts=isinstance(domain, Mapping))
+
+
+def _as_text(value: Any) -> Any:
+    """Keeps a workflow file from taking a part of a text for an expression."""
+    if isinstance(value, dict):
+        return {key: _as_text(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_as_text(item) for item in value]
+    return value.replace("${{", "$${{") if isinstance(value, str) else value

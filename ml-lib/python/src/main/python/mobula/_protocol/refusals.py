@@ -1,0 +1,81 @@
+"""Turns Java's exceptions into Python's."""
+
+import pickle
+
+from mobula import _raised, exceptions
+from mobula._errors import MobulaError
+from mobula._protocol.messages import Refusal
+from mobula.exceptions import RayTaskError
+
+_CLASSES: dict[str, type[MobulaError]] = {
+    "ACTOR_CREATION_FAILED": exceptions.ActorDiedError,
+    "ACTOR_DIED": exceptions.ActorDiedError,
+    "ACTOR_NAME_TAKEN": exceptions.ActorAlreadyExistsError,
+    "ACTOR_UNAVAILABLE": exceptions.ActorUnavailableError,
+    "GET_TIMED_OUT": exceptions.GetTimeoutError,
+    "OBJECT_LOST": exceptions.ObjectLostError,
+    "OBJECT_LOST_LINEAGE_DROPPED": exceptions.ObjectLostError,
+    "OBJECT_LOST_RETRIES_EXHAUSTED": exceptions.ObjectLostError,
+    "OBJECT_STORE_FULL": exceptions.ObjectStoreFullError,
+    "OWNER_DIED": exceptions.OwnerDiedError,
+    "PLACEMENT_INFEASIBLE": exceptions.TaskUnschedulableError,
+    "POISON_TASK": exceptions.WorkerCrashedError,
+    "TASK_CANCELLED": exceptions.TaskCancelledError,
+    "TASK_LOST_RETRIES_EXHAUSTED": exceptions.WorkerCrashedError,
+    "TASK_MAY_HAVE_RUN": exceptions.WorkerCrashedError,
+}
+
+_REMEDIES = {"OBJECT_STORE_FULL": " Without a cluster, init(object_store_memory=…) sets the size."}
+
+_PYTHON_WORDS = {
+    "maxRetries(…)": "max_task_retries",
+    "maxRetries(0)": "max_retries=0",
+    "Raise maxRetries": "Raise max_retries",
+    "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",
+    ", or persist(ref) the result": "",
+    ". Put it with replicas(2), or persist(ref) the others": "",
+    "results of submitMany": "results of a task with num_returns",
+    "start it with submit(…) rather than submitMany or stream": "give it num_returns=1",
+}
+"""The remedies in Java's messages, as a Python program can follow them."""
+
+
+def exception(refusal: Refusal) -> BaseException:
+    code, raised = refusal.code, refusal.raised
+    if raised is not None and code == "TASK_FAILED":
+        return task_error(*pickle.loads(raised))
+    if code == "IllegalArgumentException":
+        return ValueError(refusal.message)
+    error = _CLASSES.get(code, MobulaError)(code, _in_python_words(refusal.message) + _REMEDIES.get(code, ""))
+    if code == "TASK_CANCELLED":  # Ray raises either class, depending on whether the task has begun
+        return of_both_classes(error, "")
+    error.__cause__ = None if raised is None else task_error(*pickle.loads(raised))
+    return error
+
+
+def _in_python_words(text: str) -> str:
+    for java, python in _PYTHON_WORDS.items():
+        text = text.replace(java, python)
+    return text
+
+
+def task_error(line: str, text: str, pickled: bytes) -> BaseException:
+    try:
+        cause = pickle.loads(pickled)
+    except Exception:
+        cause = RuntimeError(f"{line} (the exception itself cannot be pickled, or its class is missing here)")
+    return of_both_classes(cause, text)
+
+
+def of_both_classes(cause: BaseException, text: str) -> BaseException:
+    """Stored pickles name this function."""
+    own = {"cause": cause, "traceback_str": text}
+    plain = _raised.make(RayTaskError, (), {"code": "TASK_FAILED", **own})
+    if not _raised.keeps_its_class(cause):
+        return plain
+    code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
+    methods = {"__str__": RayTaskError.__str__, "__reduce__": lambda _: (of_both_classes, (cause, text))}
+    if (both := _raised.of_both_classes(cause, RayTaskError, code | own, methods)) is not None:
+        return both
+    cause.__cause__ = plain
+    return cause

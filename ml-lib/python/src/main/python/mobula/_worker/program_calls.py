@@ -1,0 +1,198 @@
+"""Runs remote functions, an actor or keys: on the main thread, on an actor's threads, or in its event loop."""
+
+import contextlib
+import functools
+import inspect
+import os
+import sys
+import threading
+import types
+from collections.abc import Callable
+from typing import Any
+
+from mobula._protocol.messages import Ask, Code, End, Exited, Raised, Returned, Value
+from mobula._remote import actors, calls, failures, options, state
+from mobula._remote.context import ActorExit
+from mobula._remote.refs import ask_async, put
+from mobula._remote.values import pack
+from mobula._worker import errors, targets
+from mobula._worker.call import Call, Threads, flush_output
+from mobula._worker.open_files import OpenFiles
+from mobula._worker.received_code import ReceivedCodes
+from mobula._worker.turns import AwakeKeys
+
+_CONSTRUCTOR = "<init>"
+_STATE_METHODS: dict[str, Callable[..., Any]] = {"<snapshot>": state.snapshot, "<restore>": state.restore}
+
+
+class ProgramCalls:
+    def __init__(self, files: OpenFiles) -> None:
+        self._codes = ReceivedCodes()
+        self._files = files
+        self._keys = AwakeKeys()
+        self._instance: Any = None
+        self._loop: Any = None
+        self._slots: Any = None
+        self._run: Callable[[Call], object] = self._run_here
+
+    def start(self, call: Call, code: Code | None) -> None:
+        if code is not None:
+            call.code = self._codes.loader(code)
+        if call.key:
+            self._keys.start(call, call.key, self._run_here)
+        else:
+            self._run(call)
+
+    def free_objects(self) -> None:
+        self._instance = None
+        self._keys.objects.clear()
+        self._codes = ReceivedCodes()
+
+    def _run_here(self, call: Call) -> None:
+        try:
+            if call.name == _CONSTRUCTOR:
+                if call.key:
+                    self._keys.wake(call.key, call.code, calls.Arguments.load(call.values))
+                else:
+                    self._construct(call.code(), calls.Arguments.load(call.values))
+                end: End = Returned(call.number, [])
+            elif isinstance(result := self._begin(call), types.CoroutineType | types.AsyncGeneratorType):
+                import asyncio  # slow to import
+
+                end = asyncio.run(self._finish_async(call, result))
+            else:
+                end = self._finish(call, result)
+        except BaseException as error:
+            end = self._failed(call, error)
+        self._end(call, end)
+
+    async def _run_in_loop(self, call: Call) -> None:
+        try:
+            task = sys.modules["asyncio"].current_task()
+            call.on_stop = functools.partial(self._loop.call_soon_threadsafe, task.cancel)
+            async with self._slots:
+                end = await self._finish_async(call, self._begin(call))
+        except BaseException as error:
+            end = self._failed(call, error)
+        call.on_stop = None
+        self._end(call, end)
+        self._loop.call_soon(call.connection.flush)  # the arguments and the result are gone by then
+
+    def _construct(self, kind: Any, arguments: calls.Arguments) -> None:
+        concurrency, actors.own_description = arguments.setting
+        options.inherited = arguments.inherited
+        if issubclass(kind, state.Restorable):
+            state.use_classes_of(kind)
+        make = functools.partial(kind, *arguments.positional, **arguments.named)
+        if calls.is_async(kind):
+            import asyncio
+
+            async def make_in_loop() -> Any:
+                if not inspect.iscoroutinefunction(kind.__init__):
+                    return make()
+                instance = kind.__new__(kind)
+                await instance.__init__(*arguments.positional, **arguments.named)
+                return instance
+
+            self._loop, self._slots = asyncio.new_event_loop(), asyncio.Semaphore(concurrency)
+            self._instance = self._loop.run_until_complete(make_in_loop())
+            threading.Thread(target=self._loop.run_forever, name="mobula-actor", daemon=True).start()
+            self._run = lambda call: asyncio.run_coroutine_threadsafe(self._run_in_loop(call), self._loop)
+            return
+        self._instance = make()
+        if concurrency > 1:
+            self._run = functools.partial(Threads("mobula-actor", concurrency).start, work=self._run_here)
+
+    def _begin(self, call: Call) -> Any:
+        if call.is_stopped:
+            raise KeyboardInterrupt
+        if call.name is None:
+            targets.restore_folder()
+        function = call.code() if call.name is None else self._method(call, call.name)
+        if call.form is not None:
+            return call.with_java_arguments(function)
+        positional, named, call.retried, inherited, puts_each = calls.Arguments.load(call.values)
+        if call.name is None:
+            options.inherited = inherited
+        call.values = []
+        result = function(*positional, **named)
+        return [put(value) for value in result] if puts_each else result
+
+    def _method(self, call: Call, name: str) -> Any:
+        if call.key and name == "<sleep>":
+            return functools.partial(self._keys.sleep, call.key)
+        instance = self._keys.objects[call.key] if call.key else self._instance
+        if name in _STATE_METHODS:
+            return functools.partial(_STATE_METHODS[name], instance)
+        method = (
+            targets.member(instance, name, f"The class {type(instance).__name__}")
+            if call.form
+            else _method_of(instance, name)
+        )
+        if (call.form or call.key) and call.results != options.STREAM and calls.is_generator(method):
+            remedy = "Java cannot call it" if call.form else f"Call {name}.stream(…)"
+            raise TypeError(f"{name} is a generator. {remedy}")
+        return method
+
+    def _finish(self, call: Call, result: Any) -> End:
+        if call.results != options.STREAM:
+            return self._returned(call, result)
+        for value in result:
+            if not call.connection.answer_in(call.connection.reply_to(_yielded(call, value))):
+                break
+        return Returned(call.number, [])
+
+    async def _finish_async(self, call: Call, result: Any) -> End:
+        if isinstance(result, types.CoroutineType):
+            result = await result
+        if not isinstance(result, types.AsyncGeneratorType) or call.results != options.STREAM:
+            return self._finish(call, result)
+        async with contextlib.aclosing(result):
+            async for value in result:
+                if not await ask_async(call.connection, _yielded(call, value)):
+                    break
+        return Returned(call.number, [])
+
+    def _returned(self, call: Call, result: Any) -> End:
+        if call.form is not None:
+            return call.result_for_java(result)
+        if call.results == 1:  # only the thread of a function waits for certain until its result is written
+            result_of = call.number if call.name is None else None
+            return Returned(call.number, [pack(result, "The result").value(call.connection, result_of)])
+        sent: list[Value] = []
+        for value in result if call.results else ():
+            if len(sent) == call.results:
+                raise ValueError(f"The call gave more values than its num_returns, {call.results}")
+            sent.append(pack(value, "The result").value(call.connection).copy())
+        if len(sent) < call.results:
+            raise ValueError(f"The call gave {len(sent)} values, but its num_returns is {call.results}")
+        return Returned(call.number, sent)
+
+    def _failed(self, call: Call, error: BaseException) -> End:
+        if isinstance(error, SystemExit) and not call.key:  # other keys share the process
+            flush_output()
+            self._files.flush()
+            os._exit(error.code if isinstance(error.code, int) else int(error.code is not None))
+        if isinstance(error, ActorExit) and not call.key:
+            return Exited(call.number)
+        if isinstance(error, ActorExit) and call.name != _CONSTRUCTOR:
+            return self._finish(call, () if call.results == options.STREAM else None)
+        if call.form is not None:
+            return errors.describe(call.number, error)
+        return Raised(call.number, isinstance(error, options.retried(call.retried)), *failures.pack(error))
+
+    def _end(self, call: Call, end: End) -> None:
+        if call.name is None:
+            self._files.flush()
+        call.end(end)
+
+
+def _method_of(instance: object, name: str) -> Any:
+    """An attribute of the object may have the name of a method of its class."""
+    if callable(found := getattr(instance, name)) or not hasattr(type(instance), name):
+        return found
+    return inspect.getattr_static(type(instance), name).__get__(instance, type(instance))
+
+
+def _yielded(call: Call, value: Any) -> Ask:
+    return call.connection.question("yield", pack(value, "The result"), turn=call.number)

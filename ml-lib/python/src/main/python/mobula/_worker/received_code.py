@@ -1,0 +1,47 @@
+"""The functions and classes that a worker has got by value."""
+
+import functools
+import linecache
+from collections.abc import Callable
+from typing import Any
+
+from mobula._protocol import packing
+from mobula._protocol.messages import Code, Value
+from mobula._remote.expected import ExpectedSettings
+from mobula._settings import logs
+from mobula._snapshot.by_value import CodeClasses
+from mobula._worker import folders, libraries
+
+
+class ReceivedCodes:
+    def __init__(self) -> None:
+        self._by_id: dict[int, _ReceivedCode] = {}
+
+    def loader(self, code: Code) -> Callable[[], Any]:
+        """Returns the function or class. Its first use loads it."""
+        if code.replaces_others:
+            self._by_id.clear()
+        if code.value is not None:
+            self._by_id[code.id] = _ReceivedCode(code.value)
+        return self._by_id[code.id].use
+
+
+class _ReceivedCode:
+    def __init__(self, value: Value) -> None:
+        self._value = value
+        self._classes = CodeClasses()
+
+    def use(self) -> Any:
+        self._classes.use()
+        target, refusal = self._loaded
+        if refusal:
+            raise ValueError(refusal)
+        return target
+
+    @functools.cached_property
+    def _loaded(self) -> tuple[Any, str | None]:
+        with libraries.watching():
+            target, sources, log_level, expected = self._classes.load(functools.partial(packing.load, self._value))
+        linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
+        logs.set_level(log_level)
+        return target, ExpectedSettings(*expected).refusal(folders.current) if expected else None

@@ -1,0 +1,57 @@
+"""The package's folders, and its agreement with Java."""
+
+import ast
+import re
+from pathlib import Path
+
+import mobula
+from mobula._protocol import messages
+
+PACKAGE = Path(mobula.__file__).parent
+LAYERS = [
+    {"_errors", "_names", "_raised", "_aot", "serving"},
+    {"_launcher", "exceptions", "_snapshot"},
+    {"_values", "_settings"},
+    {"_protocol", "_suggestions"},
+    {"_remote", "tuning", "training"},
+    {"_flow", "actor"},
+    {"_libraries"},
+    {"_worker", "_client"},
+    {"__init__"},
+    {"__main__", "_preview", "testing", "util"},
+    {"experimental"},
+]
+"""A part imports only from the lines above its own."""
+
+
+def parts_imported_by(file):
+    for node in ast.walk(ast.parse(file.read_text())):
+        modules = [one.name for one in node.names] if isinstance(node, ast.Import) else []
+        if isinstance(node, ast.ImportFrom):
+            modules = [f"{node.module}.{one.name}" for one in node.names]
+        for top, part, *_ in (f"{module}.".split(".") for module in modules):
+            if top == "mobula":
+                yield part if any(part in layer for layer in LAYERS) else "__init__"
+
+
+def test_the_folders_import_each_other_in_one_direction():
+    height = {part: at for at, layer in enumerate(LAYERS) for part in layer}
+    files = {file: file.relative_to(PACKAGE).parts[0].removesuffix(".py") for file in PACKAGE.rglob("*.py")}
+    imports = {(own, part, file.name) for file, own in files.items() for part in parts_imported_by(file) if part != own}
+    upward = {(own, part, name) for own, part, name in imports if height[part] >= height[own]}
+    assert len(imports) > 100
+    assert {one for one in upward if one[0] != "__init__"} == set()  # it only names the others for type checkers
+
+
+def test_both_ends_have_the_same_messages(pytestconfig):
+    folder = pytestconfig.rootpath / "ml-lib/python/src/main/java/io/mobula/python/protocol"
+    kinds = re.findall(r"Message\.(\w+)\.class", (folder / "MessageCodec.java").read_text())
+    assert kinds == [kind.__name__ for kind in messages.KINDS]
+    in_java = {
+        name: [
+            re.sub("[A-Z]", lambda upper: "_" + upper[0].lower(), one) for one in re.findall(r"(\w+)(?:,|$)", fields)
+        ]
+        for name, fields in re.findall(r"record (\w+)\((.*?)\)", (folder / "Message.java").read_text(), re.DOTALL)
+    }
+    records = *messages.KINDS, messages.Code, messages.Key
+    assert in_java == {kind.__name__: list(kind._fields) for kind in records}
