@@ -11,7 +11,7 @@ from queue import SimpleQueue
 from typing import Any
 
 from mobula._errors import MobulaError
-from mobula._protocol import messages, packing, refusals
+from mobula._protocol import codec, packing, refusals
 from mobula._protocol.inbox import Inbox, Take
 from mobula._protocol.messages import Abandon, Answer, Ask, Drop, Held, Outgoing, Question, Refusal, Tell, Value
 
@@ -49,7 +49,7 @@ class Connection:
     def send(self, message: Outgoing) -> None:
         if self.end is not None:
             raise self._closed()
-        self._post(message, messages.encode(message, self))
+        self._post(message, codec.encode(message, self))
 
     def new_objects(self, count: int) -> list[Held]:
         """The results of an order."""
@@ -121,6 +121,8 @@ class Connection:
 
     def flush(self) -> None:
         """Tells of the dropped objects before the next message, and not some time later."""
+        if not (self._outbox or self.dropped):
+            return
         with self._writing:
             if self._is_writing:
                 return  # a finalizer or a signal handler sends, and the loop below will write that
@@ -143,7 +145,7 @@ class Connection:
         with contextlib.suppress(IndexError):  # another thread has taken the last one
             while self.dropped:
                 numbers.append(self.dropped.popleft())
-        return messages.encode(Drop(numbers), self)
+        return codec.encode(Drop(numbers), self)
 
     def ended(self) -> None:
         self.end = self.end or "Mobula's JVM has ended. Call shutdown(), and then init() again"

@@ -8,8 +8,9 @@ from collections.abc import Callable
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any
 
-from mobula._protocol import messages
-from mobula._protocol.messages import UNASKED, Incoming, Question
+from mobula._protocol import codec
+from mobula._protocol.codec import UNASKED
+from mobula._protocol.messages import Question
 
 if TYPE_CHECKING:
     from mobula._protocol.connection import Connection
@@ -61,8 +62,9 @@ class Inbox:
                     self._expected[number] = question, mailbox.put
             if question:
                 self._connection.send(question)
-            while self._read_own(number):
-                pass
+            ready = None
+            while self._must_read(number, ready):
+                ready = self._readable.poll()
             return mailbox.get()
         finally:
             self._waiters.discard(number)
@@ -73,27 +75,25 @@ class Inbox:
     def forget(self, question: int) -> None:
         self._expected.pop(question, None)
 
-    def _read_own(self, number: int) -> bool:
-        """Returns whether this thread must read again."""
+    def _must_read(self, number: int, ready: list[tuple[int, int]] | None) -> bool:
+        """Takes what the sockets are ready for. Returns whether this thread must wait for more."""
         with self._lock:
+            if ready and (len(ready) > 1 or ready[0][0] == self._wake.fileno()):
+                self._wake.recv(4096)
+            elif ready and not self._is_reader_on:
+                self._receive()
             if self._has_ended:
                 self._end()
             if number not in self._expected:
                 return False
-            first = messages.first_question(self._received)
+            first = codec.first_question(self._received) if self._received else None
             if self._is_reader_on or first not in (None, number) or len(self._expected) + len(self._waiters) > 2:
                 self.call_reader()
-                return False
-            if first is not None:
+            elif first is None:
+                return True
+            else:
                 self._deliver(first)
-                return False
-        ready = self._readable.poll()
-        with self._lock:
-            if len(ready) > 1 or ready[0][0] == self._wake.fileno():
-                self._wake.recv(4096)
-            elif not self._is_reader_on:
-                self._receive()
-        return True
+            return False
 
     def call_reader(self) -> None:
         """Lets the reader thread read until no message is expected."""
@@ -135,7 +135,7 @@ class Inbox:
             with self._lock:
                 self._turn_reader_on()
                 has_received = self._receive()
-                while (first := messages.first_question(self._received)) is not None:
+                while (first := codec.first_question(self._received)) is not None:
                     self._deliver(first)
                 if has_received:
                     continue
@@ -158,7 +158,7 @@ class Inbox:
         return not self._has_ended
 
     def _deliver(self, question: int) -> None:
-        message: Incoming = messages.take_first(self._received, self._connection)
+        message = codec.take_first(self._received, self._connection)
         _, take = self._expected.pop(question, (None, _ignore))
         (self._take_unasked if question == UNASKED else take)(message)
 

@@ -51,8 +51,13 @@ class Packed:
 
     __slots__ = ("inside", "pieces", "size")
 
-    def __init__(self, value: Any, what: str, pickler: Callable[..., pickle.Pickler]) -> None:
+    def __init__(self, value: Any, what: str, pickler: Callable[..., pickle.Pickler] | None) -> None:
+        """Without a pickler, the value must be small, and have only Python's own types. That is much faster."""
         self.inside: list[Held] = []
+        if pickler is None:
+            self.pieces = [pickles.of_stream(pickle.dumps(value, 5))]
+            self.size = len(self.pieces[0])
+            return
         token = _inside.set(self.inside)
         try:
             self.pieces = pickles.Pickle(value, pickler_class=pickler).pieces()
@@ -140,6 +145,8 @@ def load(value: Value) -> Any:
 
 def _unpickled(blob: Loan | bytearray, held: list[Held]) -> Any:
     view = memoryview(blob) if isinstance(blob, bytearray) else blob.private()
+    if not held:
+        return pickles.load(view)
     token = _inside.set(held)
     try:
         return pickles.load(view)

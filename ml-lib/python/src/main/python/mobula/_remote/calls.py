@@ -21,6 +21,8 @@ class Arguments(NamedTuple):
 
     def pack(self, callee: str) -> tuple[packing.Packed, list[Held]]:
         """Takes the refs out. The JVM waits for their values."""
+        if not (self.named or self.setting or self.inherited) and values.NUMBERS.issuperset(map(type, self.positional)):
+            return packing.Packed((*self, []), callee, None), []
         every: tuple[tuple[int | str, Any], ...] = (*enumerate(self.positional), *self.named.items())
         refs = {place: value._held for place, value in every if isinstance(value, ObjectRef)}
         for place in refs:
@@ -29,10 +31,10 @@ class Arguments(NamedTuple):
 
     @staticmethod
     def load(received: list[Value]) -> "Arguments":
-        *parts, places = packing.load(received[0])
-        arguments = Arguments(*parts)
-        for place, value in zip(places, received[1:], strict=True):
-            arguments._set(place, packing.load(value))
+        positional, named, setting, inherited, puts_each, places = packing.load(received[0])
+        arguments = Arguments(positional, named, setting, inherited, puts_each)
+        for at, place in enumerate(places, 1):
+            arguments._set(place, packing.load(received[at]))
         return arguments
 
     def _set(self, place: int | str, value: Any) -> None:

@@ -9,5 +9,9 @@ _held_at = held_at
 """Pickles of earlier releases name it here."""
 
 
+NUMBERS = frozenset((type(None), bool, int, float))
+"""The types whose values need no more than the plain pickler."""
+
+
 def pack(value: Any, what: str) -> Packed:
-    return Packed(value, what, Pickler)
+    return Packed(value, what, None if type(value) in NUMBERS else Pickler)

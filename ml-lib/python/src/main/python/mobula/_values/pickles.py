@@ -19,6 +19,8 @@ from typing import Any
 from mobula._names import MAIN, has_name
 
 _ALIGNMENT = 64
+_MAX_JOINED_BYTES = 1 << 14
+_HEAD_OF_ONE_PART = struct.Struct("<3q40x")
 _MAX_HANDLE_BYTES = 16 << 20
 _HAS_TENSORS = 1
 """Tells a worker of release f9ca2fbd that the value needs writable memory."""
@@ -52,6 +54,8 @@ class Pickle:
 
     def pieces(self) -> list[memoryview]:
         """The bytes to write one after the other."""
+        if not self.arrays and len(self.stream) <= _MAX_JOINED_BYTES:
+            return [of_stream(self.stream)]
         parts = [memoryview(self.stream), *(array.raw() for array in self.arrays)]
         sizes = (part.nbytes for part in parts)
         head = memoryview(struct.pack(f"<{len(parts) + 2}q", self._flags, len(parts), *sizes))
@@ -76,6 +80,11 @@ class Pickle:
         memory: Any = (ctypes.c_char * (dense.numel() * dense.element_size())).from_address(dense.data_ptr())
         memory.owner = dense
         return load_tensor, (pickle.PickleBuffer(memory), tensor.dtype, tuple(tensor.shape), tensor.requires_grad)
+
+
+def of_stream(stream: bytes) -> memoryview:
+    """The bytes of a pickle without arrays."""
+    return memoryview(_HEAD_OF_ONE_PART.pack(0, 1, len(stream)) + stream + bytes(-len(stream) % _ALIGNMENT))
 
 
 def for_handle(value: Any, place: str) -> bytes:
@@ -117,14 +126,15 @@ def _reduce_main(pickler: Any, value: Any) -> Any:
 
 def load(view: memoryview) -> Any:
     """The value, whose arrays lie in the view. They are writable if the view is."""
-    _, count = struct.unpack_from("<2q", view)
-    at = 8 * (count + 2)
-    parts = []
-    for size in struct.unpack_from(f"<{count}q", view, 16):
-        at += -at % _ALIGNMENT
-        parts.append(view[at : at + size])
-        at += size
+    _, count, _ = _HEAD_OF_ONE_PART.unpack_from(view)
     try:
+        if count == 1:
+            return pickle.loads(view[_ALIGNMENT:])
+        at, parts = 8 * (count + 2), []
+        for size in struct.unpack_from(f"<{count}q", view, 16):
+            at += -at % _ALIGNMENT
+            parts.append(view[at : at + size])
+            at += size
         return pickle.loads(parts[0], buffers=parts[1:])
     except AttributeError as missing:
         if MAIN not in str(missing):  # pickle names the module in no field

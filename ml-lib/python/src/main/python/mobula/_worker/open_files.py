@@ -16,16 +16,16 @@ class OpenFiles:
     """Searches all objects only when the process has another file open for writing, since that is slow."""
 
     def __init__(self) -> None:
-        self._descriptors = _descriptors()
-        self._known = _written_files(self._descriptors)
+        self._outline = _outline()
+        self._known = _written_files(_descriptors())
         self._streams: list[weakref.ref[io.IOBase]] = []
 
     def flush(self) -> None:
         """Lets other processes see all that a call has written."""
-        before, self._descriptors = self._descriptors, _descriptors()
-        if before == self._descriptors and not self._streams:
+        before, self._outline = self._outline, _outline()
+        if before == self._outline and not self._streams:
             return
-        present = _written_files(self._descriptors)
+        present = _written_files(_descriptors())
         if not present <= self._known or any(not _is_open(stream()) for stream in self._streams):
             self._known = present if self._streams else present | self._known
             self._streams = [weakref.ref(stream) for stream in _streams() if _has_file(stream)]
@@ -56,6 +56,14 @@ def _file_of(module: object) -> str:
         return str(object.__getattribute__(module, "__dict__").get("__file__"))  # getattr would load a lazy module
     except AttributeError:
         return ""
+
+
+def _outline() -> object:
+    """Changes when a file is opened. Linux 6.2 tells the number of descriptors five times as fast as it lists them."""
+    try:
+        return os.stat("/proc/self/fd").st_size or _descriptors()
+    except OSError:
+        return _descriptors()
 
 
 def _descriptors() -> list[str]:
