@@ -9,7 +9,7 @@ from mobula._protocol import messages
 
 PACKAGE = Path(mobula.__file__).parent
 LAYERS = [
-    {"_errors", "_names", "_raised", "_aot", "serving"},
+    {"_errors", "_names", "_raised", "_aot", "serving", "cloudpickle", "job_config"},
     {"_launcher", "exceptions", "_snapshot"},
     {"_values", "_settings"},
     {"_protocol", "_suggestions"},
@@ -55,3 +55,7 @@ def test_both_ends_have_the_same_messages(pytestconfig):
     }
     records = *messages.KINDS, messages.Code, messages.Key
     assert in_java == {kind.__name__: list(kind._fields) for kind in records}
+
+
+def test_the_package_has_the_version_of_its_project(pytestconfig):
+    assert f'version = "{mobula.__version__}"' in (pytestconfig.rootpath / "pyproject.toml").read_text()

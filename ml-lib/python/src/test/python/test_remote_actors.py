@@ -172,6 +172,8 @@ def test_names():
     named = Keeper.options(name=name)
     first = named.remote(1)
     assert get(call.remote(lambda: get(mobula.get_actor(name).add.remote(2)))) == [1, 2]
+    assert name in mobula.util.list_named_actors()
+    assert {"name": name, "namespace": mobula.get_runtime_context().namespace} in mobula.util.list_named_actors(True)
     assert named.options(get_if_exists=True).remote() == first
     with pytest.raises(exceptions.ActorAlreadyExistsError, match=r"a remote_tools\.Keeper of .* get_if_exists=True"):
         named.remote()
@@ -179,6 +181,7 @@ def test_names():
         mobula.get_actor(name, "other")
     mobula.kill(first)
     until(lambda: isinstance(first.add.remote().future().exception(), exceptions.ActorDiedError))
+    assert name not in mobula.util.list_named_actors()
     assert get(named.remote(3).add.remote()) == [3]
 
 
@@ -266,8 +269,12 @@ def test_mistakes_are_named():
         keeper.add()
     with pytest.raises(AttributeError, match="add, call, each"):
         keeper.items.remote()
-    with pytest.raises(ValueError, match="max_pending_calls"):
-        Keeper.options(max_pending_calls=1)
+    with pytest.raises(TypeError, match=r"call\.remote.*'function'"):
+        keeper.call.remote()
+    with pytest.raises(ValueError, match="no group 'io'"):
+        get(keeper.add.options(concurrency_group="io").remote())
+    with pytest.raises(ValueError, match="label_selector"):
+        Keeper.options(label_selector={"zone": "a"})
 
 
 def test_a_group_holds_its_cpus_until_it_is_removed():
@@ -315,3 +322,152 @@ def test_a_call_without_task_events_has_the_name_that_lists_leave_out(tmp_path):
     with pytest.raises(exceptions.GetTimeoutError, match=r"wait \(unlisted\)"):
         get(waiting, timeout=0.01)
     mobula.cancel(waiting)
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+@pytest.mark.parametrize("end", ["drop", "terminate"])
+def test_the_finalizer_runs_when_an_actor_ends(is_async, end, tmp_path):
+    class Buffer:
+        def add(self, row):
+            self.row = row
+
+        def __del__(self):
+            (tmp_path / self.row).touch()
+
+    class AsyncBuffer(Buffer):
+        async def rest(self): ...
+
+    buffer = remote(AsyncBuffer if is_async else Buffer).remote()
+    buffer.add.remote("row")
+    if end == "drop":
+        del buffer
+    else:
+        with pytest.raises(exceptions.ActorDiedError):
+            get(buffer.__ray_terminate__.remote())
+    until((tmp_path / "row").exists)
+
+
+def test_a_call_that_waits_for_its_argument_lets_later_coroutines_pass(tmp_path):
+    gate = Gate.remote()
+    labelled = gate.call.remote(str, gate.wait.remote(tmp_path / "notes"))
+    gate.open.remote()
+    assert get(labelled) == "True"
+
+
+def test_each_actor_has_the_methods_of_ray_and_keeps_one_that_an_attribute_hides():
+    @remote
+    class Counter:
+        def __init__(self):
+            self.count = 3
+
+        def count(self):
+            return self.count
+
+    counter = Counter.remote()
+    assert get(counter.__ray_ready__.remote()) is True
+    assert get(counter.__ray_call__.remote(lambda own, by: own.count * by, by=2)) == 6
+    assert get(counter.count.remote()) == 3
+    assert "count" in dir(counter)
+
+
+@pytest.mark.parametrize("kind", [Keeper, Gate], ids=["plain", "async"])
+def test_a_concurrency_group_works_while_the_others_are_blocked(kind, tmp_path):
+    actor = kind.options(concurrency_groups={"io": 1, "other": 1}).remote()
+    blocked = [
+        actor.call.options(concurrency_group=group).remote(until, (tmp_path / "go").exists) for group in (None, "other")
+    ]
+    get(actor.call.options(concurrency_group="io").remote((tmp_path / "go").touch))
+    assert get(blocked) == [True, True]
+
+
+def test_concurrency_groups_keep_the_order_of_an_actor_with_one_thread(tmp_path):
+    keeper = Keeper.options(concurrency_groups={"io": 1}).remote()
+    keeper.add.remote(call.remote(until, (tmp_path / "go").exists))
+    last = keeper.add.remote(2)
+    assert mobula.wait([last], timeout=0.5)[0] == []
+    (tmp_path / "go").touch()
+    assert get(last) == [True, 2]
+
+
+def test_a_method_has_its_own_retries(tmp_path):
+    keeper = Keeper.options(max_restarts=2, max_task_retries=1).remote()
+    thrice = keeper.call.options(max_task_retries=2, retry_exceptions=True)
+    assert get(thrice.remote(lambda: 1 / (note(tmp_path / "tries") == 3))) == 1
+    with pytest.raises(exceptions.ActorUnavailableError):
+        get(keeper.call.options(max_task_retries=0).remote(lambda: note(tmp_path / "runs") > 1 or os._exit(1)))
+
+
+def test_a_handle_refuses_calls_beyond_max_pending_calls(tmp_path):
+    gate = Gate.options(max_pending_calls=2).remote()
+    waiting = [gate.wait.remote(tmp_path / "notes") for _ in range(2)]
+    with pytest.raises(exceptions.PendingCallsLimitExceeded):
+        gate.open.remote()
+    get(call.remote(lambda: get(gate.open.remote())))
+    get(waiting)
+    for _ in range(20):
+        assert get([gate.call.remote(int), gate.call.remote(int)]) == [0, 0]
+    assert get(list(gate.each.remote([put(1)]))) == [1]
+
+
+def test_an_actor_that_dies_within_a_batch_of_calls_repeats_only_the_open_ones(tmp_path):
+    def work(number):
+        return os._exit(1) if note(tmp_path / str(number)) == 1 and number == 100 else number
+
+    keeper = Keeper.options(max_restarts=1, max_task_retries=1).remote()
+    assert get([keeper.call.remote(work, number) for number in range(200)]) == list(range(200))
+    assert [len(noted(tmp_path / str(number))) for number in range(100, 200)] == [2] + [1] * 99
+
+
+def test_the_context_describes_a_task_and_an_actor():
+    def facts():
+        own = mobula.get_runtime_context()
+        return own.get_task_name(), own.get_actor_name(), own.get_assigned_resources(), sorted(own.get())
+
+    ids = ["job_id", "namespace", "node_id", "task_id"]
+    assert get(call.options(name="probe", num_cpus=0.5).remote(facts)) == ("probe", None, {"CPU": 0.5}, ids)
+    assert get(call.remote(facts)) == ("call", None, {"CPU": 1}, ids)
+    gate = Gate.options(name="gate").remote()
+    assert get(gate.call.remote(facts)) == ("Gate.call", "gate", {}, ["actor_id", *ids])
+    assert get(gate.call.options(name="probe").remote(facts))[0] == "probe"
+    assert len({get(gate.call.remote(lambda: mobula.get_runtime_context().task_id.hex())) for _ in range(2)}) == 2
+    assert get(call.remote(mobula.util.get_node_ip_address)).startswith("127.")
+
+
+def test_available_resources_leave_out_tasks_actors_and_groups(tmp_path):
+    def taken():
+        return mobula.cluster_resources()["CPU"] - mobula.available_resources().get("CPU", 0)
+
+    until(lambda: taken() == 0)
+    actor, group = Keeper.options(num_cpus=0.125).remote(), placement_group([{"CPU": 0.25}])
+    task = call.options(num_cpus=0.5).remote(hang, tmp_path / "pid")
+    until(lambda: taken() == 0.875)
+    assert get(actor.call.remote(taken)) == 0.875
+    mobula.cancel(task)
+    remove_placement_group(group)
+    del actor
+    until(lambda: taken() == 0)
+
+
+def test_a_group_has_a_name_and_a_state_and_its_work_knows_it():
+    util = mobula.util
+    group = placement_group([{"CPU": 1}], name="crew")
+    assert get(call.options(placement_group=group).remote(util.get_current_placement_group)) == group
+    assert util.get_placement_group("crew") == group
+    assert util.placement_group_table()[group.id.hex()]["state"] == "CREATED"
+    with pytest.raises(ValueError, match="already"):
+        placement_group([{"CPU": 1}], name="crew")
+    remove_placement_group(group)
+    assert util.placement_group_table(group)["state"] == "REMOVED"
+    assert get(call.remote(util.get_current_placement_group)) is None
+    with pytest.raises(ValueError, match="crew"):
+        util.get_placement_group("crew")
+
+
+def test_a_call_that_waits_for_its_argument_holds_up_only_its_own_process():
+    def work():
+        keeper = Keeper.remote(1)
+        keeper.add.remote(call.remote(lambda: len(get(keeper.add.remote(2)))))
+        keeper.add.remote(call.remote(fail, KeyError()))
+        return get(keeper.add.remote(3))
+
+    assert work() == get(call.remote(work)) == [1, 2, 2, 3]

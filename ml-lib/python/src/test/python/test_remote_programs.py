@@ -212,3 +212,61 @@ def test_a_cell_ends_after_the_lines_of_its_tasks(start):
             print("end")
         """)
     assert [line.split()[-1] for line in program.stdout] == ["line", "end"] * 3
+
+
+@pytest.mark.skipif(bool(CLUSTER), reason="describes an embedded node")
+def test_the_store_frees_dropped_values_at_once_and_spills_the_others(start):
+    program = start("""
+        import numpy as np
+        mobula.init(object_store_memory=200 << 20)
+        def spills():
+            files = Path(os.environ["MOBULA_DIR"]).rglob("*")
+            return any(file.is_file() and file.stat().st_size > 1 << 20 for file in files)
+        def large(number=1):
+            return np.full(20 << 20, number, np.uint8)
+        def each():
+            yield large()
+        keeper, chain = Keeper.remote(), put(large())
+        for case in (
+            lambda: call.remote(large),
+            lambda: echo.remote(large()),
+            lambda: get(echo.remote([put(large())]))[0],
+            lambda: get(get(call.remote(lambda: put([put(large())]))))[0],
+            lambda: keeper.call.remote(np.abs, call.remote(large)),
+            lambda: call.options(num_returns=2).remote(lambda: (large(), large()))[0],
+            lambda: next(mobula.remote(each).remote()),
+            lambda: globals().update(chain=echo.remote(chain)) or chain,
+        ):
+            print(all(get(case())[-1] == 1 and not spills() for _ in range(15)))
+        kept = [put(large(number)) for number in range(15)]
+        print(spills() and [get(ref)[-1] for ref in kept] == list(range(15)))
+    """)
+    assert lines(program) == ["True"] * 9
+
+
+def test_init_takes_the_options_of_ray(start):
+    program = start("""
+        import logging, warnings
+        from mobula.job_config import JobConfig
+        config = JobConfig(ray_namespace="team", runtime_env={"env_vars": {"RATE": "3"}})
+        with warnings.catch_warnings(record=True) as caught:
+            session = mobula.init(logging_level=logging.ERROR, _temp_dir="/tmp/ray", job_config=config)
+            print(get(call.remote(lambda: (os.getenv("RATE"), mobula.get_runtime_context().namespace))))
+            print(session["address"] == "local", bool(mobula.timeline()))
+        print("_temp_dir" in str(caught[0].message))
+    """)
+    assert lines(program) == ["('3', 'team')", f"{not CLUSTER} {bool(CLUSTER)}", "True"]
+
+
+@pytest.mark.skipif(bool(CLUSTER), reason="describes an embedded node")
+def test_an_embedded_node_serves_the_dashboard_if_asked(start):
+    program = start("""
+        import socket
+        with socket.create_server(("127.0.0.1", 0)) as free:
+            address = free.getsockname()
+        mobula.init(local_mode=True, dashboard_port=address[1])
+        with socket.create_connection(address) as browser:
+            browser.sendall(b"GET / HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n")
+            print(browser.makefile().read(4))
+    """)
+    assert lines(program)[-1] == "HTTP"

@@ -1,6 +1,7 @@
 """Saved actors and actors by key."""
 
 import collections
+import dataclasses
 import os
 import re
 import threading
@@ -217,3 +218,25 @@ def test_the_programs_of_the_manual_run(pytestconfig, capsys):
     page = (pytestconfig.rootpath / "docs/python-actors.md").read_text()
     cell("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)))["carts"].remove()
     assert "items: 1" in capsys.readouterr().out
+
+
+def test_a_state_may_be_a_frozen_dataclass_with_slots():
+    @dataclasses.dataclass(frozen=True, slots=True)
+    class Point:
+        x: int
+
+    class Van(mobula.Restorable):
+        def move(self, x):
+            self.at = Point(getattr(self, "at", Point(0)).x + x)
+            return self.at.x
+
+        def snapshot(self):
+            return getattr(self, "at", Point(0))
+
+        def restore(self, at):
+            self.at = at
+
+    van = mobula.remote(Van, max_restarts=1, max_task_retries=1).remote()
+    get(van.move.remote(3))
+    mobula.kill(van, no_restart=False)
+    assert get(van.move.remote(4)) == 7

@@ -384,7 +384,8 @@ def test_output_and_logging_reach_the_program(monkeypatch, caplog):
         (lambda: echo.options(max_restarts=1), ValueError, "max_restarts"),
         (lambda: echo.options(runtime_env={"pip": ["x"]}), ValueError, "pip"),
         (lambda: echo.options(num_cpus=-1), ValueError, "num_cpus"),
-        (lambda: mobula.init(dashboard_port=1), ValueError, "dashboard_port"),
+        (lambda: mobula.init(labels={"zone": "a"}), ValueError, "labels"),
+        (lambda: mobula.get_actor("a", 1), TypeError, "namespace"),
         (lambda: mobula.init(), RuntimeError, "already"),
         (lambda: get(1), ValueError, "takes a ref"),
         (lambda: pickle.dumps(put(1)), pickle.PicklingError, "Only Mobula"),
@@ -424,3 +425,112 @@ def test_a_large_put_is_a_copy_with_and_without_refs_inside():
 def test_progress_is_printed_in_whole_lines(capsys):
     assert list(tqdm("abc", desc="letters", flush_interval_s=3600)) == ["a", "b", "c"]
     assert re.search(r"^letters: 3 of 3 items in \d+ s$", capsys.readouterr().err, re.MULTILINE)
+
+
+def test_a_generator_tells_of_its_end_and_runs_ahead_only_as_far_as_it_may(tmp_path):
+    @remote(_generator_backpressure_num_objects=2)
+    def count():
+        for _ in range(20):
+            yield note(tmp_path / "made")
+        raise KeyError
+
+    refs = count.remote()
+    assert mobula.wait([refs.completed()], timeout=1)[0] == []
+    assert not refs.is_finished()
+    assert len(noted(tmp_path / "made")) <= 3
+    assert len(list(refs)) == 21
+    assert refs.is_finished()
+    with pytest.raises(KeyError):
+        get(refs.completed())
+
+
+def test_a_ref_is_a_future_of_asyncio():
+    async def both():
+        return await asyncio.gather(echo.remote(1).as_future(), put(2).as_future())
+
+    assert asyncio.run(both()) == [1, 2]
+
+
+def test_a_registered_serializer_lets_an_object_travel():
+    class Guarded:
+        def __init__(self, number):
+            self.number, self.lock = number, threading.Lock()
+
+    mobula.util.register_serializer(Guarded, serializer=lambda one: one.number, deserializer=Guarded)
+    assert get(call.remote(lambda one: one.number, Guarded(4))) == 4
+    mobula.util.deregister_serializer(Guarded)
+    with pytest.raises(TypeError, match="lock"):
+        put(Guarded(4))
+
+
+def test_a_worker_that_dies_within_a_batch_fails_only_its_own_task(tmp_path):
+    def work(number):
+        return os._exit(1) if note(tmp_path / str(number)) and number == 100 else number
+
+    refs = [call.options(max_retries=0).remote(work, number) for number in range(200)]
+    with pytest.raises(exceptions.WorkerCrashedError):
+        get(refs.pop(100))
+    assert get(refs) == [*range(100), *range(101, 200)]
+    assert {len(noted(tmp_path / str(number))) for number in range(200)} == {1}
+
+
+def test_a_slow_task_holds_up_none_of_the_fast_ones_around_it(tmp_path):
+    half = call.options(num_cpus=0.5)
+    refs = [half.remote(*(until, (tmp_path / "go").exists) if at == 100 else (int, at)) for at in range(400)]
+    slow = refs.pop(100)
+    assert get(refs, timeout=60) == [*range(100), *range(101, 400)]
+    (tmp_path / "go").touch()
+    assert get(slow)
+
+
+@pytest.mark.parametrize("is_put", [False, True])
+def test_a_worker_that_dies_while_it_writes_a_large_value_leaves_no_part_of_it(is_put, tmp_path):
+    def make():
+        from mobula._values import memory
+
+        def write_a_part(file, offset, pieces, *rest):
+            write(file, offset, [*pieces[:-2], pieces[-2][:1000]], *rest)
+            os._exit(1)
+
+        write = memory.write
+        if note(tmp_path / "runs") <= 3:
+            memory.write = write_a_part
+        array = np.full(10_000_000, 7)
+        return get(put(array)) if is_put else array
+
+    assert (get(call.remote(make)) == 7).all()
+    assert len(noted(tmp_path / "runs")) == 4
+
+
+@pytest.mark.parametrize("method", [None, "spawn"])
+def test_a_task_can_give_its_own_code_to_a_child_process(method):
+    class Sample:
+        def load(self, queue):
+            queue.put(Sample())
+
+    def train():
+        import multiprocessing
+
+        context = multiprocessing.get_context(method)
+        queue, sample = context.Queue(), Sample()
+        context.Process(target=lambda given: sample.load(given), args=(queue,)).start()
+        return type(queue.get(timeout=60)) is Sample
+
+    assert get(call.remote(train))
+
+
+@pytest.mark.skipif(sys.version_info < (3, 14), reason="annotations are evaluated late only from 3.14 on")
+def test_late_annotations_travel_also_if_they_name_what_is_not_imported():
+    cell = {"__name__": "__main__"}
+    exec(
+        "import dataclasses, typing\n"
+        "class Row(typing.NamedTuple): size: int\n"
+        "@dataclasses.dataclass\n"
+        "class Shop:\n"
+        "    price: Decimal\n"
+        "    def twice(self, by: Decimal = 2): return by * self.price\n"
+        "def columns(price: list[Decimal]): return typing.get_type_hints(Row), list(Shop.__annotations__)\n",
+        cell,
+    )
+    assert get(remote(cell["columns"]).remote(1)) == ({"size": int}, ["price"])
+    assert get(remote(cell["Shop"]).remote(3).twice.remote()) == 6

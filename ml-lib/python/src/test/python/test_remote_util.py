@@ -1,4 +1,6 @@
 import asyncio
+import itertools
+import multiprocessing
 import os
 import threading
 
@@ -6,11 +8,13 @@ import joblib
 import numpy as np
 import pytest
 from joblib import Parallel, delayed
+from remote_tools import hang, has_ended, noted, until
 
 import mobula
 from mobula.exceptions import RayActorError, TaskCancelledError
 from mobula.util import ActorPool, Executor, _batches
 from mobula.util.joblib import register_ray
+from mobula.util.multiprocessing import Pool
 from mobula.util.queue import Empty, Full, Queue
 
 LARGE = 200_000
@@ -209,3 +213,45 @@ def test_joblib_drops_unused_arrays_beyond_its_limit(puts, monkeypatch):
     calls = (delayed(np.max)(np.full(LARGE, n)) for n in (1, 1, 2, 1))
     assert Parallel(backend="mobula", batch_size=1)(calls) == [1, 1, 2, 1]
     assert len(puts) == 3
+
+
+def test_a_process_pool_maps_and_reports_failures():
+    seen = []
+    with Pool(2) as pool:
+        assert pool.map(abs, range(-50, 0)) == list(range(50, 0, -1))
+        assert pool.starmap(pow, [(2, 3)]) == [pool.apply(int, ["1000"], {"base": 2})]
+        assert pool.map_async(abs, [], callback=seen.append).get() == []
+        failed = pool.map_async(int, ["1", "x"], error_callback=seen.append)
+        with pytest.raises(ValueError, match="invalid literal"):
+            failed.get()
+        assert (failed.successful(), seen[0], isinstance(seen[1], ValueError)) == (False, [], True)
+        first, second, third = pool.imap(int, "1x3", chunksize=2)
+        assert (first, isinstance(second.underlying, ValueError), third) == (1, True, 3)
+        assert next(pool.imap(abs, itertools.count(5))) == 5
+        with pytest.raises(mobula.exceptions.ActorDiedError):
+            pool.apply(os._exit, [1])
+        unread = pool.imap_unordered(abs, range(30))
+        pool.close()
+        pool.join()
+        assert sorted(unread) == list(range(30))
+        with pytest.raises(ValueError, match="closed"):
+            pool.map(abs, [1])
+
+
+def test_the_processes_of_a_pool_have_the_globals_of_its_initializer_and_are_replaced():
+    cell = {"__name__": "__main__", "os": os, "rate": None}
+    exec("def load(given):\n global rate\n rate = given\ndef work(n): return rate * n, os.getpid()", cell)
+    with Pool(1, cell["load"], [3], maxtasksperchild=2) as pool:
+        results, pids = zip(*pool.map(cell["work"], range(4), chunksize=1), strict=True)
+    assert (results, len(set(pids))) == ((0, 3, 6, 9), 2)
+
+
+def test_a_terminated_pool_fails_its_running_and_its_waiting_work(tmp_path):
+    with Pool(1) as pool:
+        results = [pool.apply_async(hang, [tmp_path / "pid"]) for _ in range(2)]
+        (pid,) = until(lambda: noted(tmp_path / "pid"))
+        with pytest.raises(multiprocessing.TimeoutError):
+            results[0].get(0.01)
+    pool.join()
+    assert [result.successful() for result in results] == [False, False]
+    until(lambda: has_ended(pid))

@@ -6,9 +6,13 @@ from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, Ste
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker
 
+__version__ = "0.1.0.dev0"
+
 if TYPE_CHECKING:
     from mobula import actor as actor
+    from mobula import cloudpickle as cloudpickle
     from mobula import exceptions as exceptions
+    from mobula import job_config as job_config
     from mobula import util as util
     from mobula._client.client import Client, connect
     from mobula._client.deployment import Deployment
@@ -21,6 +25,7 @@ if TYPE_CHECKING:
     from mobula._remote.actors import get_actor as get_actor
     from mobula._remote.actors import kill as kill
     from mobula._remote.actors import method as method
+    from mobula._remote.context import available_resources as available_resources
     from mobula._remote.context import cluster_resources as cluster_resources
     from mobula._remote.context import get_gpu_ids as get_gpu_ids
     from mobula._remote.context import get_runtime_context as get_runtime_context
@@ -33,6 +38,8 @@ if TYPE_CHECKING:
     from mobula._remote.program import init as init
     from mobula._remote.program import is_initialized as is_initialized
     from mobula._remote.program import shutdown as shutdown
+    from mobula._remote.program import timeline as timeline
+    from mobula._remote.refs import ObjectID as ObjectID
     from mobula._remote.refs import ObjectRef as ObjectRef
     from mobula._remote.refs import get as get
     from mobula._remote.refs import put as put
@@ -52,13 +59,13 @@ else:
         "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),
         "_remote.actors": ("get_actor", "kill", "method"),
-        "_remote.context": ("cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),
+        "_remote.context": ("available_resources", "cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),
         "_remote.functions": ("remote",),
         "_remote.generators": ("ObjectRefGenerator",),
         "_remote.keys": ("by_key",),
         "_remote.maps": ("map", "map_lazily"),
-        "_remote.program": ("init", "is_initialized", "shutdown"),
-        "_remote.refs": ("ObjectRef", "get", "put"),
+        "_remote.program": ("init", "is_initialized", "shutdown", "timeline"),
+        "_remote.refs": ("ObjectID", "ObjectRef", "get", "put"),
         "_remote.state": ("Restorable",),
         "_remote.waiting": ("cancel", "wait"),
         "tuning": ("Trial", "TrialPruned", "TrialStopped", "copy_checkpoint"),
@@ -72,7 +79,7 @@ else:
             if name in names:
                 globals()[name] = getattr(__import__(f"mobula.{module}", fromlist=names), name)
                 return globals()[name]
-        if name in ("actor", "exceptions", "util"):
+        if name in ("actor", "cloudpickle", "exceptions", "job_config", "util"):
             return __import__(f"mobula.{name}", fromlist=["__name__"])
         raise AttributeError(f"module 'mobula' has no attribute {name!r}")
 

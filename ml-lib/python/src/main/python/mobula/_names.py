@@ -24,6 +24,20 @@ def has_name(code: object) -> bool:
     return found is code or (inspect.isroutine(found) and found == code)  # each lookup binds a class method anew
 
 
+def signature_of(code: Any, *, follow_wrapped: bool = True) -> inspect.Signature:
+    """From Python 3.14 on, an annotation may name what only type checkers import. It then becomes a `ForwardRef`."""
+    return inspect.signature(code, follow_wrapped=follow_wrapped, **_lenient("annotation_format"))
+
+
+def annotations_of(code: Any) -> dict[str, Any]:
+    """Those of a function or of a class itself, by the rule of `signature_of`."""
+    return inspect.get_annotations(code, **_lenient("format"))
+
+
+def _lenient(keyword: str) -> dict[str, Any]:
+    return {keyword: sys.modules["annotationlib"].Format.FORWARDREF} if sys.version_info >= (3, 14) else {}
+
+
 def is_local_class(value: object) -> bool:
     return isinstance(value, type) and "<locals>" in value.__qualname__
 

@@ -64,3 +64,18 @@ class OwnerDiedError(ObjectLostError):
 
 class ObjectStoreFullError(MobulaError):
     """The object store has no room for the value."""
+
+
+class PendingCallsLimitExceeded(MobulaError):
+    """A handle has as many unfinished calls as `max_pending_calls` allows."""
+
+
+class ActorClassInheritanceException(TypeError):
+    """A class extends an actor class."""
+
+
+# Ray tells these causes apart. Mobula names them in the message and the code of one class.
+ActorUnschedulableError = TaskUnschedulableError
+NodeDiedError = OutOfMemoryError = WorkerCrashedError
+ObjectReconstructionFailedError = ObjectLostError
+OutOfDiskError = ObjectStoreFullError

@@ -7,6 +7,8 @@ import inspect
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar
 
+from mobula._names import signature_of
+
 if TYPE_CHECKING:
     from mobula._flow.steps import Steps
 
@@ -29,7 +31,7 @@ class Workflow(Generic[P, R]):
             raise TypeError(
                 f"The workflow {name} must be a plain function. Remove `async` or `yield`; w.map runs steps at once"
             )
-        parameters = list(inspect.signature(function).parameters.values())
+        parameters = list(signature_of(function).parameters.values())
         if not parameters or any(p.kind not in (p.POSITIONAL_OR_KEYWORD, p.KEYWORD_ONLY) for p in parameters[1:]):
             raise TypeError(f"The workflow {name} must take `w` and then inputs with names, as in `def {name}(w, day)`")
         self._function: Callable[Concatenate[Steps, P], R] = function

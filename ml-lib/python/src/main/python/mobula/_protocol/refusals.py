@@ -29,6 +29,7 @@ _REMEDIES = {"OBJECT_STORE_FULL": " Without a cluster, init(object_store_memory=
 
 _PYTHON_WORDS = {
     "maxRetries(…)": "max_task_retries",
+    "it was stopped.": "it was stopped, as by exit_actor().",
     "maxRetries(0)": "max_retries=0",
     "Raise maxRetries": "Raise max_retries",
     "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",

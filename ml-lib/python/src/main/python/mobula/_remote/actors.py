@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import pickle
+import threading
 from collections.abc import Callable
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
@@ -11,13 +12,18 @@ from mobula._protocol.messages import Call, Held
 from mobula._protocol.packing import Inside, Objects
 from mobula._remote import calls, java, options, state
 from mobula._remote.code import Code, Constant
+from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
-from mobula._remote.program import current
+from mobula._remote.program import current, shares_jvm
+from mobula._remote.refs import ObjectRef
+from mobula._remote.waiting import wait, when_ready
 from mobula._snapshot import by_value
+from mobula.exceptions import ActorClassInheritanceException, PendingCallsLimitExceeded
 
 F = TypeVar("F")
 _METHOD_OPTIONS = "_mobula_options"
 _DEFAULT_COROUTINES = 1000
+_OF_EACH_ACTOR = ("__ray_call__", "__ray_ready__", "__ray_terminate__")
 
 own_description: tuple[Any, ...] = ()
 """Describes the actor of this process, whose constructor cannot wait for an answer from itself."""
@@ -30,6 +36,7 @@ class _Description(NamedTuple):
     is_concurrent: bool
     retries: int
     methods: dict[str, Given]
+    """The options of each method, its `parameters`, and the options of the actor that its calls must know."""
     is_java: bool = False
     """Whether Java has started it. Only a call tells which methods it has."""
 
@@ -69,14 +76,14 @@ class ActorClass(Constant):
     def remote(self, /, *args: Any, **kwargs: Any) -> ActorHandle:
         """Starts an actor. Its calls wait for the constructor."""
         given, kind = self._given, self._code.target
-        calls.check_arguments(kind, self.__name__, args, kwargs)
+        calls.check_arguments(calls.parameters(kind), self.__name__, args, kwargs)
         if "name" not in given and (given.get("get_if_exists") or given.get("lifetime") == "detached"):
             raise ValueError('get_if_exists and lifetime="detached" need the option name')
         concurrency = given.get("max_concurrency", _DEFAULT_COROUTINES if calls.is_async(kind) else 1)
         description = self._describe(concurrency)
         connection = current()
         own = {
-            **self._saving(concurrency),
+            **self._saving(description),
             "type": type_of(kind),
             "isConcurrent": description.is_concurrent,
             "description": base64.b64encode(by_value.dumps(tuple(description))).decode(),
@@ -88,30 +95,41 @@ class ActorClass(Constant):
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
         code = Code(kind, self.__name__, outlives_program=True) if own["isDetached"] else self._code
-        arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), options.of_children(given))
+        shown = options.for_worker(given, options.shown(given))
+        arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), shown)
         packed, dependencies = arguments.pack(self.__name__)
         handle = _ask_for_handle("start", sent, code.held(connection), packed, Objects(dependencies))
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description
         return handle
 
-    def _saving(self, concurrency: int) -> Given:
+    def _saving(self, description: _Description) -> Given:
         if not issubclass(self._code.target, state.Restorable):
             if "snapshot_every" in self._given:
                 raise ValueError(f"snapshot_every needs a saved actor. Let {self.__name__} extend mobula.Restorable")
             return {}
         state.check_complete(self._code.target)
-        if concurrency > 1:
+        if description.is_concurrent:
             raise ValueError(f"{self.__name__} is Restorable, so its calls cannot overlap. Set max_concurrency=1")
         return {"isSaved": True, "snapshotNanos": options.nanos("snapshot_every", self._given.get("snapshot_every", 0))}
 
     def _describe(self, concurrency: int) -> _Description:
+        given, kind = self._given, self._code.target
+        groups, overtakes = given.get("concurrency_groups"), given.get("allow_out_of_order_execution", concurrency > 1)
+        is_concurrent = concurrency > 1 or overtakes or bool(groups)
+        common = {name: given[name] for name in options.OF_ALL_METHODS if name in given}
+        common |= {"keeps_order": True} if is_concurrent and not overtakes else {}
+        # A call that has waited aside can neither lend CPUs nor be saved. See Java's `CallOrder`.
+        if not (is_concurrent or given.get("num_cpus") or issubclass(kind, state.Restorable)):
+            common["waits_aside"] = True
         methods: dict[str, Given] = {
-            name: ({"num_returns": "streaming"} if calls.is_generator(one) else {}) | options_of(one)
-            for name, one in calls.methods(self._code.target).items()
+            name: {**common, "parameters": calls.parameters_of_method(kind, name)}
+            | ({"num_returns": "streaming"} if calls.is_generator(one) else {})
+            | options_of(one)
+            for name, one in calls.methods(kind).items()
         }
-        retries = options.retries(self._given.get("max_task_retries", 0))
-        return _Description(self.__name__, concurrency > 1, retries, methods)
+        retries = options.retries(given.get("max_task_retries", 0))
+        return _Description(self.__name__, is_concurrent, retries, dict.fromkeys(_OF_EACH_ACTOR, common) | methods)
 
     def options(self, **changes: Any) -> ActorClass:
         """This class with other options."""
@@ -127,7 +145,9 @@ class ActorClass(Constant):
         raise TypeError(f"{self.__name__} is an actor class. Start an actor with {self.__name__}.remote(…)")
 
     def __mro_entries__(self, bases: object) -> NoReturn:
-        raise TypeError(f"No class can extend the actor class {self.__name__}. Give both a plain base class")
+        raise ActorClassInheritanceException(
+            f"No class can extend the actor class {self.__name__}. Give both a plain base class"
+        )
 
 
 class _Actor:
@@ -135,6 +155,9 @@ class _Actor:
         self.held = held
         self.id = identity
         self.description = description
+        self.pending: set[ObjectRef[Any]] = set()
+        """The unfinished calls through this handle, if the actor has `max_pending_calls`."""
+        self.pending_lock = threading.Lock()
 
     def describe(self) -> _Description:
         """For an actor that was found by its name, this waits for the constructor."""
@@ -163,8 +186,13 @@ class ActorHandle(Constant):
         elif name not in description.methods or name in ("__getstate__", "__setstate__"):
             public = ", ".join(sorted(one for one in description.methods if not one.startswith("_")))
             raise AttributeError(f"The actor {description.name} has no method '{name}'. It has: {public}")
-        found = vars(self)[name] = ActorMethod(self._mobula, name, description.methods.get(name, {}))
+        given = description.methods.get(name, {})
+        kind = _LimitedMethod if given.get("max_pending_calls", 0) > 0 else ActorMethod
+        found = vars(self)[name] = kind(self._mobula, name, given)
         return found
+
+    def __dir__(self) -> list[str]:
+        return list(self._mobula.describe().methods)
 
     def __reduce__(self) -> tuple[Any, ...]:
         return ActorHandle, (self._mobula,)
@@ -187,23 +215,18 @@ class ActorMethod(Constant):
         self._given = given
         self._results = options.results(given, False)
         self._options: Held | None = None
+        self._checked: tuple[Any, ...] | None = None
 
     def remote(self, /, *args: Any, **kwargs: Any) -> Any:
         """Calls the method, and returns its ref at once. The calls of one process start in their order."""
+        if (shape := (len(args), *kwargs)) != self._checked:
+            calls.check_arguments(self._given.get("parameters"), self._name, args, kwargs)
+            self._checked = shape
         connection = current()
         retried = self._given.get("retry_exceptions")
         description = self._actor.describe()
         if self._options is None:
-            own = {
-                "method": self._name,
-                "isUnlisted": not self._given.get("enable_task_events", True),
-                "isJava": description.is_java,
-                "results": self._results or 1,
-                "isConcurrent": description.is_concurrent,
-                "retries": description.retries,
-                "retriesExceptions": bool(retried),
-            }
-            self._options = options.send(connection, own)
+            self._options = options.send(connection, self._own_options(description))
         dependencies: list[Held] = []
         if description.is_java:
             arguments = java.arguments(self._name, args, kwargs)
@@ -214,17 +237,53 @@ class ActorMethod(Constant):
         connection.send(Call(made, self._options, self._actor.held, arguments, dependencies))
         return calls.results(made, self._results, made[-1])
 
+    def _own_options(self, description: _Description) -> Given:
+        given, method = self._given, self._name
+        if "concurrency_group" in given or "name" in given:
+            method = "\t".join((method, given.get("concurrency_group", ""), given.get("name", method)))
+        return options.of_call(given, self._results) | {
+            "method": method,
+            "isJava": description.is_java,
+            "isConcurrent": description.is_concurrent,
+            "waitsAside": given.get("waits_aside", False) and shares_jvm(),
+            "keepsOrder": given.get("keeps_order", False),
+            "retries": options.retries(given.get("max_task_retries", description.retries)),
+            "hasOwnRetries": "max_task_retries" in given or bool(given.get("retry_exceptions")),
+        }
+
     def options(self, **changes: Any) -> ActorMethod:
         """This method with other options."""
         if changes and self._actor.describe().is_java:
             raise ValueError(f"The calls of a Java actor have no options, but got: {', '.join(changes)}")
-        return ActorMethod(self._actor, self._name, options.changed(self._given, changes, options.OF_METHOD, "methods"))
+        return type(self)(self._actor, self._name, options.changed(self._given, changes, options.OF_METHOD, "methods"))
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return ActorMethod, (self._actor, self._name, self._given)
+        return type(self), (self._actor, self._name, self._given)
 
     def __call__(self, *args: Any, **kwargs: Any) -> NoReturn:
         raise TypeError(f"{self._name} is a method of an actor. Call {self._name}.remote(…), and get() its result")
+
+
+class _LimitedMethod(ActorMethod):
+    """A method of an actor with `max_pending_calls`."""
+
+    def remote(self, /, *args: Any, **kwargs: Any) -> Any:
+        pending, limit = self._actor.pending, self._given["max_pending_calls"]
+        with self._actor.pending_lock:
+            if len(known := list(pending.copy())) >= limit:  # the news of an end may still be under way
+                pending.difference_update(wait(known, num_returns=len(known), timeout=0, fetch_local=False)[0])
+            if len(pending) >= limit:
+                message = f"This handle has {limit} unfinished calls. Wait for one, or raise max_pending_calls"
+                raise PendingCallsLimitExceeded("ACTOR_QUEUE_FULL", message)
+            result = super().remote(*args, **kwargs) if self._results else self._with_result().remote(*args, **kwargs)
+            end = result.completed() if isinstance(result, ObjectRefGenerator) else result
+            end = end[0] if isinstance(end, list) else end
+            pending.add(end)
+            when_ready(end, lambda: pending.discard(end))
+        return result if self._results else None
+
+    def _with_result(self) -> ActorMethod:
+        return ActorMethod(self._actor, self._name, {**self._given, "num_returns": 1})
 
 
 def _ask_for_handle(name: str, *arguments: object) -> ActorHandle | None:
@@ -241,14 +300,23 @@ def own_handle() -> ActorHandle:
 
 def get_actor(name: str, namespace: str | None = None) -> ActorHandle:
     """Finds an actor by its name, also one that Java has started. Raises ValueError if there is none."""
-    namespace = namespace or current().namespace
+    given = options.checked({"name": name or "", "namespace": namespace}, ("name", "namespace"), "get_actor()")
+    namespace = given.get("namespace") or current().namespace
     if (handle := _ask_for_handle("find", namespace, name)) is None:
         raise ValueError(
-            f"The namespace {namespace!r} has no actor {name!r}. An actor ends with its last handle, unless it is"
-            " detached. Two programs share names only if both give init() the same namespace."
-            " Java programs use the namespace 'default'"
+            f"Failed to look up actor with name {name!r}: the namespace {namespace!r} has no actor of that name."
+            " An actor ends with its last handle, unless it is detached. Two programs share names only if both give"
+            " init() the same namespace. Java programs use the namespace 'default'"
         )
     return handle
+
+
+def list_named_actors(all_namespaces: bool = False) -> list[Any]:
+    """The names of the living actors in this namespace. With `all_namespaces`, each is a dict with its namespace."""
+    names: dict[str, list[str]] = current().ask("actor_names")
+    if all_namespaces:
+        return [{"name": name, "namespace": namespace} for namespace in names for name in names[namespace]]
+    return names.get(current().namespace, [])
 
 
 def kill(actor: ActorHandle, *, no_restart: bool = True) -> None:

@@ -1,13 +1,18 @@
 """The arguments and results of calls of functions, constructors and methods."""
 
 import inspect
+import types
 from typing import Any, NamedTuple
 
+from mobula._names import signature_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held, Value
 from mobula._remote import options, values
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.refs import ObjectRef
+
+Parameters = tuple[tuple[str, Any, bool], ...] | None
+"""The name and the kind of each parameter, and whether it has a default."""
 
 
 class Arguments(NamedTuple):
@@ -15,13 +20,15 @@ class Arguments(NamedTuple):
     named: dict[str, Any]
     setting: Any
     """The option `retry_exceptions`; for a constructor, the actor's `max_concurrency` and description."""
-    inherited: options.Strategy | None = None
+    given: options.Given | None = None
+    """The options of a task or an actor that its worker must know."""
     puts_each: bool = False
     """Whether the result is a list with a ref for each yielded value."""
 
     def pack(self, callee: str) -> tuple[packing.Packed, list[Held]]:
         """Takes the refs out. The JVM waits for their values."""
-        if not (self.named or self.setting or self.inherited) and values.NUMBERS.issuperset(map(type, self.positional)):
+        is_placed = self.given and "scheduling_strategy" in self.given
+        if not (self.named or self.setting or is_placed) and values.NUMBERS.issuperset(map(type, self.positional)):
             return packing.Packed((*self, []), callee, None), []
         every: tuple[tuple[int | str, Any], ...] = (*enumerate(self.positional), *self.named.items())
         refs = {place: value._held for place, value in every if isinstance(value, ObjectRef)}
@@ -31,8 +38,8 @@ class Arguments(NamedTuple):
 
     @staticmethod
     def load(received: list[Value]) -> "Arguments":
-        positional, named, setting, inherited, puts_each, places = packing.load(received[0])
-        arguments = Arguments(positional, named, setting, inherited, puts_each)
+        positional, named, setting, given, puts_each, places = packing.load(received[0])
+        arguments = Arguments(positional, named, setting, given, puts_each)
         for at, place in enumerate(places, 1):
             arguments._set(place, packing.load(received[at]))
         return arguments
@@ -67,13 +74,29 @@ def methods(kind: type) -> dict[str, Any]:
     return {name: found for name in own if inspect.isroutine(found := getattr(kind, name, None))}
 
 
-def check_arguments(callee: Any, name: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
-    """Fails at the call, because nobody may ever read its result."""
+def parameters(callee: Any) -> Parameters:
     try:
-        signature = inspect.signature(callee, follow_wrapped=False)
+        found = signature_of(callee, follow_wrapped=False).parameters.values()
     except ValueError:
-        return  # some built-in functions have none
+        return None  # some built-in functions have no signature
+    return tuple((one.name, int(one.kind), one.default is not one.empty) for one in found)
+
+
+def parameters_of_method(kind: type, name: str) -> Parameters:
+    """None if only the object can tell them."""
+    member = inspect.getattr_static(kind, name)
+    if isinstance(member, staticmethod | classmethod):
+        return parameters(getattr(kind, name))
+    return parameters(types.MethodType(member, kind)) if isinstance(member, types.FunctionType) else None
+
+
+def check_arguments(taken: Parameters, name: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
+    """Fails at the call, because nobody may ever read its result."""
+    if taken is None:
+        return
+    empty = inspect.Parameter.empty
+    listed = [inspect.Parameter(one, kind, default=None if is_optional else empty) for one, kind, is_optional in taken]
     try:
-        signature.bind(*args, **kwargs)
+        inspect.Signature(listed).bind(*args, **kwargs)
     except TypeError as error:
         raise TypeError(f"{name}.remote(): {error}") from None

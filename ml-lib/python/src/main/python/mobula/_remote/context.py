@@ -1,21 +1,46 @@
 """Facts about the cluster, and about the task or actor that runs here."""
 
 import collections
+import contextvars
 import os
+import socket
 from typing import Any, NoReturn
 
 from mobula._protocol import caller
-from mobula._remote import options
+from mobula._remote import actors, options
 from mobula._remote.actors import ActorHandle, own_handle
+from mobula._remote.groups import get_current_placement_group
 from mobula._remote.program import current
+
+_IDS = ("job_id", "node_id", "task_id", "actor_id")
+
+running: contextvars.ContextVar[tuple[int, str] | None] = contextvars.ContextVar("running", default=None)
+"""The number of the call that runs here, and the name of its function or method."""
 
 
 class ActorExit(BaseException):
     """Not an `Exception`, so that user code does not swallow it."""
 
 
+class _Id(str):
+    """Ray's older ids are objects, which programs turn into texts."""
+
+    def hex(self) -> str:
+        return str(self)
+
+
+def _id_property(name: str) -> Any:
+    return property(lambda context: (found := getattr(context, f"get_{name}")()) and _Id(found))
+
+
 class RuntimeContext:
     """Describes the code that asks. A program has no task, actor or node."""
+
+    job_id, node_id, task_id, actor_id = map(_id_property, _IDS)
+
+    def get(self) -> dict[str, str]:
+        """The namespace, and the ids that this code has."""
+        return {"namespace": self.namespace} | {name: found for name in _IDS if (found := getattr(self, name))}
 
     @property
     def namespace(self) -> str:
@@ -33,9 +58,39 @@ class RuntimeContext:
         return str(current().program)
 
     def get_task_id(self) -> str | None:
-        """None in an actor."""
+        """The id of the task, or of the call of the actor."""
         facts: dict[str, str] = _context()
-        return None if "actor" in facts else facts.get("task")
+        if "actor" not in facts or caller.key_turn():
+            return facts.get("task")
+        return (call := running.get()) and f"{facts['actor']}-{facts['restarts']}-{call[0]}"
+
+    def get_task_name(self) -> str | None:
+        """The option `name`, or else the name of the function or the method."""
+        if (call := running.get()) is None:
+            return None
+        if not actors.own_description:
+            return str(options.running.get("name", call[1]))
+        method, *_, name = call[1].split("\t") * 2
+        return f"{actors.own_description[0]}.{method}" if name == method else name
+
+    def get_actor_name(self) -> str | None:
+        """Empty for an actor without a name."""
+        return options.running.get("name", "") if "actor" in _context() else None
+
+    def get_worker_id(self) -> str:
+        return current().id
+
+    def get_placement_group_id(self) -> str | None:
+        return group.id.hex() if (group := get_current_placement_group()) else None
+
+    def get_assigned_resources(self) -> dict[str, float]:
+        """The resources that the task or actor has reserved."""
+        if running.get() is None and not actors.own_description:
+            raise RuntimeError("Only remote functions and actors have assigned resources")
+        return _in_rays_names(({} if "actor" in _context() else {"cpu": 1.0}) | options.resources(options.running))
+
+    def get_accelerator_ids(self) -> dict[str, list[str]]:
+        return {"GPU": list(map(str, get_gpu_ids()))}
 
     def get_actor_id(self) -> str | None:
         facts: dict[str, str] = _context()
@@ -71,6 +126,7 @@ def _class_of_key() -> Any:
 
 
 def get_runtime_context() -> RuntimeContext:
+    current()
     return RuntimeContext()
 
 
@@ -97,7 +153,7 @@ def nodes() -> list[dict[str, Any]]:
             "NodeName": name,
             "NodeManagerAddress": address,
             "Alive": True,
-            "Resources": {options.RAY_NAMES.get(one, one): amount for one, amount in amounts.items() if ":" not in one},
+            "Resources": _in_rays_names(amounts),
         }
         for name, address, amounts in current().ask("nodes")
     ]
@@ -109,6 +165,26 @@ def cluster_resources() -> dict[str, float]:
     for node in nodes():
         total.update(node["Resources"])
     return dict(total)
+
+
+def available_resources() -> dict[str, float]:
+    """The resources that no actor, placement group or running task holds. A task that waits counts as holding none."""
+    return _in_rays_names(current().ask("free_resources"))
+
+
+def get_node_ip_address() -> str:
+    """The address from which this machine reaches the nodes. With an embedded node, it is the loopback address."""
+    own = _context().get("node")
+    host = min(nodes(), key=lambda node: node["NodeID"] != own)["NodeManagerAddress"].rpartition(":")[0]
+    family, *_, address = socket.getaddrinfo(host.strip("[]") or "127.0.0.1", 1)[0]
+    with socket.socket(family, socket.SOCK_DGRAM) as route:
+        route.connect(address)  # sends nothing
+        return str(route.getsockname()[0])
+
+
+def _in_rays_names(amounts: dict[str, float]) -> dict[str, float]:
+    """Without the labels of nodes, which are resources in Java."""
+    return {options.RAY_NAMES.get(name, name): amount for name, amount in amounts.items() if amount and ":" not in name}
 
 
 def _context() -> Any:

@@ -37,6 +37,9 @@ def remote(target: Any = None, /, **given: Any) -> Any:
 class RemoteFunction(Constant):
     """A function whose calls run as tasks."""
 
+    _shown: Given | None = None
+    """Pickles of earlier releases lack it."""
+
     def __init__(self, code: Code, given: Given) -> None:
         self.__name__ = code.name
         self.__doc__ = code.target.__doc__
@@ -44,6 +47,7 @@ class RemoteFunction(Constant):
         self._given = given
         self._puts_each = given.get("num_returns") == "dynamic"
         self._results = 1 if self._puts_each else options.results(given, calls.is_generator(code.target))
+        self._shown = options.shown(given)
         self._options: Held | None = None
         self._checked: tuple[Any, ...] | None = None
 
@@ -53,14 +57,12 @@ class RemoteFunction(Constant):
     def remote(self, /, *args: Any, **kwargs: Any) -> Any:
         """Submits a task, and returns its ref at once. An argument that is a ref is replaced by its value."""
         if (shape := (len(args), *kwargs)) != self._checked:
-            calls.check_arguments(self._code.target, self.__name__, args, kwargs)
+            calls.check_arguments(calls.parameters(self._code.target), self.__name__, args, kwargs)
             self._checked = shape
         connection = current()
         sent, code = self._sent_options(connection), self._code.held(connection)
-        retried, inherited = self._given.get("retry_exceptions"), options.of_children(self._given)
-        packed, dependencies = calls.Arguments(list(args), kwargs, retried, inherited, self._puts_each).pack(
-            self.__name__
-        )
+        retried, shown = self._given.get("retry_exceptions"), options.for_worker(self._given, self._shown)
+        packed, dependencies = calls.Arguments(list(args), kwargs, retried, shown, self._puts_each).pack(self.__name__)
         arguments, made = packed.value(connection), connection.new_objects(max(1, self._results))
         connection.send(Submit(made, sent, code, arguments, dependencies))
         return calls.results(made, self._results)
@@ -71,10 +73,9 @@ class RemoteFunction(Constant):
             return self._options
         given = self._given
         own = {
+            **options.of_call(given, self._results),
             "name": self.__name__,
-            "results": self._results or 1,
             "retries": options.retries(given.get("max_retries", DEFAULT_RETRIES)),
-            "retriesExceptions": bool(given.get("retry_exceptions")),
             "maxCalls": given.get("max_calls", 0),
         }
         sent = options.send_placed(connection, given, own, is_actor=False)

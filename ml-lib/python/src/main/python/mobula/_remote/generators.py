@@ -11,6 +11,7 @@ from typing import Any
 from mobula._protocol.connection import Connection, Reply
 from mobula._protocol.messages import Held
 from mobula._remote.refs import ObjectRef, loop_callback
+from mobula._remote.values import pack
 from mobula.exceptions import TaskCancelledError
 
 _Next = Callable[[], "tuple[ObjectRef[Any], bool] | None"]
@@ -27,10 +28,22 @@ class ObjectRefGenerator:
         self._listeners: set[Callable[[Any], object]] = set()
         self._is_asked = False
         self._is_cancelled = False
+        self._completed: ObjectRef[None] | None = None
 
     def next_ready(self) -> bool:
         """Whether `next` would return at once."""
         return self._watch(None)
+
+    def is_finished(self) -> bool:
+        """Whether the generator is known to have no further ref."""
+        with self._lock:
+            return self._next is _nothing
+
+    def completed(self) -> ObjectRef[None]:
+        """A ref that ends with the task, and has its exception if it fails."""
+        if self._completed is None:
+            self._completed = ObjectRef(self._held.connection.ask("completed", self._held, pack(None, "None")))
+        return self._completed
 
     def _watch(self, listener: Callable[[Any], object] | None) -> bool:
         """Calls the listener when the next ref is there. Returns True instead if it is there already."""
@@ -65,11 +78,12 @@ class ObjectRefGenerator:
         with self._lock:
             if self._next is None:
                 return None
-            if (found := self._next()) is None:
+            found = self._next()
+            self._next = _nothing if found is None or found[1] else None
+            if found is None:
                 if self._is_cancelled:
                     raise TaskCancelledError("TASK_CANCELLED", "The generator was cancelled")
                 raise end
-            self._next = (lambda: None) if found[1] else None
             return found[0]
 
     def __iter__(self) -> ObjectRefGenerator:
@@ -96,6 +110,10 @@ class ObjectRefGenerator:
 
     def __reduce__(self) -> tuple[Any, ...]:
         raise TypeError("only the caller of a remote generator can read it, but the refs that it gives can travel")
+
+
+def _nothing() -> None:
+    """Follows the last ref."""
 
 
 def _element_in(connection: Connection, reply: Reply) -> tuple[ObjectRef[Any], bool] | None:

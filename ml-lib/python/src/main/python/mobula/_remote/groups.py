@@ -15,16 +15,21 @@ from mobula.exceptions import GetTimeoutError
 
 _STRATEGIES = ("PACK", "SPREAD", "STRICT_PACK", "STRICT_SPREAD")
 _OWN_NAMES = {ray: own for own, ray in options.RAY_NAMES.items()}
+_made: list[PlacementGroup] = []
+"""The groups that this process has made."""
 
 
 class PlacementGroup:
     """Bundles of resources that are reserved together. It ends with `remove_placement_group` or with its program."""
 
-    def __init__(self, bundles: list[dict[str, float]], group: ObjectRef[Any], ready: ObjectRef[bool]) -> None:
+    def __init__(self, bundles: list[dict[str, float]], strategy: str, name: str) -> None:
         self.bundle_specs = bundles
         self.bundle_count = len(bundles)
-        self._group = group
-        self._ready = ready
+        self._facts = {"name": name, "strategy": strategy, "bundles": dict(enumerate(bundles))}
+        made = current().ask("reserve", list(map(_own_names, bundles)), strategy, name, pack(True, "True"))
+        self._group: ObjectRef[Any] = ObjectRef(made[0])
+        self._ready: ObjectRef[bool] = ObjectRef(made[1])
+        self.id = self._ready.binary()
         self._is_reserved = False
         self._actors = [0.0] * len(bundles)
         self._tasks = [0.0] * len(bundles)
@@ -41,6 +46,18 @@ class PlacementGroup:
         except GetTimeoutError:
             return False
         return True
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, PlacementGroup) and self.id == other.id
+
+    def __hash__(self) -> int:
+        return hash(self.id)
+
+    def _strategy(self, index: int | None, captures: bool | None) -> options.Strategy:
+        return PlacementGroupSchedulingStrategy(self, -1 if index is None else index, captures)
+
+    def _row(self) -> dict[str, Any]:
+        return {"placement_group_id": self.id.hex(), "state": "CREATED" if self.wait(0) else "PENDING", **self._facts}
 
     def _choose(self, index: int, needed: Mapping[str, float], is_actor: bool) -> int:
         """Takes turns among the bundles that are large enough, and prefers those that actors have not filled."""
@@ -64,22 +81,54 @@ def _own_names(bundle: Mapping[str, float]) -> dict[str, float]:
     return {_OWN_NAMES.get(name, name): amount for name, amount in bundle.items()}
 
 
-def placement_group(bundles: Sequence[Mapping[str, float]], strategy: str = "PACK", **other: Any) -> PlacementGroup:
+def placement_group(
+    bundles: Sequence[Mapping[str, float]], strategy: str | None = None, name: str = "", **other: Any
+) -> PlacementGroup:
     """Begins to reserve the bundles, such as `[{"CPU": 2}, {"CPU": 1, "GPU": 1}]`."""
-    if given := [name for name, value in other.items() if value]:
+    if given := [option for option, value in other.items() if value]:
         raise ValueError(f"Mobula does not have the option {given[0]} for placement groups")
-    if strategy not in _STRATEGIES:
+    if (strategy := "PACK" if strategy is None else strategy) not in _STRATEGIES:
         raise ValueError(f"strategy is {strategy!r}, but must be one of {', '.join(_STRATEGIES)}")
     if not bundles or not all(isinstance(bundle, Mapping) and any(bundle.values()) for bundle in bundles):
         raise ValueError(f'bundles is {bundles!r}, but must be a list of resources, such as [{{"CPU": 1}}]')
-    specs = [{name: float(amount) for name, amount in bundle.items()} for bundle in bundles]
-    group, ready = current().ask("reserve", list(map(_own_names, specs)), strategy, pack(True, "True"))
-    return PlacementGroup(specs, ObjectRef(group), ObjectRef(ready))
+    if name and _named(name):
+        raise ValueError(f"This process has a placement group {name!r} already. Remove it, or choose another name")
+    specs = [{resource: float(amount) for resource, amount in bundle.items()} for bundle in bundles]
+    _own_groups().append(group := PlacementGroup(specs, strategy, name or ""))
+    return group
+
+
+def _own_groups() -> list[PlacementGroup]:
+    _made[:] = [group for group in _made if group._group._held.connection is current()]
+    return _made
+
+
+def _named(name: str) -> list[PlacementGroup]:
+    return [group for group in _own_groups() if group._facts["name"] == name]
+
+
+def get_placement_group(placement_group_name: str) -> PlacementGroup:
+    """Finds a group that this process has made."""
+    if not (placement_group_name and (found := _named(placement_group_name))):
+        raise ValueError(f"This process has made no placement group {placement_group_name!r}. Pass the group itself")
+    return found[0]
+
+
+def get_current_placement_group() -> PlacementGroup | None:
+    """The group of the task or actor that runs here."""
+    return getattr(options.running.get("scheduling_strategy"), "placement_group", None)
+
+
+def placement_group_table(placement_group: PlacementGroup | None = None) -> dict[str, Any]:
+    """Describes one group, or by their ids the groups that this process has made and not removed."""
+    return placement_group._row() if placement_group else {group.id.hex(): group._row() for group in _own_groups()}
 
 
 def remove_placement_group(placement_group: PlacementGroup) -> None:
     """Frees the bundles, and ends the tasks and actors in them."""
     current().ask("unreserve", placement_group._group._held)
+    placement_group._facts["state"] = "REMOVED"
+    _made[:] = [group for group in _made if group != placement_group]
 
 
 @dataclasses.dataclass(frozen=True)

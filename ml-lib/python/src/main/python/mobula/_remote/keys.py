@@ -7,6 +7,7 @@ import inspect
 from collections.abc import Iterator
 from typing import Any, NoReturn
 
+from mobula._names import signature_of
 from mobula._protocol import caller
 from mobula._protocol.packing import Objects
 from mobula._remote import actors, calls, options, state
@@ -86,7 +87,7 @@ def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> No
     if any(map(actors.options_of, calls.methods(kind).values())):
         raise ValueError("Mobula does not have the options of @mobula.method for actors by key")
     try:
-        inspect.signature(kind).bind("key", *args, **kwargs)
+        signature_of(kind).bind("key", *args, **kwargs)
     except TypeError as error:
         raise TypeError(f"{kind.__name__}() must take the key, and then the arguments of define(): {error}") from None
 

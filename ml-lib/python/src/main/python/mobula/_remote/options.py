@@ -14,6 +14,7 @@ _UNLIMITED = 1_000_000_000
 _MAX_RESULTS = 100_000
 _MAX_SECONDS = 9_000_000_000
 _RESOURCES = {"num_cpus": "cpu", "num_gpus": "gpu", "memory": "memory"}
+_SHOWN = (*_RESOURCES, "resources", "name", "concurrency_groups")
 RAY_NAMES = {"cpu": "CPU", "gpu": "GPU"}
 
 Given = Mapping[str, Any]
@@ -31,8 +32,21 @@ class Strategy:
         return None
 
 
+class WrongOption(ValueError, TypeError):
+    """Programs for Ray expect either class."""
+
+
+running: Given = {}
+"""The options of the task or actor in this worker, as far as `for_worker` has sent them."""
 inherited: Strategy | None = None
 """The default that the task or actor of this worker gives to its work."""
+
+
+def enter(given: Given | None) -> None:
+    global running, inherited
+    running = given or {}
+    strategy = running.get("scheduling_strategy")
+    inherited = strategy._of_children() if strategy else None
 
 
 def strategy_of(given: Given) -> Strategy | None:
@@ -40,9 +54,14 @@ def strategy_of(given: Given) -> Strategy | None:
     return chosen if isinstance(chosen, Strategy) else None
 
 
-def of_children(given: Given) -> Strategy | None:
+def shown(given: Given) -> Given | None:
+    return {name: given[name] for name in _SHOWN if name in given} or None
+
+
+def for_worker(given: Given, fixed: Given | None) -> Given | None:
+    """Adds the strategy to the result of `shown`, because it may be inherited anew for each call."""
     strategy = strategy_of(given)
-    return strategy._of_children() if strategy else None
+    return {**(fixed or {}), "scheduling_strategy": strategy} if strategy else fixed
 
 
 def _is_amount(value: Any) -> bool:
@@ -71,6 +90,11 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "num_gpus": _AMOUNT,
     "memory": _AMOUNT,
     "object_store_memory": _AMOUNT,
+    "_memory": _AMOUNT,
+    "local_mode": _FLAG,
+    "include_dashboard": _FLAG,
+    "dashboard_port": _whole(0),
+    "logging_level": (lambda value: isinstance(value, int | str), 'a level of the module logging, such as "ERROR"'),
     "resources": (
         lambda value: _is_mapping(value, _is_amount) and not value.keys() & {"CPU", "GPU", *_RESOURCES.values()},
         "a dict of amounts, without CPU, GPU and memory",
@@ -97,6 +121,11 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "max_restarts": _whole(-1),
     "max_task_retries": _whole(-1),
     "max_concurrency": _whole(1),
+    "max_pending_calls": _whole(-1),
+    "_generator_backpressure_num_objects": (lambda value: value != 0 and _whole(-1)[0](value), "-1, or at least 1"),
+    "concurrency_groups": (lambda value: _is_mapping(value, _whole(1)[0]), "a dict of whole numbers from 1 on"),
+    "concurrency_group": _TEXT,
+    "allow_out_of_order_execution": _FLAG,
     "snapshot_every": _AMOUNT,
     "sleep_after": _AMOUNT,
     "where": _TEXT,
@@ -106,12 +135,14 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
 }
 
 _PLACED = (*_RESOURCES, "resources", "name", "runtime_env", "scheduling_strategy")
-_OF_CALL = ("num_returns", "retry_exceptions")
-OF_METHOD = (*_OF_CALL, "enable_task_events")
+_OF_CALL = ("num_returns", "retry_exceptions", "enable_task_events", "_generator_backpressure_num_objects")
+OF_METHOD = (*_OF_CALL, "name", "max_task_retries", "concurrency_group")
 OF_TASK = (*_PLACED, *_OF_CALL, "max_retries", "max_calls")
 OF_MAP = (*_PLACED, "retry_exceptions", "max_retries")
 _OF_NAMED = ("namespace", "lifetime", "get_if_exists")
-OF_ACTOR = (*_PLACED, *_OF_NAMED, "max_restarts", "max_task_retries", "max_concurrency", "snapshot_every")
+_OF_THREADS = ("max_concurrency", "concurrency_groups", "allow_out_of_order_execution")
+OF_ALL_METHODS = ("enable_task_events", "max_pending_calls")
+OF_ACTOR = (*_PLACED, *_OF_NAMED, *_OF_THREADS, *OF_ALL_METHODS, "max_restarts", "max_task_retries", "snapshot_every")
 OF_KEYS = ("sleep_after", "where", "runtime_env")
 
 
@@ -123,13 +154,22 @@ def checked(given: Given, known: Iterable[str], owner: str, of_env: Iterable[str
             raise ValueError(f"Mobula does not have the option {name} for {owner}. It has: {', '.join(sorted(known))}")
         fits, wanted = _RULES[name]
         if not fits(value):
-            raise ValueError(f"{name} is {value!r}, but must be {wanted}")
+            raise WrongOption(f"{name} is {value!r}, but must be {wanted}")
         if isinstance(value, Mapping):
             options[name] = checked(value, of_env, "runtime_env") if name == "runtime_env" else dict(value)
     return options
 
 
 def changed(options: Given, changes: Given, known: Iterable[str], owner: str) -> dict[str, Any]:
+    if "placement_group" in changes and "scheduling_strategy" in known:  # Ray's older way to name a bundle
+        changes = dict(changes)
+        group, *place = (
+            changes.pop(f"placement_group{end}", None) for end in ("", "_bundle_index", "_capture_child_tasks")
+        )
+        if changes.get("scheduling_strategy") is None and group != "default":
+            changes["scheduling_strategy"] = "DEFAULT" if group is None else group._strategy(*place)
+        elif group not in (None, "default"):
+            raise ValueError("Give either placement_group or scheduling_strategy")
     return {name: value for name, value in options.items() if name not in changes} | checked(changes, known, owner)
 
 
@@ -147,6 +187,17 @@ def results(given: Given, is_generator: bool) -> int:
     if count == "dynamic":
         raise ValueError('num_returns="dynamic" is only for functions. Use "streaming" for a method')
     return STREAM if count == "streaming" else int(count)
+
+
+def of_call(given: Given, count: int) -> dict[str, Any]:
+    """The options that tasks and the calls of actors share."""
+    ahead = given.get("_generator_backpressure_num_objects", -1)
+    return {
+        "results": count or 1,
+        "retriesExceptions": bool(given.get("retry_exceptions")),
+        "isUnlisted": not given.get("enable_task_events", True),
+        **({"ahead": ahead} if ahead > 0 else {}),
+    }
 
 
 def retries(count: int) -> int:

@@ -3,13 +3,18 @@
 import atexit
 import contextlib
 import dataclasses
+import json
 import os
+import subprocess
 import sys
+import tempfile
 import threading
+import warnings
 from pathlib import Path
 from typing import Any
 
 from mobula._errors import MobulaError
+from mobula._launcher import launcher
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection
 from mobula._protocol.connection import Connection
@@ -19,9 +24,22 @@ from mobula._remote.settings import ProgramSettings
 from mobula._settings.variables import refuse_misspelt
 from mobula._snapshot.reader import PYTHON
 
-_OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory")
+_OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory", "_memory")
+_OF_JVM = ("logging_level", "include_dashboard", "dashboard_port")
+_WITHOUT_EFFECT = (
+    "logging_format",
+    "logging_config",
+    "dashboard_host",
+    "_temp_dir",
+    "_node_ip_address",
+    "_redis_password",
+)
+"""These set up Ray's own processes. Mobula's JVM formats its own lines, and an embedded node listens on loopback."""
+_WARNING = 30
 _MAX_OUTPUT_WAIT_SECONDS = 5
 _lock = threading.RLock()
+_cluster: str | None = None
+"""The address to which this program has connected."""
 
 
 def current() -> Connection:
@@ -34,17 +52,17 @@ def current() -> Connection:
 
 def init(
     address: str | None = None, *, ignore_reinit_error: bool = False, log_to_driver: bool = True, **given: Any
-) -> contextlib.AbstractContextManager[Any]:
+) -> "_Session":
     """Connects this program to a cluster. If there is none, it starts an embedded node that ends with the program.
 
     The address is `host:port`, `local` for an embedded node, or `auto` to insist on a cluster. Its default is
-    `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. The options are `namespace` and
+    `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. The options include `namespace` and
     `runtime_env`, and for an embedded node `num_cpus`, `num_gpus`, `resources` and `object_store_memory`. As a context
     manager, the result calls `shutdown`.
     """
-    if given.get("include_dashboard") is False:  # an embedded node has none
-        del given["include_dashboard"]
-    given = options.checked(given, ("namespace", "runtime_env", *_OF_EMBEDDED), "init()", ("env_vars", "working_dir"))
+    given = _checked(given)
+    if given.pop("local_mode", False):
+        address = "local"
     with _lock:
         if is_initialized():
             if not ignore_reinit_error:
@@ -53,12 +71,35 @@ def init(
             _join(connection.active, address, given)
         else:
             connection.active = _start(address, log_to_driver, given)
-    return _Session(current().namespace)
+    return _Session(current().namespace, _cluster or ("auto" if isinstance(current(), WorkerConnection) else "local"))
+
+
+def _checked(given: dict[str, Any]) -> dict[str, Any]:
+    if config := given.pop("job_config", None):
+        given = config._added_to(given)
+    given.pop("configure_logging", None)  # Mobula never configures the program's logging
+    idle = [name for name in _WITHOUT_EFFECT if given.pop(name, None) is not None]
+    known = "namespace", "runtime_env", "local_mode", *_OF_EMBEDDED, *_OF_JVM
+    given = options.checked(given, known, "init()", ("env_vars", "working_dir"))
+    if idle:
+        warnings.warn(
+            f"Mobula does not need these options of init(), and leaves them out: {', '.join(idle)}", stacklevel=3
+        )
+    return given
+
+
+def _java_options(given: options.Given) -> list[str]:
+    level = given.get("logging_level", _WARNING)
+    is_quiet = level > _WARNING if isinstance(level, int) else level.upper() in ("ERROR", "CRITICAL", "FATAL")
+    has_dashboard = given.get("include_dashboard", "dashboard_port" in given)
+    dashboard = f"-Dmobula.dashboard.port={given.get('dashboard_port', 0)}"
+    return ["-Dio.mobula.log.level=ERROR"] * is_quiet + [dashboard] * has_dashboard
 
 
 def _start(address: str | None, shows_output: bool, given: options.Given) -> Connection:
+    global _cluster
     refuse_misspelt(os.environ)
-    opened = ProgramConnection(shows_output)
+    opened = ProgramConnection(shows_output, _java_options(given))
     opened.program = os.urandom(8).hex()
     opened.namespace = given.get("namespace", opened.program)
     try:
@@ -70,7 +111,8 @@ def _start(address: str | None, shows_output: bool, given: options.Given) -> Con
     except BaseException:
         opened.close()
         raise
-    if "address" in settings and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
+    _cluster = settings.get("address")
+    if _cluster and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
         shell.events.register("post_run_cell", _await_output)
     return opened
 
@@ -79,7 +121,7 @@ def _join(worker: WorkerConnection, address: str | None, given: options.Given) -
     """Makes the code of a step, a trial, a rank or a replica a program of its own, in the JVM of its worker."""
     if worker.refusal is not None:
         raise RuntimeError(worker.refusal)
-    if address not in (None, "auto") or given.keys() - {"namespace"}:
+    if address not in (None, "auto") or given.keys() - {"namespace", *_OF_JVM}:
         raise ValueError("A step uses the cluster and the files of its run, so its init() takes only a namespace")
     program = os.urandom(8).hex()
     namespace = given.get("namespace", program)
@@ -103,6 +145,18 @@ def _await_output(_cell: object) -> None:
 @dataclasses.dataclass(frozen=True)
 class _Session(contextlib.AbstractContextManager[Any]):
     namespace: str
+    address: str
+    """`init` takes it. With "local", another program starts an embedded node of its own."""
+
+    @property
+    def address_info(self) -> dict[str, str]:
+        return {"address": self.address}
+
+    def __getitem__(self, name: str) -> str:
+        return self.address_info[name]
+
+    def disconnect(self) -> None:
+        shutdown()
 
     def __exit__(self, *_: object) -> None:
         shutdown()
@@ -154,7 +208,7 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
     return settings | {
         "folder": os.path.abspath(folder or os.curdir),
         "variables": settings["variables"] | {"PYTHONPATH": os.pathsep.join(paths)},
-        "resources": options.resources(given),
+        "resources": options.resources({**given, "memory": given["_memory"]} if "_memory" in given else given),
         "storeBytes": int(given.get("object_store_memory", 0)),
     }
 
@@ -170,3 +224,25 @@ def shutdown() -> None:
 
 def is_initialized() -> bool:
     return connection.active is not None and connection.active.program is not None
+
+
+def shares_jvm() -> bool:
+    """Only a program on a cluster has a JVM of its own."""
+    return _cluster is None
+
+
+def timeline(filename: str | None = None) -> list[Any] | None:
+    """The events of `mobula timeline`, for Perfetto. With a file, it writes them there and returns None."""
+    events: list[Any] = []
+    if current() and _cluster is None:
+        warnings.warn("The timeline is empty, because only a program on a cluster has one", stacklevel=2)
+    else:
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "timeline.json")
+            command = [*launcher(), "timeline", "--address", str(_cluster), "-o", str(file)]
+            subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+            events = json.loads(file.read_bytes())["traceEvents"]
+    if filename is None:
+        return events
+    Path(filename).write_text(json.dumps(events))
+    return None

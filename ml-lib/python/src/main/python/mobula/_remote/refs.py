@@ -16,6 +16,7 @@ from mobula._remote.program import current
 from mobula._remote.values import pack
 
 if TYPE_CHECKING:
+    import asyncio
     from concurrent.futures import Future
 
 T = TypeVar("T")
@@ -35,6 +36,9 @@ class ObjectRef(Constant, Generic[T]):
 
     def hex(self) -> str:
         return f"{self._id[0]}{self._id[1] % 2**64:016x}"
+
+    def binary(self) -> bytes:
+        return bytes.fromhex(self.hex())
 
     def future(self) -> Future[T]:
         """Its callbacks run on a thread of their own. It cannot be cancelled: use `cancel` with the ref."""
@@ -61,6 +65,12 @@ class ObjectRef(Constant, Generic[T]):
         )
         return future
 
+    def as_future(self) -> asyncio.Future[T]:
+        """A future of the current event loop. Cancelling it ends only the wait."""
+        import asyncio  # slow to import
+
+        return asyncio.wrap_future(self.future())
+
     def __await__(self) -> Generator[Any, None, T]:
         connection = current()
         with connection.waiting():
@@ -80,6 +90,10 @@ class ObjectRef(Constant, Generic[T]):
 
     def __repr__(self) -> str:
         return f"ObjectRef({self.hex()})"
+
+
+ObjectID = ObjectRef
+"""Its name in older programs for Ray."""
 
 
 def put(value: T) -> ObjectRef[T]:

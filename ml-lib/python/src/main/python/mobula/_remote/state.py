@@ -38,8 +38,12 @@ def check_complete(kind: Any) -> None:
 
 def use_classes_of(kind: type) -> None:
     """Runs before the first constructor, which may put a lock or a model into a global."""
-    for part in code.sent_with(kind, kind.__name__):
-        _sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
+    parts = code.sent_with(kind, kind.__name__)
+    # For slots, `dataclass` replaces the class with a second one. The methods of a frozen class still hold the first.
+    slotted = [vars(part).get("__dataclass_params__", part) for part in parts if "__slots__" in vars(part)]
+    for part in parts:
+        if "__slots__" in vars(part) or vars(part).get("__dataclass_params__") not in slotted:
+            _sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
 
 
 def snapshot(actor: Restorable) -> bytes:

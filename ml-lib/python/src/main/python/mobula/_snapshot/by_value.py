@@ -4,6 +4,8 @@ import contextlib
 import contextvars
 import functools
 import io
+import pickle
+import sys
 import types
 import weakref
 from collections.abc import Callable, Container, Iterator
@@ -11,9 +13,13 @@ from typing import Any
 
 import cloudpickle
 
-from mobula._names import MAIN, generator_of, has_name, random_module_of
+from mobula._names import MAIN, annotations_of, generator_of, has_name, random_module_of
 from mobula._snapshot.reader import CACHED_FUNCTION, cached
 
+_HAS_LATE_ANNOTATIONS = sys.version_info >= (3, 14)
+
+serializers: dict[type, Callable[[Any], tuple[Any, ...]]] = {}
+"""The reducers that the user has registered in this process."""
 _is_defined_here: "weakref.WeakKeyDictionary[type, bool]" = weakref.WeakKeyDictionary()
 _filled_by: "weakref.WeakKeyDictionary[type, object]" = weakref.WeakKeyDictionary()
 """For each class, the token of the `CodeClasses` whose attributes it has now. None if a value has brought them."""
@@ -67,16 +73,36 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
     def reducer_override(self, part: Any) -> Any:
         if type(part) is types.CodeType:  # cloudpickle drops the name of the file, which tracebacks need
             return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
+        if serializers and (serializer := serializers.get(type(part))):
+            return serializer(part)
         if module := random_module_of(part):
             return generator_of, (module,)
+        if type(part).__name__ == "State" and type(part).__module__ == "starlette.datastructures":
+            return type(part), (part._state,)  # each FastAPI app has one, whose `__getattr__` makes pickle recurse
         if type(part) is CACHED_FUNCTION and (part.__module__ == MAIN or not has_name(part)):
             return cached, (part.__wrapped__, part.cache_parameters())
-        reduced = with_own_shape(part, super().reducer_override(part))
+        if _HAS_LATE_ANNOTATIONS and type(part) is sys.modules["annotationlib"].ForwardRef:
+            return type(part), (part.__forward_arg__,)  # it holds all globals of its module
+        try:
+            reduced = with_own_shape(part, super().reducer_override(part))
+        except NameError:  # cloudpickle evaluates the annotations of a function
+            return super().reducer_override(_with_lenient_annotations(part))
         match reduced:
             case (make, arguments, state, None, None, fill) if isinstance(part, type):
                 _is_defined_here.setdefault(part, True)
+                if _HAS_LATE_ANNOTATIONS and (own := annotations_of(part)):  # cloudpickle drops those not yet evaluated
+                    state[0].pop("__annotations_cache__", None)
+                    state[0]["__annotations__"] = own
                 return make, arguments, state, None, None, functools.partial(_fill_class, fill)
         return reduced
+
+
+def _with_lenient_annotations(function: types.FunctionType) -> types.FunctionType:
+    copy = types.FunctionType(function.__code__, function.__globals__, closure=function.__closure__)
+    for name in "__name__", "__qualname__", "__module__", "__doc__", "__defaults__", "__kwdefaults__", "__dict__":
+        setattr(copy, name, getattr(function, name))
+    copy.__annotations__ = annotations_of(function)
+    return copy
 
 
 def with_own_shape(part: Any, reduced: Any) -> Any:
@@ -98,6 +124,25 @@ def dumps(value: Any) -> bytes:
     stream = io.BytesIO()
     Pickler(stream).dump(value)
     return stream.getvalue()
+
+
+def send_to_child_processes() -> None:
+    """Lets `multiprocessing` pickle the code that a worker has got by value, which no child process could import.
+
+    A function travels only with a process that starts. Later copies would miss what an initializer does to its globals.
+    """
+    from multiprocessing import context, reduction
+
+    def reduce(_: object, part: Any) -> Any:
+        is_code = isinstance(part, type) or (type(part) is types.FunctionType and context.get_spawning_popen())
+        return (_from_process, (dumps(part),)) if is_code and not has_name(part) else NotImplemented
+
+    reduction.ForkingPickler.reducer_override = reduce  # type: ignore[method-assign]
+
+
+def _from_process(pickled: bytes) -> Any:
+    send_to_child_processes()  # a child may send objects of the class back
+    return pickle.loads(pickled)
 
 
 def _in_file(file: str, make: Callable[..., types.CodeType], arguments: tuple[Any, ...]) -> types.CodeType:

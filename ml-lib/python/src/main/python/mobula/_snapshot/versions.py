@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 import cloudpickle
 
-from mobula._names import MAIN, has_name, random_module_of
+from mobula._names import MAIN, annotations_of, has_name, random_module_of
 from mobula._snapshot import Version
 from mobula._snapshot.digest import digest_with
 from mobula._snapshot.reader import CACHED_FUNCTION
@@ -108,7 +108,7 @@ class Describer:
 
     def _annotations(self, owner: Any) -> Mapping[str, Any]:
         """A route evaluates annotations that are texts, so their globals must travel."""
-        annotations = inspect.get_annotations(owner)
+        annotations = annotations_of(owner)
         for text in annotations.values():
             if isinstance(text, str) and self._snapshot is not None:
                 names = re.findall(r"(?<![.'\"\w])\w+", text)

@@ -9,6 +9,7 @@ import typing
 from collections.abc import AsyncIterable, Iterable, Iterator
 from typing import Any
 
+from mobula._names import signature_of
 from mobula._worker.bodies import BodyConverter, is_pydantic, pydantic_adapter
 from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, is_scalar, read_body, whole_annotation
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse
@@ -24,7 +25,7 @@ class Binding:
     """
 
     def __init__(self, name: str, method: Method, source: str, path: list[str]) -> None:
-        parameters = inspect.signature(method).parameters.values()
+        parameters = signature_of(method).parameters.values()
         named = [each for each in parameters if each.kind not in GATHERING]
         self._requests = [each.name for each in named if annotation(method, each) is WebRequest]
         others = [each for each in named if each.name not in self._requests and each.name not in path]
@@ -83,7 +84,7 @@ class Binding:
 
 def route_schema(method: Method, style: str, fields: Query | None, body: Any) -> dict[str, Any]:
     """Returns Java's `RouteSchema`. `body` is the annotation of one body, or None if the method reads none."""
-    returned = inspect.signature(method).return_annotation
+    returned = signature_of(method).return_annotation
     result = annotation(method, inspect.Parameter("result", inspect.Parameter.KEYWORD_ONLY, annotation=returned))
     if style != "SINGLE":
         origin = typing.get_origin(result)

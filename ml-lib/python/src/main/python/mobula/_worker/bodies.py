@@ -6,7 +6,6 @@ import collections.abc
 import dataclasses
 import datetime
 import enum
-import inspect
 import json
 import sys
 import types
@@ -14,6 +13,7 @@ import typing
 from collections.abc import Callable
 from typing import Any
 
+from mobula._names import signature_of
 from mobula.serving import BadInput
 
 # Takes a value and its place in the body, such as `.lines[0]`.
@@ -98,7 +98,7 @@ class BodyConverter:
             hints = typing.get_type_hints(wanted)
         except NameError as unknown:
             raise TypeError(f"A JSON body cannot fill {wanted.__name__}: {unknown}. Import it in its module") from None
-        parameters = inspect.signature(wanted).parameters
+        parameters = signature_of(wanted).parameters
         fields = {name: self._converter(hints.get(name, Any)) for name in parameters}
         return convert
 

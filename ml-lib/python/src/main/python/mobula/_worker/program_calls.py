@@ -11,10 +11,12 @@ from collections.abc import Callable
 from typing import Any
 
 from mobula._protocol.messages import Ask, Code, End, Exited, Raised, Returned, Value
-from mobula._remote import actors, calls, failures, options, state
+from mobula._remote import actors, calls, context, failures, options, state
+from mobula._remote.code import name_of
 from mobula._remote.context import ActorExit
 from mobula._remote.refs import ask_async, put
 from mobula._remote.values import pack
+from mobula._snapshot import by_value
 from mobula._worker import errors, targets
 from mobula._worker.call import Call, Threads, flush_output
 from mobula._worker.open_files import OpenFiles
@@ -22,7 +24,15 @@ from mobula._worker.received_code import ReceivedCodes
 from mobula._worker.turns import AwakeKeys
 
 _CONSTRUCTOR = "<init>"
-_STATE_METHODS: dict[str, Callable[..., Any]] = {"<snapshot>": state.snapshot, "<restore>": state.restore}
+_OWN_METHODS: dict[str, Callable[..., Any]] = {
+    "<snapshot>": state.snapshot,
+    "<restore>": state.restore,
+    "__ray_call__": lambda instance, function, /, *args, **kwargs: function(instance, *args, **kwargs),
+    "__ray_ready__": lambda _: True,
+    "__ray_terminate__": lambda _: context.exit_actor(),
+}
+
+_Runner = Callable[[Call], object]
 
 
 class ProgramCalls:
@@ -31,9 +41,10 @@ class ProgramCalls:
         self._files = files
         self._keys = AwakeKeys()
         self._instance: Any = None
-        self._loop: Any = None
-        self._slots: Any = None
-        self._run: Callable[[Call], object] = self._run_here
+        self._run: _Runner = self._run_here
+        self._groups: dict[str, _Runner] = {}
+        """By the name of their concurrency group. The default one has an empty name."""
+        by_value.send_to_child_processes()
 
     def start(self, call: Call, code: Code | None) -> None:
         if code is not None:
@@ -66,21 +77,22 @@ class ProgramCalls:
             end = self._failed(call, error)
         self._end(call, end)
 
-    async def _run_in_loop(self, call: Call) -> None:
+    async def _run_in_loop(self, call: Call, loop: Any, slots: Any) -> None:
         try:
             task = sys.modules["asyncio"].current_task()
-            call.on_stop = functools.partial(self._loop.call_soon_threadsafe, task.cancel)
-            async with self._slots:
+            call.on_stop = functools.partial(loop.call_soon_threadsafe, task.cancel)
+            async with slots:
                 end = await self._finish_async(call, self._begin(call))
         except BaseException as error:
             end = self._failed(call, error)
         call.on_stop = None
         self._end(call, end)
-        self._loop.call_soon(call.connection.flush)  # the arguments and the result are gone by then
+        loop.call_soon(call.connection.flush)  # the arguments and the result are gone by then
 
     def _construct(self, kind: Any, arguments: calls.Arguments) -> None:
         concurrency, actors.own_description = arguments.setting
-        options.inherited = arguments.inherited
+        options.enter(arguments.given)
+        groups = options.running.get("concurrency_groups", {})
         if issubclass(kind, state.Restorable):
             state.use_classes_of(kind)
         make = functools.partial(kind, *arguments.positional, **arguments.named)
@@ -94,14 +106,28 @@ class ProgramCalls:
                 await instance.__init__(*arguments.positional, **arguments.named)
                 return instance
 
-            self._loop, self._slots = asyncio.new_event_loop(), asyncio.Semaphore(concurrency)
-            self._instance = self._loop.run_until_complete(make_in_loop())
-            threading.Thread(target=self._loop.run_forever, name="mobula-actor", daemon=True).start()
-            self._run = lambda call: asyncio.run_coroutine_threadsafe(self._run_in_loop(call), self._loop)
-            return
-        self._instance = make()
-        if concurrency > 1:
-            self._run = functools.partial(Threads("mobula-actor", concurrency).start, work=self._run_here)
+            loop = asyncio.new_event_loop()
+            self._instance = loop.run_until_complete(make_in_loop())
+            self._run = self._in_loop(loop, concurrency)
+            self._groups = {name: self._in_loop(asyncio.new_event_loop(), limit) for name, limit in groups.items()}
+        else:
+            self._instance = make()
+            if concurrency > 1 or groups:
+                self._run = self._on_threads(concurrency)
+            self._groups = {name: self._on_threads(limit) for name, limit in groups.items()}
+        self._groups[""] = self._run
+        if groups:
+            self._run = lambda call: self._groups.get(_group_of(call), self._groups[""])(call)
+
+    def _in_loop(self, loop: Any, limit: int) -> _Runner:
+        import asyncio
+
+        slots = asyncio.Semaphore(limit)
+        threading.Thread(target=loop.run_forever, name="mobula-actor", daemon=True).start()
+        return lambda call: asyncio.run_coroutine_threadsafe(self._run_in_loop(call, loop, slots), loop)
+
+    def _on_threads(self, limit: int) -> _Runner:
+        return functools.partial(Threads("mobula-actor", limit).start, work=self._run_here)
 
     def _begin(self, call: Call) -> Any:
         if call.is_stopped:
@@ -111,9 +137,10 @@ class ProgramCalls:
         function = call.code() if call.name is None else self._method(call, call.name)
         if call.form is not None:
             return call.with_java_arguments(function)
-        positional, named, call.retried, inherited, puts_each = calls.Arguments.load(call.values)
+        positional, named, call.retried, given, puts_each = calls.Arguments.load(call.values)
         if call.name is None:
-            options.inherited = inherited
+            options.enter(given)
+        context.running.set((call.number, call.name or name_of(function)))
         call.values = []
         result = function(*positional, **named)
         return [put(value) for value in result] if puts_each else result
@@ -122,8 +149,12 @@ class ProgramCalls:
         if call.key and name == "<sleep>":
             return functools.partial(self._keys.sleep, call.key)
         instance = self._keys.objects[call.key] if call.key else self._instance
-        if name in _STATE_METHODS:
-            return functools.partial(_STATE_METHODS[name], instance)
+        if "\t" in name:
+            name, group, _ = name.split("\t", 2)
+            if group not in self._groups:
+                raise ValueError(f"The option concurrency_groups of {type(instance).__name__} has no group {group!r}")
+        if name in _OWN_METHODS:
+            return functools.partial(_OWN_METHODS[name], instance)
         method = (
             targets.member(instance, name, f"The class {type(instance).__name__}")
             if call.form
@@ -185,6 +216,11 @@ class ProgramCalls:
         if call.name is None:
             self._files.flush()
         call.end(end)
+
+
+def _group_of(call: Call) -> str:
+    """See Java's `MethodCall`."""
+    return f"{call.name}\t".split("\t")[1]
 
 
 def _method_of(instance: object, name: str) -> Any:

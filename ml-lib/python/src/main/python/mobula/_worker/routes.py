@@ -17,6 +17,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from typing import Any
 
+from mobula._names import signature_of
 from mobula._values.values import has_times, is_numpy
 from mobula._worker.bodies import WANTED, is_pydantic, names_class
 from mobula.serving import BadInput, Form, Media, Part, WebRequest, WebResponse
@@ -44,7 +45,7 @@ def check_takes_key(create: functools.partial[Any]) -> None:
     if "key" in create.keywords:
         raise TypeError("With object-per-key, the argument key is that of the request. Remove it from `with`")
     try:
-        inspect.signature(create.func).bind(*create.args, **create.keywords, key="")
+        signature_of(create.func).bind(*create.args, **create.keywords, key="")
     except TypeError as misfit:
         raise TypeError(f"With object-per-key, {name} is called with the further argument key: {misfit}") from None
 
@@ -72,7 +73,7 @@ def body_of(name: str, method: Method, *, batched: bool) -> str:
 
 def check_plain(name: str, method: Method) -> None:
     """Refuses a method that wants the whole request on a route that does not carry it."""
-    for each in inspect.signature(method).parameters.values():
+    for each in signature_of(method).parameters.values():
         wanted = annotation(method, each)
         if WebRequest in (wanted, *typing.get_args(wanted)):
             raise TypeError(f"The method {name} takes a WebRequest: list it under route or route-stream")
@@ -86,7 +87,7 @@ def is_scalar(method: Method, parameter: inspect.Parameter) -> bool:
 
 def warn_of_unfilled(route: str, method: Method) -> None:
     """For a route that gets only the body. Its further parameters may be settings that no client should choose."""
-    for each in list(inspect.signature(method).parameters.values())[1:]:
+    for each in list(signature_of(method).parameters.values())[1:]:
         if is_scalar(method, each):
             _warn_once(
                 f"{route} does not read the query, so the parameter {each.name} always has its default."
@@ -110,7 +111,7 @@ def _warn_once(text: str) -> None:
 
 def body_type(name: str, method: Method, *, batched: bool) -> Any:
     """Returns the annotation of one body."""
-    signature = inspect.signature(method)
+    signature = signature_of(method)
     try:
         signature.bind(None)
     except TypeError:
@@ -149,7 +150,7 @@ class Query:
     """Converts the parameters of a query to keyword arguments, by the annotations of a method."""
 
     def __init__(self, name: str, method: Method, skipped: Collection[str] = ()) -> None:
-        parameters = inspect.signature(method).parameters.values()
+        parameters = signature_of(method).parameters.values()
         named = [each for each in parameters if each.kind not in GATHERING and each.name not in skipped]
         self._reserved = {"self", *skipped}
         self.takes_others = any(each.kind is each.VAR_KEYWORD for each in parameters)

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, SupportsFloat
 
 from mobula._errors import TargetError
+from mobula._names import signature_of
 from mobula._protocol.caller import ask
 from mobula._values import choices
 from mobula._worker.targets import resolve
@@ -80,7 +81,7 @@ def _takes_trial(target: str, function: Any, keywords: Collection[str]) -> bool:
         raise TargetError(
             f"{target} is a class, is async or yields. A sweep needs a plain function train(config, trial)"
         )
-    signature = inspect.signature(function)
+    signature = signature_of(function)
     second = list(signature.parameters.values())[1:2]
     takes = any(
         one.name == "trial" or (one.default is one.empty and one.kind != one.VAR_KEYWORD and one.name not in keywords)

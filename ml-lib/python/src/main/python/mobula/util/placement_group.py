@@ -1,5 +1,19 @@
 """Placement groups."""
 
-from mobula._remote.groups import PlacementGroup, placement_group, remove_placement_group
+from mobula._remote.groups import (
+    PlacementGroup,
+    get_current_placement_group,
+    get_placement_group,
+    placement_group,
+    placement_group_table,
+    remove_placement_group,
+)
 
-__all__ = ["PlacementGroup", "placement_group", "remove_placement_group"]
+__all__ = [
+    "PlacementGroup",
+    "get_current_placement_group",
+    "get_placement_group",
+    "placement_group",
+    "placement_group_table",
+    "remove_placement_group",
+]

@@ -13,6 +13,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -195,6 +196,26 @@ public interface MobulaProvider {
     /** Takes a reason, and kills the actor. Unlike the handle, the runtime's result does not keep the actor alive. */
     default Consumer<String> actorKiller(ActorHandle<?> actor) {
         return _ -> actor.kill();
+    }
+
+    /** This handle, whose calls have another number of retries than their actor. A copy that travels has the actor's again. */
+    default <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** A ref that ends with the task of the stream. */
+    default ObjectRef<?> endOf(ObjectStream<?> stream) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** The resources that no actor, placement group or running task holds. It asks each node, so it may block for seconds. */
+    default Resources freeResources(Mobula session) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** The names of the living actors in the session's project, by their namespace. It asks a node. */
+    default Map<String, List<String>> actorNames(Mobula session) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
     }
 
     /** The CPUs that the task or actor on this thread has reserved; 0 if none runs on it. */

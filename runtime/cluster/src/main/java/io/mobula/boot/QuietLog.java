@@ -66,7 +66,7 @@ public final class QuietLog extends ContextAwareBase implements Configurator {
         appender.setEncoder(encoder);
         appender.start();
         var root = logging.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.WARN);
+        root.setLevel(Level.toLevel(System.getProperty("io.mobula.log.level"), Level.WARN));
         root.addAppender(appender);
         // Pekko warns of heartbeats later than two thirds of the allowed pause. With Mobula's settings that would be
         // every heartbeat.

@@ -28,6 +28,7 @@ import io.mobula.driver.ConnectTarget;
 import io.mobula.session.ActorRef;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
+import io.mobula.session.ClusterUse;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
@@ -146,8 +147,9 @@ public final class RuntimeProvider implements MobulaProvider {
     public Mobula embeddedWithStore(Resources capacity, Bytes storeSize) {
         ProjectName project = ProjectName.fromEnvironment(System.getenv()).orElse(ProjectName.DEFAULT);
         ConnectOptions options = ConnectOptions.embedded();
-        return EmbeddedBoot.openWithStore(
+        Mobula embedded = EmbeddedBoot.openWithStore(
                 capacity, storeSize, shareOf(options).in(project), ConnectTarget.folder(options, System.getenv()));
+        return EmbeddedApi.serveIfAsked(embedded, options, System.getenv());
     }
 
     @Override
@@ -190,6 +192,26 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Consumer<String> actorKiller(ActorHandle<?> actor) {
         return ((ActorRef<?>) actor).killer();
+    }
+
+    @Override
+    public <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count) {
+        return ((ActorRef<A>) actor).withMaxRetries(count);
+    }
+
+    @Override
+    public ObjectRef<?> endOf(ObjectStream<?> stream) {
+        return ((StreamRef<?>) stream).end();
+    }
+
+    @Override
+    public Resources freeResources(Mobula session) {
+        return new ClusterUse(JobRuntime.of(session)).free();
+    }
+
+    @Override
+    public Map<String, List<String>> actorNames(Mobula session) {
+        return new ClusterUse(JobRuntime.of(session)).actorNames();
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -145,7 +146,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     @Override
     public ActorHandle<A> withTimeout(Duration limit) {
         if (!limit.isPositive()) throw new IllegalArgumentException("a timeout must be positive: " + limit);
-        return with(new CallSettings(settings.lane(), CellRef.nanos(limit), settings.retry()));
+        return with(new CallSettings(settings.lane(), CellRef.nanos(limit), settings.retry(), settings.maxRetries()));
     }
 
     @Override
@@ -157,12 +158,19 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
                             .map(lane -> lane.name().isEmpty() ? "the default one" : "'" + lane.name() + "'")
                             .collect(Collectors.joining(", ")));
         }
-        return with(new CallSettings(concurrencyGroup, settings.timeoutNanos(), settings.retry()));
+        return with(
+                new CallSettings(concurrencyGroup, settings.timeoutNanos(), settings.retry(), settings.maxRetries()));
     }
 
     @Override
     public ActorHandle<A> withRetry(Retry policy) {
-        return with(new CallSettings(settings.lane(), settings.timeoutNanos(), TaskSettings.rule(policy)));
+        return with(new CallSettings(
+                settings.lane(), settings.timeoutNanos(), TaskSettings.rule(policy), settings.maxRetries()));
+    }
+
+    public ActorHandle<A> withMaxRetries(int count) {
+        return with(
+                new CallSettings(settings.lane(), settings.timeoutNanos(), settings.retry(), OptionalInt.of(count)));
     }
 
     @Override

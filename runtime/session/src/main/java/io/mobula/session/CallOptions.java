@@ -54,7 +54,7 @@ final class CallOptions {
         return new TaskOptions(
                 name(body),
                 lane.shape,
-                spec.policy().maxTaskRetries(),
+                settings.maxRetries().orElse(spec.policy().maxTaskRetries()),
                 settings.retry(),
                 key.inherited.precedence(),
                 key.inherited.lifetime());

@@ -18,6 +18,7 @@ import io.mobula.core.waiting.CapacityUse;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.capacity.CapacityView;
+import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.trace.SpanExporter;
 import io.mobula.trace.TraceVariables;
 import java.util.List;
@@ -52,6 +53,8 @@ public final class JobRuntime {
     private volatile @Nullable TaskOutputs outputs;
 
     private volatile NodeSockets sockets = NodeSockets.PLAIN;
+
+    private volatile @Nullable NodeQuestions questions;
 
     /** Null while no traces are sent. */
     private volatile @Nullable JobTracer tracer;
@@ -124,6 +127,14 @@ public final class JobRuntime {
 
     public void setSockets(NodeSockets ofNode) {
         sockets = ofNode;
+    }
+
+    public void setQuestions(@Nullable NodeQuestions toNodes) {
+        questions = toNodes;
+    }
+
+    NodeQuestions questions() {
+        return Objects.requireNonNull(questions);
     }
 
     public NodeSockets sockets() {

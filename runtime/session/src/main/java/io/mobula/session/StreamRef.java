@@ -45,6 +45,10 @@ public final class StreamRef<T> implements ObjectStream<T> {
         });
     }
 
+    public ObjectRef<?> end() {
+        return end;
+    }
+
     private LocalProcess process() {
         return end.session().runtime().process();
     }

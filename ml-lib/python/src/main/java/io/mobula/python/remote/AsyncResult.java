@@ -7,11 +7,15 @@ import io.mobula.python.values.Value;
 import io.mobula.python.worker.PythonWorker;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a call of an async or threaded actor, for which no thread waits. Thread safety: any thread. */
 final class AsyncResult extends CompletableFuture<Object> {
+
+    static final CompletableFuture<?> NO_CALLS = CompletableFuture.completedFuture(true);
 
     private final PythonWorker worker;
     private final MethodCall method;
@@ -28,14 +32,15 @@ final class AsyncResult extends CompletableFuture<Object> {
         var _ = call.later().handleAsync(this::endWith, Thread::startVirtualThread);
     }
 
-    /** Starts the call on a thread that first waits for its arguments. */
-    void followWhenReady(Mobula session, Supplier<OpenCall> start) {
+    /** Starts the call on a thread that first waits for the earlier calls and for its arguments. */
+    void followWhenReady(Mobula session, Future<?> earlier, Supplier<OpenCall> start) {
         Thread waiter = Thread.startVirtualThread(() -> {
             try {
+                earlier.get();
                 List<ObjectRef<?>> refs = method.inputs().refs();
                 var _ = session.await(refs, refs.size(), Questions.FOR_EVER);
                 follow(start.get());
-            } catch (RuntimeException ofAnArgument) {
+            } catch (RuntimeException | InterruptedException | ExecutionException ofAnArgument) {
                 completeExceptionally(ofAnArgument);
             }
         });

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send. */
+/**
+ * The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send.
+ *
+ * @param method its name, which the concurrency group and the name of the call may follow, each after a tab
+ */
 record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         implements ActorCall<MethodCall.Receiver, Object>, NamedBody {
     MethodCall(String method, int results, Inputs inputs) {
@@ -34,7 +38,8 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
 
     @Override
     public String taskName() {
-        return isUnlisted ? method + UNLISTED : method;
+        String name = method.substring(method.lastIndexOf('\t') + 1);
+        return isUnlisted ? name + UNLISTED : name;
     }
 
     /** For an async or threaded actor. Its calls reach Python in their order, and Python limits how many run. */
@@ -59,7 +64,7 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
     record WhenReady(List<MethodCall> call) implements ActorCall<RemoteActor, CompletionStage<Object>>, NamedBody {
         @Override
         public CompletionStage<Object> on(RemoteActor actor) {
-            return actor.startWhenReady(call.getFirst());
+            return actor.startWhenReady(call.getFirst(), AsyncResult.NO_CALLS);
         }
 
         @Override

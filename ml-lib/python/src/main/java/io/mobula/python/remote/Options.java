@@ -1,6 +1,7 @@
 package io.mobula.python.remote;
 
 import io.mobula.api.ActorBuilder;
+import io.mobula.api.ActorHandle;
 import io.mobula.api.KeyOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
@@ -12,6 +13,8 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.api.spi.NamedBody;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.values.Fields;
 import io.mobula.python.values.Received;
 import java.time.Duration;
@@ -76,12 +79,21 @@ record Options(
     }
 
     /** A generator runs ahead of its consumer, as in Ray. */
-    static StreamBuffer buffer() {
-        return StreamBuffer.of(StreamBuffer.MOST_ELEMENTS).size(Bytes.mebi(256));
+    StreamBuffer buffer() {
+        long elements = fields.find("ahead", Long.class).orElse(Long.MAX_VALUE);
+        return StreamBuffer.of((int) Math.min(elements, StreamBuffer.MOST_ELEMENTS))
+                .size(Bytes.mebi(256));
+    }
+
+    ActorHandle<RemoteActor> retrying(ActorHandle<RemoteActor> actor) {
+        if (!flag("hasOwnRetries")) return actor;
+        ActorHandle<RemoteActor> own = Providers.get().withMaxRetries(actor, number("retries"));
+        return flag("retriesExceptions") ? own.withRetry(retry()) : own;
     }
 
     TaskBuilder task(Mobula session) {
         TaskBuilder task = placed(session.task()).maxRetries(number("retries"));
+        if (flag("isUnlisted")) task = task.name(fields.text("name") + NamedBody.UNLISTED);
         if (flag("retriesExceptions")) task = task.retry(retry());
         return flag("spreads") ? task.strategy(Strategy.SPREAD) : task;
     }

@@ -10,6 +10,7 @@ import io.mobula.python.values.Held;
 import io.mobula.python.values.Received;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ record Orders(Peer peer) {
                 peer.program().with(options.variables()), code, options.results(), options.number("maxCalls"), inputs);
         TaskBuilder task = options.task(peer.scope().session());
         return switch (options.results()) {
-            case Options.STREAM -> List.of(task.buffer(Options.buffer()).stream(new FunctionCall.Streamed(call)));
+            case Options.STREAM -> List.of(task.buffer(options.buffer()).stream(new FunctionCall.Streamed(call)));
             case 1 -> List.of(task.submit(call));
             default -> task.submitMany(options.results(), new FunctionCall.Many(call));
         };
@@ -59,18 +60,23 @@ record Orders(Peer peer) {
         if (options.flag("isJava")) return List.of(handle.callAsync(JavaCall.of(method, order.arguments())));
         Inputs inputs = Inputs.of(order.arguments().pickle(), order.dependencies());
         var call = new MethodCall(method, options.results(), inputs, options.flag("isUnlisted"));
-        ActorHandle<RemoteActor> actor = options.flag("retriesExceptions") ? handle.withRetry(options.retry()) : handle;
+        ActorHandle<RemoteActor> actor = options.retrying(handle);
         boolean isConcurrent = options.flag("isConcurrent");
+        Optional<String> caller =
+                options.flag("waitsAside") ? peer.order.callerAt(handle, order.dependencies()) : Optional.empty();
+        if (call.results() == Options.STREAM && caller.isPresent())
+            return List.of(actor.stream(options.buffer(), new CallOrder.Streamed(caller.get(), call)));
         if (call.results() == Options.STREAM)
             return List.of((isConcurrent ? actor.withGroup(RemoteActor.CONCURRENT_GROUP) : actor)
-                    .stream(Options.buffer(), new MethodCall.Streamed(call)));
+                    .stream(options.buffer(), new MethodCall.Streamed(call)));
         ObjectRef<Object> whole;
-        if (!isConcurrent) whole = actor.call(call);
-        else if (order.dependencies().stream().allMatch(Orders::hasEnded))
+        if (caller.isPresent()) whole = actor.callAsync(new CallOrder.Aside(caller.get(), List.of(call)));
+        else if (!isConcurrent) whole = actor.call(call);
+        else if (order.dependencies().stream().allMatch(Orders::hasEnded) || options.flag("keepsOrder"))
             whole = actor.callAsync(new MethodCall.Started(call));
         else whole = actor.callAsync(new MethodCall.WhenReady(List.of(call)));
         if (call.results() == 1) return List.of(whole);
-        TaskBuilder light = peer.scope().session().task().name(call.method()).cpus(0);
+        TaskBuilder light = peer.scope().session().task().name(call.taskName()).cpus(0);
         var refs = new ArrayList<Object>(light.submitMany(call.results(), new MethodCall.Results(whole)));
         refs.add(whole); // for a cancel
         return refs;

@@ -28,6 +28,7 @@ public final class Peer implements Connection.Requests {
 
     final HeldObjects held;
     final StartedActors started = new StartedActors();
+    final CallOrder order = new CallOrder();
     private final Consumer<List<String>> imports;
     private volatile @Nullable Scope scope;
 

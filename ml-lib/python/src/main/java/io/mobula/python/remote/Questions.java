@@ -45,7 +45,10 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "begin_put" -> beginPut(in.number());
             case "end_put" -> endPut(in.held());
             case "next" -> next(in.held());
-            case "reserve" -> reserve(in.held(), Strategy.valueOf(in.text()), in.held());
+            case "completed" -> after(Providers.get().endOf(in.held()), in.held());
+            case "reserve" -> reserve(in.held(), Strategy.valueOf(in.text()), in.text(), in.held());
+            case "free_resources" -> Providers.get().freeResources(session).amounts();
+            case "actor_names" -> Providers.get().actorNames(session);
             case "nodes" -> nodes();
             case "context" -> context();
             case "copy_checkpoint" -> FolderAddress.copy(session, arguments);
@@ -107,17 +110,24 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
     }
 
     /** A task waits for the group, so that Python has refs for it at once: to the group, and to the value that tells of it. */
-    private List<Held> reserve(List<Map<String, Double>> bundles, Strategy strategy, Pickled ready) {
+    private List<Held> reserve(List<Map<String, Double>> bundles, Strategy strategy, String name, Pickled ready) {
         TaskBuilder light = scope.session().task().name("placement_group").cpus(0);
         ObjectRef<PlacementGroup> group = light.submit(
-                new Reserve(bundles.stream().map(Options::resources).toList(), strategy));
-        return List.of(new Held(group), peer.held.give(light.after(group).submit(new Constant(ready))));
+                new Reserve(bundles.stream().map(Options::resources).toList(), strategy, name));
+        return List.of(new Held(group), after(group, ready));
     }
 
-    private record Reserve(List<Resources> bundles, Strategy strategy) implements Task<PlacementGroup> {
+    /** A ref that gets the value when the work has ended, or else its failure. */
+    private Held after(ObjectRef<?> work, Pickled value) {
+        return peer.held.give(
+                scope.session().task().name("ready").cpus(0).after(work).submit(new Constant(value)));
+    }
+
+    private record Reserve(List<Resources> bundles, Strategy strategy, String name) implements Task<PlacementGroup> {
         @Override
         public PlacementGroup call() {
             GroupBuilder group = Mobula.current().group().strategy(strategy);
+            if (!name.isEmpty()) group = group.name(name);
             for (Resources bundle : bundles) group = group.bundle(bundle);
             return group.reserve(FOR_EVER);
         }

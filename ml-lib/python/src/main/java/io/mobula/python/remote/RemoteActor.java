@@ -13,7 +13,10 @@ import io.mobula.python.worker.PythonWorker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 
 /** The object of an actor of a Python program. Its worker has the instance. Thread safety: any thread. */
 sealed class RemoteActor extends PythonActor implements MethodCall.Receiver permits SavedActor {
@@ -27,6 +30,9 @@ sealed class RemoteActor extends PythonActor implements MethodCall.Receiver perm
 
     final Instance instance;
     private final String description;
+
+    /** For each caller with calls that wait aside: ends when they all have ended. */
+    private final Map<String, CompletableFuture<?>> aside = new ConcurrentHashMap<>();
 
     RemoteActor(Instance instance, String description) {
         super(instance);
@@ -86,11 +92,27 @@ sealed class RemoteActor extends PythonActor implements MethodCall.Receiver perm
         return result;
     }
 
-    CompletionStage<Object> startWhenReady(MethodCall method) {
+    /** See {@link CallOrder}. */
+    CompletionStage<Object> runInOrder(String caller, MethodCall method) throws InterruptedException {
+        CompletableFuture<?> earlier = earlierCalls(caller);
+        if (earlier.isDone() && method.inputs().refs().stream().allMatch(Orders::hasEnded))
+            return CompletableFuture.completedFuture(method.on(this));
+        AsyncResult result = startWhenReady(method, earlier);
+        CompletableFuture<?> all = result.handle((_, _) -> true).thenCompose(_ -> earlier);
+        aside.put(caller, all);
+        var _ = all.thenRun(() -> aside.remove(caller, all));
+        return result;
+    }
+
+    CompletableFuture<?> earlierCalls(String caller) {
+        return aside.getOrDefault(caller, AsyncResult.NO_CALLS);
+    }
+
+    AsyncResult startWhenReady(MethodCall method, Future<?> earlier) {
         var result = new AsyncResult(instance.worker(), method);
         Asks asks = instance.asks(Optional.empty());
         Providers.get().afterResult(result::release);
-        result.followWhenReady(Mobula.current(), () -> instance.start(method, asks));
+        result.followWhenReady(Mobula.current(), earlier, () -> instance.start(method, asks));
         return result;
     }
 

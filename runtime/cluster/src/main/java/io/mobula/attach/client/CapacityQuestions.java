@@ -9,7 +9,6 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
-import io.mobula.core.waiting.RunningTasks;
 import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.system.LazyLogger;
 import io.mobula.watch.WatchAnswer;
@@ -67,10 +66,7 @@ public record CapacityQuestions(
         try (WatchClient client = WatchClient.open(addresses.apply(process), access, TIMEOUT)) {
             if (!(client.ask(new WatchAsk.ResourceUsers()) instanceof WatchAnswer.ResourceUsers(var here)))
                 return ResourceUsers.NONE;
-            List<RunningTasks> running = here.running().entrySet().stream()
-                    .map(of -> new RunningTasks(process.process().node(), of.getKey(), of.getValue()))
-                    .toList();
-            return new ResourceUsers(running, here.actors(), here.groups(), here.limited());
+            return ResourceUsers.of(process.process().node(), here);
         } catch (ConnectionException | IllegalArgumentException e) {
             LOG.debug("{} did not report who uses its resources: {}", process.name(), e.getMessage());
             return ResourceUsers.NONE;

@@ -60,6 +60,11 @@ public record CapacityUse(
         }
     }
 
+    /** The resources of the nodes that accept new work, without those of actors, groups and these tasks. */
+    public Demand freeBeside(Demand ofTasks) {
+        return Amounts.left(Amounts.sum(openNodes().stream().map(Site::left).toList()), ofTasks);
+    }
+
     /** Nodes that accept new work. */
     List<Site> openNodes() {
         return view.nodes().stream()

@@ -1,8 +1,11 @@
 package io.mobula.core.waiting;
 
+import io.mobula.core.host.HostResourceUsers;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Amounts;
+import io.mobula.core.message.Demand;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,18 +16,31 @@ import java.util.Set;
 /**
  * Tasks that use the resources of some nodes, as the nodes report them.
  *
+ * @param reserved the resources of the running tasks together
  * @param actors actors that were assigned to these nodes and still wait for their resources
  * @param groups placement groups that were assigned to these nodes and still wait for their resources
  * @param limited for each job whose work waits for its project's quota or share, the reason in words
  */
 public record ResourceUsers(
-        List<RunningTasks> running, Set<ActorId> actors, Set<GroupId> groups, Map<ProcessId, String> limited) {
-    public static final ResourceUsers NONE = new ResourceUsers(List.of(), Set.of(), Set.of(), Map.of());
+        List<RunningTasks> running,
+        Demand reserved,
+        Set<ActorId> actors,
+        Set<GroupId> groups,
+        Map<ProcessId, String> limited) {
+    public static final ResourceUsers NONE = new ResourceUsers(List.of(), Demand.NONE, Set.of(), Set.of(), Map.of());
 
     public ResourceUsers {
         running = List.copyOf(running);
         actors = Set.copyOf(actors);
         groups = Set.copyOf(groups);
+    }
+
+    public static ResourceUsers of(ProcessId node, HostResourceUsers host) {
+        List<RunningTasks> running = host.running().entrySet().stream()
+                .map(of -> new RunningTasks(node, of.getKey(), of.getValue()))
+                .toList();
+        Demand reserved = Amounts.sum(List.copyOf(host.reserved().values()));
+        return new ResourceUsers(running, reserved, host.actors(), host.groups(), host.limited());
     }
 
     public ResourceUsers and(ResourceUsers other) {
@@ -36,6 +52,6 @@ public record ResourceUsers(
         allGroups.addAll(other.groups);
         var allLimited = new HashMap<>(limited);
         allLimited.putAll(other.limited);
-        return new ResourceUsers(allRunning, allActors, allGroups, allLimited);
+        return new ResourceUsers(allRunning, Amounts.sum(reserved, other.reserved), allActors, allGroups, allLimited);
     }
 }

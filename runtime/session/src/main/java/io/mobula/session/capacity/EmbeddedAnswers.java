@@ -1,11 +1,9 @@
 package io.mobula.session.capacity;
 
-import io.mobula.core.host.HostResourceUsers;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.waiting.JobNote;
 import io.mobula.core.waiting.ResourceUsers;
-import io.mobula.core.waiting.RunningTasks;
 import io.mobula.process.LocalProcess;
 import java.util.Collection;
 import java.util.List;
@@ -15,11 +13,7 @@ import java.util.Map;
 public record EmbeddedAnswers(LocalProcess process, JobShare jobShare) implements NodeQuestions {
     @Override
     public ResourceUsers occupants(Collection<ProcessId> nodes) {
-        HostResourceUsers here = process.reports().resourceUsers();
-        List<RunningTasks> running = here.running().entrySet().stream()
-                .map(of -> new RunningTasks(process.self(), of.getKey(), of.getValue()))
-                .toList();
-        return new ResourceUsers(running, here.actors(), here.groups(), here.limited());
+        return ResourceUsers.of(process.self(), process.reports().resourceUsers());
     }
 
     @Override

@@ -73,6 +73,7 @@ public final class DriverSession {
 
     /** Warns from now on when something of this program waits for capacity. */
     public void watchCapacity(NodeQuestions questions) {
+        runtime.setQuestions(questions);
         CapacityWatch.ofProgram(runtime.capacity(), runtime.job(), questions, new WaitClock())
                 .start();
     }

@@ -141,11 +141,9 @@ public final class EmbeddedNode {
             afterClose.run();
         });
         runtime.set(new JobRuntime(process, payloads, surroundings, new Share(SELF, settings.jobShare()), closing));
-        CapacityWatch.ofProgram(
-                        runtime.get().capacity(),
-                        SELF,
-                        new EmbeddedAnswers(process, settings.jobShare()),
-                        new WaitClock())
+        var answers = new EmbeddedAnswers(process, settings.jobShare());
+        runtime.get().setQuestions(answers);
+        CapacityWatch.ofProgram(runtime.get().capacity(), SELF, answers, new WaitClock())
                 .start();
         return runtime.get().root();
     }

@@ -79,6 +79,7 @@ public final class NodeSessions implements JobRuntimes {
     private volatile @Nullable TaskOutputs outputs;
     private volatile NodeSockets sockets = NodeSockets.PLAIN;
     private volatile @Nullable SpanExporter spans;
+    private volatile @Nullable NodeQuestions questions;
 
     /**
      * The size limits of the sessions in one process.
@@ -174,6 +175,7 @@ public final class NodeSessions implements JobRuntimes {
 
     /** Warns from now on, in the output of their job, when tasks that were submitted here wait for capacity. */
     public void watchCapacity(String node, NodeQuestions questions) {
+        this.questions = questions;
         var view = new CapacityView(process, surroundings.view(), CapacityUse.Nodes.MAY_JOIN);
         CapacityWatch.ofHost(view, questions, wait -> warn(node, wait)).start();
     }
@@ -202,6 +204,7 @@ public final class NodeSessions implements JobRuntimes {
         var runtime = new JobRuntime(process, payloads, surroundings, code.share(job), SessionLifecycle.NEVER);
         runtime.setOutputs(outputs);
         runtime.setSockets(sockets);
+        runtime.setQuestions(questions);
         SpanExporter exporter = spans;
         if (exporter != null) runtime.setSpanExporter(exporter, loader);
         return runtime;
