@@ -42,6 +42,13 @@ class Study:
         self._is_stopped = False
         self._running: dict[int, optuna.Trial] = {}
 
+    def points(self, changed: list[Facts]) -> int | bool:
+        """The size of a grid. For any other sampler, whether it ends by itself when it has tried all combinations."""
+        self._update(changed)
+        if isinstance(self._sampler.original, optuna.samplers.GridSampler):
+            return len(self._sampler.original._all_grids)
+        return isinstance(self._sampler.original, optuna.samplers.BruteForceSampler)
+
     def is_exhausted(self, changed: list[Facts]) -> bool:
         self._update(changed)
         return self._is_stopped
@@ -79,6 +86,8 @@ class Study:
             for step, score in enumerate(facts["curve"]):
                 trial.report(self._signs[0] * score, step)
         values = [sign * score for sign, score in zip(self._signs, facts["scores"], strict=False)]
+        if isinstance(self._sampler.original, optuna.samplers.BruteForceSampler):
+            self._is_stopped = False  # it judges anew, because this trial may have found further combinations
         self._study.tell(trial, values or None, optuna.trial.TrialState[facts["state"]])
 
 
@@ -86,18 +95,18 @@ class _Replaying:
     """Lets a sampler choose, but keeps the recorded values. They differ if trials have run at the same time."""
 
     def __init__(self, sampler: optuna.samplers.BaseSampler) -> None:
-        self._sampler = sampler
+        self.original = sampler
         self.recorded: dict[str, Any] = {}
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self._sampler, name)
+        return getattr(self.original, name)
 
     def sample_relative(self, study: Any, trial: Any, space: Any) -> dict[str, Any]:
-        chosen = self._sampler.sample_relative(study, trial, space)
+        chosen = self.original.sample_relative(study, trial, space)
         return {name: self.recorded.get(name, value) for name, value in chosen.items()}
 
     def sample_independent(self, study: Any, trial: Any, name: str, distribution: Any) -> Any:
-        return self.recorded.get(name, self._sampler.sample_independent(study, trial, name, distribution))
+        return self.recorded.get(name, self.original.sample_independent(study, trial, name, distribution))
 
 
 def _suggest(trial: optuna.Trial, name: str, domain: dict[str, Any]) -> Any:

@@ -2,13 +2,14 @@ package io.mobula.python;
 
 import io.mobula.api.error.CodedException;
 import io.mobula.api.spi.RetryAdvice;
+import io.mobula.tune.setup.ForeignFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when Python code has failed or could not be started. {@link #code()} tells the cases apart. */
-public final class PythonException extends CodedException implements RetryAdvice {
+public final class PythonException extends CodedException implements RetryAdvice, ForeignFailure {
     private static final long serialVersionUID = 1L;
 
     /** The reasons for a {@link PythonException}. */
@@ -93,6 +94,18 @@ public final class PythonException extends CodedException implements RetryAdvice
     @Override
     public boolean retryMayHelp() {
         return code != Code.PYTHON_TARGET_NOT_FOUND && code != Code.PYTHON_VALUE_UNFIT;
+    }
+
+    /** For Mobula's own modules. Leaves out the folders in the traceback, because each trial has its own. */
+    @Override
+    public String signature() {
+        return String.valueOf(getMessage()).replaceAll("File \"[^\"\n]*/", "File \"");
+    }
+
+    /** For Mobula's own modules. */
+    @Override
+    public boolean isMistakeInCode() {
+        return pythonTypes().contains("NameError") || pythonTypes().indexOf("AttributeError") == 0;
     }
 
     /** Begins with Python's exception if there is one, because tables show only the beginning. */

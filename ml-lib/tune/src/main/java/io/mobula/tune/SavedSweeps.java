@@ -87,7 +87,7 @@ final class SavedSweeps<C, M> {
 
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
     WatchedSweep<C, M> start(SweepSetup<C, M> given) {
-        NamedRun named = named().continuingEarlier(options.ifChanged);
+        NamedRun named = named().continuingEarlier(options.resumesEarlier ? IfChanged.REPEAT : options.ifChanged);
         WorkFacts facts = WorkFacts.of(mobula, given.trainable(), Trainable.class);
         Optional<FoundRun> run = named.find();
         WorkFacts trainable = facts.against(run);
@@ -232,7 +232,8 @@ final class SavedSweeps<C, M> {
         String news =
                 "continues run " + id + ", in which " + finished + " of " + history.total() + " trials have finished";
         int failed = history.failed().size();
-        if (failed > 0) news += "; " + failed + " failed, which retryFailed() would run again";
+        String retry = StepContext.find().isPresent() ? "`retry-failed: true` or retryFailed()" : "retryFailed()";
+        if (failed > 0) news += "; " + failed + " failed, which " + retry + " would run again";
         if (finished == history.total()) news += ". To start over: mobula runs delete " + id;
         print(news);
     }

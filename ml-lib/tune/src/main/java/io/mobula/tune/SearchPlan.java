@@ -8,6 +8,7 @@ import io.mobula.tune.setup.SweepSetup;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link SweepPlan} with the options that guide the search. Runs store this record, so its name and components stay. */
 record SearchPlan<C, M>(
@@ -20,7 +21,9 @@ record SearchPlan<C, M>(
         int repeats,
         OptionalDouble goal,
         OptionalInt patience,
-        @AddedField int furtherWorkers) {
+        @AddedField int furtherWorkers,
+        @AddedField @Nullable Integer giveUpAfter,
+        @AddedField boolean samplerSetsTrials) {
 
     SearchPlan(
             SweepPlan<C, M> sweep,
@@ -32,8 +35,9 @@ record SearchPlan<C, M>(
             int repeats,
             OptionalDouble goal,
             OptionalInt patience) {
-        this(sweep, furtherObjectives, constraints, distinct, known, earlier, repeats, goal, patience, 0);
+        this(sweep, furtherObjectives, constraints, distinct, known, earlier, repeats, goal, patience, 0, null, false);
     }
+
     /** @param trials the number of trials, including repeats */
     static <C, M> SearchPlan<C, M> of(SweepSetup<C, M> setup, int trials) {
         Options<C, M> o = setup.options();
@@ -47,7 +51,9 @@ record SearchPlan<C, M>(
                 o.repeats,
                 o.goal,
                 o.patience,
-                o.workers - 1);
+                o.workers - 1,
+                o.giveUpAfter.isPresent() ? o.giveUpAfter.getAsInt() : null,
+                o.samplerSetsTrials());
     }
 
     SweepSetup<C, M> setup(Mobula mobula, String name) {
@@ -61,6 +67,8 @@ record SearchPlan<C, M>(
             o.goal = goal;
             o.patience = patience;
             o.workers = 1 + furtherWorkers;
+            if (giveUpAfter != null) o.giveUpAfter = OptionalInt.of(giveUpAfter);
+            if (samplerSetsTrials) o.trials = OptionalInt.empty();
         });
         return new SweepSetup<>(mobula, name, sweep.trainable(), options);
     }

@@ -11,8 +11,9 @@ public final class SweepException extends CodedException {
     /** The reasons for a {@link SweepException}. */
     public enum Code {
         /**
-         * All trials failed, or the best ones did not read their checkpoints. The cause is the exception of the first
-         * one. Remedy: Test a single configuration, or set {@code retry(…)}.
+         * All trials failed, the first ones failed alike, or the best ones did not read their checkpoints. The cause is
+         * the exception of the first one. Remedy: Test a single configuration, or set {@code retry(…)} or
+         * <a href="{@docRoot}/../tune.html#when-the-first-trials-fail">{@code neverGiveUp()}</a>.
          */
         SWEEP_FAILED,
         /**

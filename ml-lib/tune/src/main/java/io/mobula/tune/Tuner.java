@@ -88,7 +88,7 @@ public final class Tuner<C, M> {
         }
     }
 
-    /** Sets the number of trials, which is the number of configurations that are tried. Default 10; for {@link Search#grid} all points of the grid. */
+    /** Sets the number of trials, which is the number of configurations that are tried. Default 10; for {@link Search#grid}, and for Optuna's {@code GridSampler} and {@code BruteForceSampler}, all their points. */
     public Tuner<C, M> trials(int count) {
         check(count >= 1 && count <= Options.MAX_TRIALS, "trials", count, "from 1 to " + Options.MAX_TRIALS);
         return with(o -> o.trials = OptionalInt.of(count));
@@ -184,6 +184,21 @@ public final class Tuner<C, M> {
         return with(o -> o.patience = OptionalInt.of(configurations));
     }
 
+    /**
+     * Fails the sweep when the trials of this many first configurations have all thrown the same exception, with the same text and at the same place. It does not if any other trial has ended in another way, or has made more reports.
+     *
+     * <p>Default: 10 for a mistake in the code, which is a {@code NullPointerException}, a {@code ClassCastException}, or Python's {@code NameError} or {@code AttributeError}. For any other exception it is 20, or a tenth of {@link #trials} if that is more. A grid and a search of your own then never give up, because their first configurations may be invalid on purpose.
+     */
+    public Tuner<C, M> giveUpAfter(int configurations) {
+        check(configurations >= 1, "giveUpAfter", configurations, "1 or more");
+        return with(o -> o.giveUpAfter = OptionalInt.of(configurations));
+    }
+
+    /** Runs all trials, even if the first ones {@linkplain #giveUpAfter fail alike}. */
+    public Tuner<C, M> neverGiveUp() {
+        return giveUpAfter(Options.NEVER);
+    }
+
     /** Sets the rule by which trials are stopped early. Default {@link Scheduler#fifo}, which stops none. */
     public Tuner<C, M> scheduler(Scheduler scheduler) {
         return with(o -> o.scheduler = scheduler);
@@ -272,6 +287,11 @@ public final class Tuner<C, M> {
      */
     public Tuner<C, M> retryFailed() {
         return resume().with(o -> o.retryFailed = true);
+    }
+
+    /** Like {@link #resume}, and a step that {@link Run#retryFrom} names continues its earlier sweep, and starts no new one. Use it with {@link #retryFailed} to repeat only the failed trials of a step that has succeeded. */
+    public Tuner<C, M> resumeEarlier() {
+        return resume().with(o -> o.resumesEarlier = true);
     }
 
     /**

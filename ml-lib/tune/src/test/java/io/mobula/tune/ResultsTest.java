@@ -108,14 +108,15 @@ class ResultsTest {
                 result(2, TrialStatus.FAILED, new Shape.Plain()));
         IOException cause = new IOException("no");
         SweepException e = assertThrows(
-                SweepException.class, () -> Failures.check(PackageAccess.INSTANCE, "digits", all, Map.of(0, cause)));
+                SweepException.class,
+                () -> Failures.check(PackageAccess.INSTANCE, "digits", all, Map.of(0, cause), Optional.empty()));
         assertEquals(
                 "Sweep digits has no result: all 3 trials failed: java.io.IOException: no."
                         + " Test the trainable with a single configuration, or set retry(…) if"
                         + " the cause is temporary [SWEEP_FAILED sweep=digits]",
                 e.getMessage());
         assertEquals(cause, e.getCause());
-        Failures.check(PackageAccess.INSTANCE, "digits", results.all(), Map.of());
+        Failures.check(PackageAccess.INSTANCE, "digits", results.all(), Map.of(), Optional.empty());
     }
 
     @Test

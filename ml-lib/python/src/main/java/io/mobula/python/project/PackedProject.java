@@ -34,6 +34,9 @@ public record PackedProject(String code, Environment environment, List<String> p
         implements ProjectSource, CacheIdentity, CapturedCode, CapturedFiles {
     private static final String ARCHIVE = "archive";
 
+    /** The files that do not count as the code of a sweep. {@code mobula._settings.start} writes the second at each start. */
+    private static final Set<String> NO_CODE = Set.of(IgnoredPaths.FILE, ".mobula-start.json");
+
     /** Leaves out the archive, so that its ref can be freed. */
     private record Key(String code, Environment environment, List<String> preload) {}
 
@@ -131,7 +134,7 @@ public record PackedProject(String code, Environment environment, List<String> p
                 case SnapshotFiles.VERSIONS -> "the code or a global of the notebook or program";
                 default -> "the file " + name;
             };
-            if (!name.endsWith(".java") && !name.equals(IgnoredPaths.FILE) && !SnapshotFiles.isUnstable(name))
+            if (!name.endsWith(".java") && !NO_CODE.contains(name) && !SnapshotFiles.isUnstable(name))
                 versions.put(label, Digests.hex(Digests.sha256(bytes)));
         });
         return versions;

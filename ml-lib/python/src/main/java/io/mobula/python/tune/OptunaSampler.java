@@ -11,6 +11,7 @@ import io.mobula.tune.Domain;
 import io.mobula.tune.Observation;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.rank.Scorer;
+import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.Sampler;
 import io.mobula.tune.setup.SweepSetup;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,19 @@ final class OptunaSampler implements Sampler {
         return answer.get("index") instanceof Number index
                 ? domain.grid().get(index.intValue())
                 : Objects.requireNonNull(answer.get("number"));
+    }
+
+    @Override
+    public OptionalInt points() {
+        return switch (call("points")) {
+            case Number count
+            when count.longValue() >= Options.MAX_TRIALS
+                    && sweep.options().trials.isEmpty() ->
+                throw new IllegalArgumentException(
+                        "The sampler's grid has " + count + " points, which is too many. Set trials");
+            case Number count -> OptionalInt.of(Math.clamp(count.longValue(), 1, Options.MAX_TRIALS));
+            case Object ends -> ends.equals(true) ? OptionalInt.of(Options.MAX_TRIALS) : OptionalInt.empty();
+        };
     }
 
     @Override

@@ -14,9 +14,11 @@ import io.mobula.python.PythonTrainable;
 import io.mobula.tune.Display;
 import io.mobula.tune.Domain;
 import io.mobula.tune.Result;
+import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Scheduler;
 import io.mobula.tune.SearchSpace;
+import io.mobula.tune.Trainable;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.Tuner;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,70 @@ class ObjectivesTest {
 
         assertEquals(List.of(results.all().get(1)), results.failures());
         assertTrue(results.all().get(1).cause().contains("Optuna cannot choose n"), results::table);
+    }
+
+    private static Tuner<Map<String, Object>, Map<String, Object>> grid(int size) {
+        List<Integer> values = IntStream.range(0, size).boxed().toList();
+        return TUNER.search(CODE.sampler("optuna.samplers:GridSampler", Map.of("search_space", Map.of("n", values))));
+    }
+
+    private static List<Object> tried(Results<Map<String, Object>, ?> results) {
+        return results.all().stream()
+                .<Object>map(trial -> trial.config().get("n"))
+                .sorted()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 10, 25})
+    void aGridSamplerTriesEachPointOnceAndAFurtherStartOnlyReadsIt(int size) {
+        var tuner = grid(size).concurrency(8).resources(Resources.cpus(0.1)).resume();
+        Trainable<Map<String, Object>, Map<String, Object>> objective = (_, trial) -> {
+            if (trial.suggest("n", Domain.range(0, 99, 1)) != 2) throw new IllegalArgumentException("invalid");
+            trial.complete(Map.of("loss", 1));
+        };
+        var results = tuner.fit(mobula, "grid-" + size, objective);
+
+        assertEquals(IntStream.range(0, size).boxed().toList(), tried(results));
+        assertTrue(tuner.start(mobula, "grid-" + size, objective).isDone());
+        assertEquals(tried(results), tried(tuner.retryFailed().fit(mobula, "grid-" + size, objective)));
+    }
+
+    @Test
+    void aSavedGridContinuesBeyondItsEarlierTrials() {
+        Trainable<Map<String, Object>, Map<String, Object>> objective =
+                (_, trial) -> trial.complete(Map.of("loss", trial.suggest("n", Domain.range(0, 99, 1))));
+        assertEquals(
+                12,
+                grid(16).resume()
+                        .budget(12)
+                        .fit(mobula, "grown", objective)
+                        .all()
+                        .size());
+        assertEquals(
+                IntStream.range(0, 16).boxed().toList(), tried(grid(16).resume().fit(mobula, "grown", objective)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 8})
+    void aBruteForceSamplerTriesAllCombinations(int concurrency) {
+        var results = TUNER.search(CODE.sampler("optuna.samplers:BruteForceSampler", Map.of("seed", 1)))
+                .concurrency(concurrency)
+                .resources(Resources.cpus(0.1))
+                .fit(mobula, "brute", (_, trial) -> {
+                    int depth = trial.suggest("depth", Domain.range(1, 5, 1));
+                    trial.complete(Map.of("loss", trial.suggest("width" + depth, Domain.range(1, depth, 1))));
+                });
+
+        assertEquals(15, results.all().stream().map(Result::config).distinct().count());
+        if (concurrency == 1) assertEquals(15, results.all().size());
+    }
+
+    @Test
+    void anotherSamplerHasTenTrials() {
+        var results = TUNER.search(CODE.sampler("optuna.samplers:RandomSampler", Map.of()))
+                .fit(mobula, "ten", (_, trial) -> trial.complete(Map.of("loss", trial.suggest("n", Domain.choice(1)))));
+        assertEquals(10, results.all().size());
     }
 
     @Test

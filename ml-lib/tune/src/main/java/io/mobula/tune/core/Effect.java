@@ -41,6 +41,8 @@ public sealed interface Effect {
         /** The limit on the number of reports was reached. */
         REPORTS_SPENT,
         /** A trial has reached the goal. */
-        GOAL_MET
+        GOAL_MET,
+        /** The first trials have all failed alike. */
+        GAVE_UP
     }
 }

@@ -68,6 +68,9 @@ public sealed interface Event {
     /** A trial has ended with a value that is good enough. */
     record GoalMet(long nowNanos) implements Event {}
 
+    /** The first trials have all failed alike, so the others would probably fail too. */
+    record GaveUp(long nowNanos) implements Event {}
+
     /** The user has stopped the sweep. */
     record StopRequested(long nowNanos) implements Event {}
 

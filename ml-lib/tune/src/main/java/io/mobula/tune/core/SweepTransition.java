@@ -72,6 +72,7 @@ final class SweepTransition {
             case Event.PlanExtended(int count, var _) -> planned += count;
             case Event.SearchEnded _ -> planned = trials.size();
             case Event.GoalMet _ -> close(Effect.Reason.GOAL_MET, "another trial reached the goal");
+            case Event.GaveUp _ -> close(Effect.Reason.GAVE_UP, "the first trials have all failed alike");
             case Event.StopRequested _ -> close(Effect.Reason.STOP_REQUESTED, "the sweep was stopped");
         }
         settle();

@@ -18,12 +18,20 @@ public final class Failures {
     private Failures() {}
 
     /**
-     * Throws {@link SweepException} if all trials have failed.
+     * Throws {@link SweepException} if all trials have failed, or if the sweep has given up.
      *
      * @param causes the exceptions that ended trials, by the number of the trial
      */
     public static <C, M> void check(
-            SweepAccess access, String sweep, List<Result<C, M>> all, Map<Integer, Throwable> causes) {
+            SweepAccess access,
+            String sweep,
+            List<Result<C, M>> all,
+            Map<Integer, Throwable> causes,
+            Optional<String> whyGivenUp) {
+        Optional<Throwable> first =
+                causes.entrySet().stream().min(Map.Entry.comparingByKey()).map(Map.Entry::getValue);
+        if (whyGivenUp.isPresent())
+            throw access.exception(SweepException.Code.SWEEP_FAILED, sweep, whyGivenUp.get(), first.orElse(null));
         checkPromoted(access, sweep, all);
         if (all.isEmpty() || !all.stream().allMatch(result -> result.status().isFailure())) return;
         Map<String, Long> counts = all.stream().collect(Collectors.groupingBy(Failures::cause, Collectors.counting()));
@@ -34,14 +42,19 @@ public final class Failures {
                 .map(entry -> counts.size() == 1 ? entry.getKey() : entry.getKey() + trials(entry.getValue()))
                 .collect(Collectors.joining("; "));
         String more = counts.size() > SHOWN ? "; and " + (counts.size() - SHOWN) + " other causes" : "";
-        Optional<Throwable> first =
-                causes.entrySet().stream().min(Map.Entry.comparingByKey()).map(Map.Entry::getValue);
         throw access.exception(
                 SweepException.Code.SWEEP_FAILED,
                 sweep,
                 "has no result: all %d trials failed: %s%s. Test the trainable with a single configuration, or set retry(…) if the cause is temporary"
                         .formatted(all.size(), kinds, more),
                 first.orElse(null));
+    }
+
+    /** The rest of a sentence about a sweep that has given up. */
+    static <C, M> String givenUp(int failed, Result<C, M> first) {
+        return "has given up, because its first " + Words.count(failed, "trial") + " failed alike: " + cause(first)
+                + ". Fix the cause. To try all trials anyway, use neverGiveUp() in Java,"
+                + " `give-up-after: never` in a step, or give_up_after=\"never\" in Python";
     }
 
     /** In a sweep that release {@code bab90e384} has saved, the best trials may have failed only because they continued. A worse one must not win. */

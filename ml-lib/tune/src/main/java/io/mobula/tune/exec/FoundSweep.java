@@ -80,7 +80,7 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
         if (!run.state().hasEnded())
             throw lost("is paused, because its program has ended. Continue it with resume(), or read soFar()");
         List<Result<C, M>> all = read(run);
-        Failures.check(options.access, name(), all, Map.of());
+        Failures.check(options.access, name(), all, Map.of(), history.whyGivenUp());
         if (run.state() == State.FAILED)
             throw lost("has stopped: " + run.note() + ". Fix the cause, and start it again");
         return options.access.results(name(), ranking(), all);

@@ -96,7 +96,7 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
         try {
             loop.run();
             List<Result<C, M>> all = records.results();
-            Failures.check(access, name, all, loop.causes());
+            Failures.check(access, name, all, loop.causes(), loop.whyGivenUp());
             ranking.best(all).ifPresent(best -> warnOfOldCheckpoint(all.indexOf(best), best));
             boolean stopped = records.state().finished().equals(Optional.of(Effect.Reason.STOP_REQUESTED));
             finish(stopped ? State.CANCELLED : State.SUCCEEDED, "");

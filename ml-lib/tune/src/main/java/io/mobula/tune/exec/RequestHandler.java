@@ -117,7 +117,7 @@ final class RequestHandler<C, M> {
 
     private SweepAnswer ask() {
         int trial = records.state().nextFresh();
-        if (records.state().needsTrial()) loop.apply(search.nextTrial());
+        while (records.state().needsTrial() && records.state().nextFresh() == trial) loop.apply(search.nextTrial());
         return records.state().nextFresh() > trial
                 ? accepted(trial)
                 : new SweepAnswer.NoTrialLeft("Sweep " + sweep + " has started all its trials");

@@ -17,6 +17,7 @@ import io.mobula.tune.state.SweepDefinition;
 import io.mobula.tune.state.TrialRecords;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -45,6 +46,12 @@ public final class SearchDriver<C, M> {
     private double bestScore = Double.NEGATIVE_INFINITY;
     private boolean patient = true;
 
+    /** The number of trials that the sampler asks for; null until it is needed. */
+    private @Nullable OptionalInt points;
+
+    /** The number of ended trials when the sampler was last exhausted although trials were running. */
+    private int exhaustedAtEnded = -1;
+
     SearchDriver(SweepSetup<C, M> setup, Proposals<C, M> proposals, TrialRecords<C, M> records) {
         this.options = setup.options();
         this.proposals = proposals;
@@ -65,7 +72,9 @@ public final class SearchDriver<C, M> {
 
     /** Whether the sweep would start a trial by itself, if that had a configuration. */
     boolean needsTrial() {
-        return !options.isAsked && records.state().needsTrial();
+        SweepState state = records.state();
+        boolean waits = state.tally().running() > 0 && state.tally().ended() == exhaustedAtEnded;
+        return !options.isAsked && state.needsTrial() && !waits;
     }
 
     /** Returns the event that follows from the present state; empty if there is none. */
@@ -73,21 +82,58 @@ public final class SearchDriver<C, M> {
         SweepState state = records.state();
         if (state.finished().isPresent()) return Optional.empty();
         if (hasMetGoal()) return Optional.of(new Event.GoalMet(System.nanoTime()));
+        if (options.isAsked
+                && options.samplerSetsTrials()
+                && state.planned() > proposals.size()
+                && proposals.size() >= proposals.wanted()
+                && proposals.size() >= samplerLimit())
+            return Optional.of(new Event.SearchEnded(System.nanoTime())); // no program asks after the last trial
         return needsTrial() ? Optional.of(nextTrial()) : Optional.empty();
     }
 
-    /** Returns the event that adds the next trial, or else the one that ends the search. */
+    /**
+     * Returns the event that adds the next trial, or else the one that ends the search. For a sampler that sets the
+     * number of trials, it may only extend the plan.
+     */
     Event nextTrial() {
         SweepState state = records.state();
         if (proposals.size() > state.trials().size()) return new Event.TrialsAdded(options.repeats, System.nanoTime());
         tellChanges(state);
         patient = options.patience.isEmpty() || patience.judgedAfterBest() < options.patience.getAsInt();
-        if (patient) {
-            if ((sampler == null || !sampler.isExhausted()) && proposals.chooseNext())
-                return new Event.TrialsAdded(options.repeats, System.nanoTime());
-            warnOfFewerTrials();
-        }
+        if (!patient) return new Event.SearchEnded(System.nanoTime());
+        if (options.samplerSetsTrials()) return nextOfSampler(state, Objects.requireNonNull(sampler));
+        if ((sampler == null || !sampler.isExhausted()) && proposals.chooseNext())
+            return new Event.TrialsAdded(options.repeats, System.nanoTime());
+        warnOfFewerTrials();
         return new Event.SearchEnded(System.nanoTime());
+    }
+
+    /** Keeps the plan ahead of the trials, because a sweep ends as soon as its planned trials have. */
+    private Event nextOfSampler(SweepState state, Sampler sampler) {
+        int limit = samplerLimit();
+        int wanted = limit < Options.MAX_TRIALS ? limit : Math.min(limit, proposals.size() + 2);
+        if (wanted > state.planned()) return new Event.PlanExtended(wanted - state.planned(), System.nanoTime());
+        if (proposals.size() < limit && !sampler.isExhausted() && proposals.chooseNext())
+            return new Event.TrialsAdded(1, System.nanoTime());
+        if (proposals.size() >= limit || options.isAsked || state.tally().running() == 0)
+            return new Event.SearchEnded(System.nanoTime());
+        // A running trial may still ask for a parameter that opens further combinations.
+        exhaustedAtEnded = state.tally().ended();
+        return new Event.Ticked(System.nanoTime());
+    }
+
+    /** Whether the sweep has a sampler that tries each combination once. */
+    boolean triesAllPoints() {
+        return sampler != null && points().isPresent();
+    }
+
+    private int samplerLimit() {
+        return points().orElse(proposals.wanted()) + proposals.addedTrials();
+    }
+
+    private OptionalInt points() {
+        if (points == null) points = Objects.requireNonNull(sampler).points();
+        return points;
     }
 
     /** Gives a trial a value for a parameter. Empty if it has one. Throws {@code IllegalArgumentException} to refuse. */
@@ -141,12 +187,12 @@ public final class SearchDriver<C, M> {
         if (sampler != null) sampler.close();
     }
 
-    /** Whether the goal, the patience or a budget has ended the sweep. Call it only after the end. */
+    /** Whether the goal, the patience, a budget or a sampler's last point has ended the sweep. Call it only after the end. */
     boolean hasReachedLimit() {
         return switch (records.state().finished().orElseThrow()) {
             case GOAL_MET, TIME_SPENT, REPORTS_SPENT -> true;
-            case ALL_ENDED -> !patient;
-            case STOP_REQUESTED -> false;
+            case ALL_ENDED -> !patient || (options.samplerSetsTrials() && points != null && points.isPresent());
+            case STOP_REQUESTED, GAVE_UP -> false;
         };
     }
 

@@ -59,6 +59,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     private final ObjectiveCheck<M> objectives;
     private final TaskNodes nodes;
     private final UnreadCheckpoints unread;
+    private final AlikeFailures alike;
     private final List<Consumer<? super SweepEvent<C, M>>> listeners;
     /** Null if the sweep is not saved. */
     private final @Nullable SweepJournal<C, M> journal;
@@ -73,6 +74,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
     private final Map<Integer, Throwable> lastErrors = new HashMap<>();
     private final Map<Integer, Throwable> causes = new TreeMap<>();
+    private Optional<String> whyGivenUp = Optional.empty();
     private long lastCheckNanos;
     private long pausedAtNanos;
 
@@ -91,6 +93,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
         this.records = records;
         this.search = search;
+        this.alike = new AlikeFailures(setup.options(), search);
         this.nodes = new TaskNodes(new Drains(setup.mobula()));
         this.runner = setup.options().isAsked ? new OutsideTrials<>(this) : runner.create(this);
         this.requests = new RequestHandler<>(setup, records, search, journal, this);
@@ -133,6 +136,11 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     /** The exceptions that ended trials, by the number of the trial. Complete when {@link #run} has returned. */
     Map<Integer, Throwable> causes() {
         return causes;
+    }
+
+    /** Says why the sweep has given up, as the rest of a sentence about it. Valid when {@link #run} has returned. */
+    Optional<String> whyGivenUp() {
+        return whyGivenUp;
     }
 
     /** Runs the sweep. Returns when all trials and their tasks have ended. */
@@ -299,6 +307,14 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         if (after.attempt() > attempt && !(after.phase() instanceof Phase.Ended))
             notifyListeners(new SweepEvent.Retrying<>(records.id(run.trial()), attempt, failure.text()));
         lastErrors.remove(run.trial());
+        alike.reasonToGiveUp(records.state()).ifPresent(this::giveUp);
+    }
+
+    private void giveUp(int failed) {
+        String why = Failures.givenUp(failed, records.result(0));
+        whyGivenUp = Optional.of(why);
+        if (journal != null) journal.addGivenUp(why);
+        apply(new Event.GaveUp(System.nanoTime()));
     }
 
     // ---- time
@@ -359,6 +375,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
                 if (ending == Ending.COMPLETED) search.warnOfUnusedValues(trial);
                 Optional<Throwable> error = Optional.ofNullable(lastErrors.get(trial));
                 error.ifPresent(cause -> causes.put(trial, cause));
+                if (ending == Ending.FAILED) error.ifPresent(cause -> alike.add(trial, TaskFailure.thrown(cause)));
                 records.concluded(trial, error.map(TaskFailure::thrown));
                 notifyListeners(new SweepEvent.Ended<>(records.id(trial), records.result(trial)));
                 dropCheckpoints();

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 public final class Options<C, M> implements Cloneable {
     public static final int MAX_TRIALS = 1_000_000;
 
+    /** The value of {@link #giveUpAfter} that no sweep reaches. */
+    public static final int NEVER = Integer.MAX_VALUE;
+
     /** The largest number of trials that keep their task, and so a thread, while they wait at a rung. */
     private static final int MAX_HELD = 64;
 
@@ -57,6 +60,7 @@ public final class Options<C, M> implements Cloneable {
     public boolean resume;
     public boolean detached;
     public boolean retryFailed;
+    public boolean resumesEarlier;
     public IfChanged ifChanged = IfChanged.STOP;
     public List<Scorer<M>> furtherObjectives = List.of();
     public List<Fn<C, Boolean>> constraints = List.of();
@@ -68,6 +72,7 @@ public final class Options<C, M> implements Cloneable {
     public int repeats = 1;
     public OptionalDouble goal = OptionalDouble.empty();
     public OptionalInt patience = OptionalInt.empty();
+    public OptionalInt giveUpAfter = OptionalInt.empty();
     public int workers = 1;
 
     /** Whether the sweep has no trainable, so that programs ask for its trials. */
@@ -139,6 +144,7 @@ public final class Options<C, M> implements Cloneable {
         refuse(repeats > 1, sweep, "repeats");
         refuse(concurrency.isPresent(), sweep, "a concurrency");
         refuse(retry.times() > 0 || retryFailed, sweep, "retries");
+        refuse(giveUpAfter.orElse(NEVER) != NEVER, sweep, "giveUpAfter(…)");
         refuse(workers > 1 || !resources.equals(Resources.cpus(1)), sweep, "workers or resources");
     }
 
@@ -164,6 +170,11 @@ public final class Options<C, M> implements Cloneable {
     /** Whether configurations are chosen one by one when there is room for them, and not all at the start. */
     public boolean choosesOnDemand() {
         return space.isOpen() || search.isAdaptive() || goal.isPresent() || patience.isPresent();
+    }
+
+    /** Whether a {@linkplain Sampler#points sampler} may set the number of trials while the sweep runs. */
+    public boolean samplerSetsTrials() {
+        return trials.isEmpty() && search instanceof Sampler.Source;
     }
 
     /** Whether {@link Search#configs} has the configurations of all trials, in this and every later release. */

@@ -85,7 +85,7 @@ public final class Proposals<C, M> {
         }
         this.first = told;
         if (!computed) restore(saved.configs());
-        int all = wanted + addedTrials();
+        int all = options.samplerSetsTrials() ? Options.MAX_TRIALS : wanted + addedTrials();
         int needed = options.choosesOnDemand()
                 ? Math.clamp(Math.max(saved.configs().size(), endOfAdded()), options.isAsked ? 0 : 1, all)
                 : all;
@@ -124,9 +124,9 @@ public final class Proposals<C, M> {
         return wanted;
     }
 
-    /** The number of trials with those that the user has added. */
+    /** The number of trials with those that the user has added. It leaves room to ask a sampler that may have more. */
     public int total() {
-        return planned + addedTrials();
+        return Math.max(planned + addedTrials(), options.samplerSetsTrials() ? size() + 1 : 0);
     }
 
     public int addedTrials() {

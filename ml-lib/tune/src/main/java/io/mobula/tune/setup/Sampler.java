@@ -5,6 +5,7 @@ import io.mobula.tune.Observation;
 import io.mobula.tune.Search;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Chooses the values of an {@linkplain SearchSpace#open open space}, one parameter at a time. It saves no state: a resumed
@@ -29,7 +30,15 @@ public interface Sampler {
     /** Returns a value of the domain. An {@code IllegalArgumentException} fails only the trial; any other ends the sweep. */
     Object choose(int trial, String name, Domain<?> domain);
 
-    /** Whether all combinations have been tried. */
+    /**
+     * The number of combinations, for a sampler that tries each once. It is {@link Options#MAX_TRIALS} if only
+     * {@link #isExhausted} can tell the end. Empty for a sampler without an end.
+     */
+    default OptionalInt points() {
+        return OptionalInt.empty();
+    }
+
+    /** Whether all combinations have been tried. While trials run, a later answer may differ. */
     default boolean isExhausted() {
         return false;
     }

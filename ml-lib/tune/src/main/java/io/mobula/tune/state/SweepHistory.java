@@ -39,6 +39,9 @@ public final class SweepHistory<C, M> {
     /** The slot with the {@linkplain SweepDefinition#limits limits} of the last start, if one of them has ended it. */
     static final String REACHED_LIMITS = "reached-limits";
 
+    /** The slot that says why the last start has given up, if it has. */
+    static final String GIVEN_UP = "given-up";
+
     /** The relative difference that two JVMs may have when they compute the same metric. */
     private static final double TOLERANCE = 1e-9;
 
@@ -170,7 +173,7 @@ public final class SweepHistory<C, M> {
                 IntStream.range(0, started.size()).mapToObj(this::config).toList(), allComputed, added, parameters);
     }
 
-    /** How this program continues if it repeats nothing for a change. A sweep whose trials have all failed starts over. */
+    /** How this program continues if it repeats nothing for a change. A sweep that has given up, or whose trials have all failed, starts over. */
     public Continuation<C, M> continuation() {
         refresh();
         if (allFailed()) return Continuation.fromNothing(options);
@@ -180,7 +183,7 @@ public final class SweepHistory<C, M> {
     Proposals<C, M> proposals(Proposals.Saved<C> saved) {
         var proposals = new Proposals<>(options, saved);
         int begun = Math.max(saved.configs().size(), proposals.endOfAdded()) - proposals.addedTrials();
-        if (proposals.wanted() >= begun) return proposals;
+        if (proposals.wanted() >= begun || options.samplerSetsTrials()) return proposals;
         throw changed(
                 "has already started " + begun + " trials, but this program asks for " + proposals.wanted() + " in all",
                 "Ask for more, use another name, or start over after `mobula runs delete " + data.id() + "`");
@@ -190,7 +193,16 @@ public final class SweepHistory<C, M> {
         return elapsed;
     }
 
+    /** Says why the last start has given up, as the rest of a sentence about the sweep. */
+    public Optional<String> whyGivenUp() {
+        // An earlier release does not remove the slot when it continues the sweep.
+        if (started.stream()
+                .anyMatch(trial -> trial.isFinished() && !trial.last.status().isFailure())) return Optional.empty();
+        return data.get(GIVEN_UP, RunData.OneValue.class).map(slot -> (String) values.load(slot.value()));
+    }
+
     boolean allFailed() {
+        if (whyGivenUp().isPresent()) return true;
         return !started.isEmpty()
                 && (started.size() == total()
                         || (options.choosesOnDemand() && added.ceilingKey(started.size()) == null))

@@ -108,6 +108,7 @@ public final class SweepJournal<C, M> {
         var change = new Transaction();
         RunData data = lease.data();
         data.remove(change, SweepHistory.REACHED_LIMITS);
+        data.remove(change, SweepHistory.GIVEN_UP);
         data.append(
                 change, new SweepEntry.Begun(history.definition, how.proposals().planned(), how.afresh(), fingerprint));
         if (!how.again().isEmpty()) data.append(change, new SweepEntry.Retried(how.again()));
@@ -179,6 +180,12 @@ public final class SweepJournal<C, M> {
     public void addParameter(int trial, Parameter parameter) {
         var entry = new SweepEntry.Suggested(trial, values.save(parameter, "a parameter of " + records.id(trial)));
         addToNextWrite(change -> lease.data().append(change, entry));
+    }
+
+    /** Notes why the sweep gives up. */
+    public void addGivenUp(String why) {
+        var reason = new RunData.OneValue(values.save(why, "the failure of sweep " + setup.name()));
+        addToNextWrite(change -> lease.data().put(change, SweepHistory.GIVEN_UP, reason));
     }
 
     public void addToNextWrite(Consumer<Transaction> part) {

@@ -36,11 +36,12 @@ class RepeatedSweepStepTest extends FileTests {
                 def train(config, trial):
                     with open("%s", "a") as file:
                         print(config["w"], file=file)
+                    assert config["w"] > 0 or open("%s").read()
                     trial.report(score=config["w"], checkpoint=f"model {config['w']}")
 
                 def show(model):
                     return model
-                """.formatted(log));
+                """.formatted(log, home.resolve("server")));
         write(".mobulaignore", "w.yaml\n");
     }
 
@@ -108,6 +109,28 @@ class RepeatedSweepStepTest extends FileTests {
 
         assertThrows(RuntimeException.class, () -> run("32, 96", "", "--retry job-1 --from typo --if-changed repeat"));
         assertRan(run("32, 96", "", retry), "96", "32", "96");
+    }
+
+    @Test
+    void aRetryRunsOnlyTheFailedTrialsAgain() throws IOException {
+        String retry = "--retry job-1 --from s";
+        assertRan(run("0, 64", "", ""), "64", "0", "64");
+        assertContains(
+                "It would keep 1 finished trials, and run up to 1",
+                run("0, 64", ", retry-failed: true", retry + " --dry-run").out());
+        Files.writeString(home.resolve("server"), "is back");
+        assertRan(run("0, 64", ", retry-failed: true", retry), "64", "0");
+        assertRan(run("0, 64", ", retry-failed: true", retry), "64");
+    }
+
+    @Test
+    void aSweepThatHasGivenUpRunsAllTrialsInARetryWithoutTheRule() throws IOException {
+        Printed failed = run("-1, -2, -3, 64", ", concurrency: 1, give-up-after: 2", "");
+        assertContains("its first 2 trials failed alike: FileNotFoundError", failed.err());
+        assertRan(run("-1, -2, -3, 64", ", give-up-after: never", "--retry job-1"), "64", "-1", "-2", "-3", "64");
+        assertContains(
+                "give-up-after must be 1 or more, or the word never",
+                run("1", ", give-up-after: 0", "").err());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.mobula.workflow.file.body;
 
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.AddedField;
 import io.mobula.tune.Display;
 import io.mobula.tune.Domain;
 import io.mobula.tune.Scheduler;
@@ -24,14 +25,28 @@ public record SweepSettings(
         Search search,
         Scheduler scheduler,
         Resources resources,
-        Limits limits) {
+        Limits limits,
+        @AddedField boolean retriesFailed) {
+    /** The one of the {@link #NUMBERS} that may also be the word {@code never}. */
+    public static final String GIVE_UP = "give-up-after";
+
     /** The keys of the further options, which may be expressions. */
     public static final List<String> NUMBERS =
-            List.of("trials", "concurrency", "seed", "repeats", "goal", "patience", "retry", "workers");
+            List.of("trials", "concurrency", "seed", "repeats", "goal", "patience", "retry", "workers", GIVE_UP);
 
     public record Objective(String metric, boolean maximizes) {}
 
     public record Limits(Optional<Duration> budget, Optional<Duration> trialTimeout) {}
+
+    public SweepSettings(
+            SequencedMap<String, Domain<?>> space,
+            Objective objective,
+            Search search,
+            Scheduler scheduler,
+            Resources resources,
+            Limits limits) {
+        this(space, objective, search, scheduler, resources, limits, false);
+    }
 
     public Tuner<Map<String, Object>, Map<String, Object>> tuner() {
         var over = Tuner.over(space.isEmpty() ? SearchSpace.open() : SearchSpace.named(space));
@@ -41,12 +56,17 @@ public record SweepSettings(
                 .resources(resources)
                 .display(Display.LINES)
                 .resume();
+        if (retriesFailed) tuner = tuner.retryFailed().resumeEarlier();
         tuner = limits.budget.map(tuner::budget).orElse(tuner);
         return limits.trialTimeout.map(tuner::trialTimeout).orElse(tuner);
     }
 
     /** Sets one of the {@link #NUMBERS}. Throws {@code IllegalArgumentException} if the value does not fit. */
     public static <C, M> Tuner<C, M> with(Tuner<C, M> tuner, String key, @Nullable Object value) {
+        if (key.equals(GIVE_UP) && "never".equals(value)) return tuner.neverGiveUp();
+        if (key.equals(GIVE_UP) && !(value instanceof Number count && count.doubleValue() >= 1))
+            throw new IllegalArgumentException(
+                    key + " must be 1 or more, or the word never, but it is " + Data.describe(value));
         if (!(value instanceof Number given))
             throw new IllegalArgumentException(key + " must be a number, but it is " + Data.describe(value));
         BigDecimal number = Data.decimal(given);
@@ -59,6 +79,7 @@ public record SweepSettings(
                 case "goal" -> tuner.goal(number.doubleValue());
                 case "patience" -> tuner.patience(number.intValueExact());
                 case "workers" -> tuner.workers(number.intValueExact());
+                case GIVE_UP -> tuner.giveUpAfter(number.intValueExact());
                 default -> tuner.retry(Retry.times(number.intValueExact()));
             };
         } catch (ArithmeticException unfit) {

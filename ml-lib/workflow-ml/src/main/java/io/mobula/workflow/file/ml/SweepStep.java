@@ -64,6 +64,17 @@ public final class SweepStep implements RecipeKind {
                     .optional(),
             StepSetting.of("retry", INTEGER, "How often a trial runs again after an exception.")
                     .optional(),
+            StepSetting.of(
+                            SweepSettings.GIVE_UP,
+                            StepSetting.Type.SCALAR,
+                            "The sweep fails when this many first trials have thrown the same exception. The word never lets all trials run.")
+                    .needs("python"),
+            StepSetting.of(
+                            "retry-failed",
+                            StepSetting.Type.BOOLEAN,
+                            "Whether a retry of this step keeps its sweep, and runs the failed trials again. Default: false.")
+                    .literal()
+                    .needs("python"),
             StepSetting.of("workers", INTEGER, "The number of workers of each trial. Default: 1.")
                     .needs("python"),
             StepSetting.of(
@@ -139,7 +150,10 @@ public final class SweepStep implements RecipeKind {
         var limits = new SweepSettings.Limits(
                 problems.read(node, "budget", YamlNode::duration),
                 problems.read(node, "trial-timeout", YamlNode::duration));
-        var settings = new SweepSettings(space, objective, search, scheduler, WorkerResources.read(node), limits);
+        boolean retriesFailed =
+                problems.read(node, "retry-failed", YamlNode::flag).orElse(false);
+        var settings = new SweepSettings(
+                space, objective, search, scheduler, WorkerResources.read(node), limits, retriesFailed);
         if (problems.count() > before) return Optional.empty();
         var _ = node.checked(settings::tuner);
         return Optional.of(settings);
@@ -153,7 +167,10 @@ public final class SweepStep implements RecipeKind {
         for (String key : SweepSettings.NUMBERS) {
             var _ = problems.read(node, key, value -> {
                 int before = problems.count();
-                Expression number = values.data(value, Shape.Kind.NUMBER).expression();
+                Expression number = (key.equals(SweepSettings.GIVE_UP)
+                                ? values.data(value)
+                                : values.data(value, Shape.Kind.NUMBER))
+                        .expression();
                 computed.put(key, number);
                 boolean canCheck = problems.count() == before && ValueReader.isConstant(number);
                 return settings.filter(_ -> canCheck)
