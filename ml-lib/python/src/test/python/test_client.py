@@ -274,7 +274,11 @@ def test_each_change_is_one_request_of_the_control_api(server, call, expected):
 
 @pytest.mark.parametrize(
     ("options", "query", "input"),
-    [({"if_changed": "repeat", "with_": {"epochs": 2}}, {"ifChanged": "repeat"}, {"epochs": 2}), ({}, {}, None)],
+    [
+        ({"if_changed": "repeat", "with_": {"epochs": 2}}, {"ifChanged": "repeat"}, {"epochs": 2}),
+        ({"if_changed": "stop", "retry_failed": True}, {}, None),
+        ({}, {}, None),
+    ],
 )
 def test_a_retry_of_a_sweep_names_its_step_and_always_sends_its_input(server, flows, options, query, input):
     mobula.connect().sweep("line.v2", flows.loop, retry_run="line.v2-1", **options)
@@ -284,6 +288,20 @@ def test_a_retry_of_a_sweep_names_its_step_and_always_sends_its_input(server, fl
         upload.query == {"action": "start", "file": "mobula-client.yaml", "retry": "line.v2-1", "from": "sweep"} | query
     )
     assert json.loads(upload.files()[".mobula-input.json"]) == input
+
+
+def test_failed_trials_can_run_again_only_in_a_named_run(flows):
+    with pytest.raises(TypeError, match="Pass it as retry_run"):
+        mobula.connect().sweep("a", flows.loop, retry_failed=True)
+
+
+@pytest.mark.parametrize(
+    "values", [list(range(100_000)), [0] * 100_000, ["a" * (1 << 20)]], ids=["bytes", "values", "text"]
+)
+def test_a_choice_that_is_too_long_is_named(server, flows, values):
+    with pytest.raises(mobula.DefinitionError, match=r"^space\['gene'] is too long.*mobula\.sweep"):
+        mobula.connect().sweep("a", flows.loop, space={"rate": 1, "gene": {"choice": values}}, trials=1)
+    assert server.to("/definitions") == []
 
 
 def test_a_sweep_is_a_workflow_file_and_its_mistakes_come_back(server, tmp_path):

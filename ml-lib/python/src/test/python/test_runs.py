@@ -63,6 +63,44 @@ def test_a_sweep_within_a_step_names_the_run_that_has_its_result(server, run, ca
     assert "client.run('wave-1', allow_pickle=True)" in capsys.readouterr().err
 
 
+@pytest.fixture
+def own_sweep(server, run):
+    """`a` is a run of `Client.sweep`, and its step has started `sweep.fit-3`."""
+    inner = {"id": "sweep.fit-3", "kind": "sweep", "state": "succeeded", "parent": "a"}
+    offer(server, 7)
+    server.answers |= {
+        "/runs/a": {"run": {"id": "a", "workflow": "fit", "state": "succeeded"}, "definedIn": "mobula-client.yaml"},
+        "/runs/sweep.fit-3": {"run": inner},
+        "/runs/sweep.fit-3/value/exact": Raw(200, b"null\n"),
+        "/sweeps": {"items": [{"run": inner, "done": 3, "size": 9, "metrics": {}}]},
+        "/training": {"items": []},
+        "/definitions": {"id": "job-1", "state": "succeeded", "run": "a", "mistakes": [], "notes": [], "output": []},
+    }
+
+
+def test_the_inner_id_of_a_sweep_serves_as_the_outer_one(server, own_sweep, tmp_path):
+    (tmp_path / "code").mkdir()
+    client = mobula.connect(folder=tmp_path / "code")
+    inner = client.run("sweep.fit-3")
+    assert inner.result() == 7
+    inner.retry(from_step="fit")
+    client.sweep("fit", "digits:train", retry_run="sweep.fit-3")
+    assert (len(server.to("/runs/a/retry")), server.to("/definitions")[0].query["retry"]) == (1, "a")
+
+    server.answers["/sweeps"] = {"items": [{"run": {"id": "sweep.fit-4"}}]}
+    assert inner.result() is None
+
+
+def test_a_sweep_shows_one_id_and_no_file_of_the_client(server, own_sweep, capsys):
+    text = "sweep.fit-3 has changed: the file .mobula-globals.json has changed"
+    server.answers |= {"/runs/a/logs": log(text, ended=True), "/runs/a/progress": {"names": []}}
+    mobula.connect().run("a").watch()
+    assert capsys.readouterr().err.splitlines() == [
+        "(fit) a has changed: the command line or a global that the code reads has changed",
+        "a: 3 of 9 trials",
+    ]
+
+
 def test_a_timeout_limits_the_last_wait_and_leaves_the_run_alone(server, run, monkeypatch):
     def waited_millis():
         return sum(int(request.query.get("waitMillis", 0)) for request in server.requests)

@@ -9,10 +9,10 @@ from os.path import normpath
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
-from mobula._client import cluster, jupyter, preview
+from mobula._client import cluster, jupyter, own_file, preview
 from mobula._client.api import Api, path_of
 from mobula._client.deployment import Deployment
-from mobula._client.program import Program
+from mobula._client.program import Program, StepStart
 from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake, MobulaError
@@ -27,8 +27,6 @@ R = TypeVar("R")
 
 File = str | PathLike[str]
 
-_OWN_FILE = "mobula-client.yaml"
-"""`ClientFile` reads it in Java, to name the job."""
 _SCHEDULE_FILE = ".mobula/schedule.yaml"
 """`UploadedSchedule` reads it in Java."""
 _QUIET_SECONDS = 15
@@ -164,11 +162,14 @@ class Client:
             key: if the sweep has a run with this key, that run is returned, and none is started.
             retry_run: an ended run of this sweep, or its id. It continues with this code and these options. With
                 `if_changed="repeat"`, only the trials that an edit affects run again. `with_` must be as before.
+                With `retry_failed=True`, its failed trials run again, and the others stay.
         """
         refuse_keywords_of_optuna(options)
         if key is not None and retry_run is not None:
             raise TypeError("key and retry_run both name a run. Pass only one of them")
-        return self._start_step("sweep", name, function, options, key=key, retried=_id_of(retry_run))
+        if options.get("retry_failed") and retry_run is None:
+            raise TypeError("retry_failed needs the run whose failed trials should run again. Pass it as retry_run")
+        return self._start_step("sweep", name, function, options, key=key, retry_run=_id_of(retry_run))
 
     def train(self, name: str, function: Code, /, *, key: str | None = None, **options: object) -> Run[Any]:
         """Starts a training run. The options are the keys of the step `train`, with `_` for `-`.
@@ -193,8 +194,8 @@ class Client:
         file: dict[str, object] = {"deployments": {name: {"python": upload.target, **keys}}}
         if listen is not None or not self._api.get("/serving")["listeners"]:
             file["listen"] = to_json(listen or {"port": 8000}, "listen")
-        upload.files[_OWN_FILE] = json_file(file)
-        self._upload("deploy", upload, _OWN_FILE)
+        upload.files[own_file.NAME] = own_file.written(file, keys)
+        self._upload("deploy", upload, own_file.NAME)
         return Deployment(self._api, name, allow_pickle=True, is_by_value=upload.is_by_value)
 
     def deploy_file(self, file: File) -> None:
@@ -225,7 +226,7 @@ class Client:
         options: Mapping[str, object],
         *,
         key: str | None,
-        retried: str | None = None,
+        retry_run: str | None = None,
     ) -> Run[Any]:
         step = name if re.fullmatch(r"[A-Za-z][A-Za-z0-9_-]{0,79}", name) else verb  # lists show the step's name
         upload = Upload(function, self._upload_folder)
@@ -236,12 +237,15 @@ class Client:
             "steps": {step: {verb: keys if function is None else {"python": upload.target, **keys}}},
             "result": f"${{{{ steps.{step} }}}}",
         } | ({"inputs": inputs} if inputs else {})
-        upload.files |= files | {_OWN_FILE: json_file(file)}
+        upload.files |= files | {own_file.NAME: own_file.written(file, keys)}
+        upload.step = StepStart(verb == "sweep", retry_run)
         query = {}
-        if retried is not None:
-            query = {"retry": retried, "from": step, "ifChanged": keys.get("if-changed")}
+        if retry_run is not None:
+            # The choice `stop` of a retry would start a new sweep. The step's own choice does not.
+            choice = None if keys.get("retry-failed") else keys.get("if-changed")
+            query = {"retry": own_file.outer_id(self._api, retry_run), "from": step, "ifChanged": choice}
             upload.files.setdefault(INPUT_FILE, json_file(None))  # the cluster compares it with the run's input
-        return self._start(upload, _OWN_FILE, key=key, **query)
+        return self._start(upload, own_file.NAME, key=key, **query)
 
     def _locate(self, workflow: Workflow[..., Any] | File) -> tuple[Upload, str]:
         """The upload, and the name of the definition in it."""
@@ -263,13 +267,13 @@ class Client:
         while outcome["state"] == "running":
             if time.monotonic() - told_at > _QUIET_SECONDS:
                 last = "".join(f" Its last line: {line}" for line in outcome["output"][-1:])
-                what = "your code" if file == _OWN_FILE else file
+                what = "your code" if file == own_file.NAME else file
                 print(f"mobula: Waiting for {outcome['id']} to {action} {what}.{last}", file=sys.stderr, flush=True)
                 told_at = time.monotonic()
             outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
-        if "retry" in query:
-            outcome |= {key: list(map(_in_python, outcome[key])) for key in ("notes", "output") if key in outcome}
-            outcome |= {"message": _in_python(outcome["message"])} if "message" in outcome else {}
+        for reword in [own_file.without_file_names, *[_in_python] * ("retry" in query)]:
+            outcome |= {key: list(map(reword, outcome[key])) for key in ("notes", "output") if key in outcome}
+            outcome |= {"message": reword(outcome["message"])} if "message" in outcome else {}
         if outcome["state"] == "failed":
             raise _refusal(outcome, upload.files)
         if action == "preview":
@@ -293,9 +297,10 @@ def _model_key(model: object, upload: Upload) -> object:
     if model is None or isinstance(model, str | PathLike):
         return model
     if isinstance(model, Run):
-        model._await_success(None)
+        run = model._outer()
+        run._await_success(None)
         upload.add_classes()
-        return {"run": model.id}
+        return {"run": run.id}
     with upload.adding_code():
         upload.files[models.FILE] = b"".join(pickles.Pickle(model).pieces())
     return f"./{models.FILE}"

@@ -1,13 +1,14 @@
 """A run on the cluster."""
 
 import contextlib
+import functools
 import json
 import sys
 import time
 from collections.abc import Callable, Iterator
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
-from mobula._client import jupyter
+from mobula._client import jupyter, own_file
 from mobula._client.api import SERVER_IS_AWAY, WAIT_MILLIS, Api, path_of
 from mobula._client.program import note
 from mobula._client.sweeps import SweepCalls
@@ -69,11 +70,32 @@ class Run(SweepCalls, Generic[R]):
             run = self._await_success(timeout)
         result: R = read_result(self._api, self.id, None, self._allow_pickle)
         if result is None and (parent := run.get("parent")):  # no error, because a program may only want to wait
+            if (outer := self._outer()) is not self:
+                try:
+                    return outer.result(timeout)
+                except MobulaError as refusal:
+                    if refusal.code != "CONFLICT":  # a pickle, which this run may not load
+                        raise
             note(
                 f"{self.id} has no result of its own, because a step of the run {parent} has started it."
                 f" Use result() or step_result(…) of client.run({parent!r}, allow_pickle=True)"
             )
         return result
+
+    def _outer(self) -> "Run[R]":
+        """The run that `Client.sweep` or `Client.train` has returned, if this is the one within it."""
+        id = own_file.outer_id(self._api, self.id)
+        return self if id == self.id else Run(self._api, id, allow_pickle=self._allow_pickle)
+
+    @functools.cached_property
+    def _first_details(self) -> dict[str, Any]:
+        return dict(self._api.get(self._path))
+
+    def _reworded(self, text: str) -> str:
+        """Hides the files and the inner run that the user has not made."""
+        if own_file.defines(self._first_details):
+            text = own_file.with_outer_id(text, self._first_details["run"])
+        return own_file.without_file_names(text)
 
     @contextlib.contextmanager
     def _waiting(self) -> Iterator[None]:
@@ -124,7 +146,7 @@ class Run(SweepCalls, Generic[R]):
         last_failure = None
         for entries in self._log_parts(None, _WATCH_MILLIS, self._watch_offset):
             for entry in entries:
-                lines = entry.text.splitlines()
+                lines = self._reworded(entry.text).splitlines()
                 if entry.kind == "failure":
                     failure = [line for line in lines if not line.startswith(_JAVA_LINES)]
                     is_repeated = len(failure) > 1 and failure == last_failure
@@ -150,9 +172,10 @@ class Run(SweepCalls, Generic[R]):
 
     def retry(self, *, from_step: str | None = None) -> None:
         """Continues an ended run with its own code. `Client.retry` continues a workflow with changed code."""
-        offset = end_of_log(self._api, self.id)
-        self._api.change("POST", f"{self._path}/retry", None, **{"from": from_step})
-        self._watch_offset = offset
+        run = self._outer()
+        offset = end_of_log(self._api, run.id)
+        self._api.change("POST", f"{run._path}/retry", None, **{"from": from_step})
+        run._watch_offset = offset
 
     def trials(self) -> list[dict[str, Any]]:
         """The trials of the run's newest sweep, the best first, each with `config`, `metrics` and `status`."""
@@ -203,7 +226,7 @@ class Run(SweepCalls, Generic[R]):
                 done, total = child.get("done", 0), child.get("size") if kind == "sweeps" else None
                 text = f"{done} of {total or '?'} trials" if kind == "sweeps" else f"step {done}"
                 text += f", {json.dumps(child['metrics'])}" if child["metrics"] else ""
-                parts.append(jupyter.Progress(child["run"]["id"], text, done, total))
+                parts.append(jupyter.Progress(self._reworded(child["run"]["id"]), text, done, total))
         return parts
 
     def _html(self, parts: list[jupyter.Progress]) -> str:
@@ -218,7 +241,7 @@ class Run(SweepCalls, Generic[R]):
         remedy = f"Run.logs() has the details. {_retry_advice(details)}"
         if code == "STEP_CODE_CHANGED":
             remedy = f"Restore the code, or run the step again with from_step={step!r} in Client.retry()"
-        cause = failure.get("message", details["run"].get("note", ""))
+        cause = self._reworded(failure.get("message", details["run"].get("note", "")))
         return RunFailed(code, f"Run {self.id} has failed{f' in step {step}' if step else ''}: {cause}\n{remedy}", step)
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 
 from mobula._client.archive import pack
-from mobula._client.program import Program
+from mobula._client.program import Program, StepStart
 from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, target_of
 from mobula._snapshot import environment, reader
 from mobula._values import pickles
@@ -32,6 +32,7 @@ class Upload:
         self.files: dict[str, bytes] = {}
         self.is_by_value = not is_named or import_name(sys.modules[MAIN]) == MAIN
         """Whether the code of the main program travels in the snapshot. Otherwise workers import its script."""
+        self.step: StepStart | None = None
         self._snapshot: Snapshot | None = None
         self._needs_snapshot = False
         """False if the snapshot only has classes that stored values might need."""
@@ -49,7 +50,7 @@ class Upload:
 
     def packed(self, program: Program) -> AbstractContextManager[IO[bytes]]:
         """Leaves out notebooks, because each save changes them, although their code does not travel in them."""
-        files = self.files | program.files_for(self.target, self.folder, self._snapshot)
+        files = self.files | program.files_for(self.target, self.folder, self._snapshot, self.step)
         if self._needs_snapshot:
             files |= {f"{environment.FOLDER_IN_UPLOAD}/{name}": file for name, file in environment.files().items()}
         if self._snapshot is None:

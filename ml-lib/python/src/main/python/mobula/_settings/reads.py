@@ -37,12 +37,12 @@ class Reads(NamedTuple):
     """The other globals that it may have changed: the module, the path and the checksum that a worker must find."""
 
 
-def reads_of(target: str, folder: Path, snapshot: dict[str, Version]) -> Reads:
+def comparison_of(target: str, folder: Path, snapshot: dict[str, Version]) -> "Comparison":
     """Follows the names in the function `module:name` through the modules in the folder. Runs none of their code."""
     project = Project(folder)
     code, imports = _walks(project, target, snapshot)
     is_main_imported = project.main in project.imported_by(target.partition(":")[0])
-    return Comparison(project, code, lambda: imports, project.written_by_main(is_imported=is_main_imported)).now()
+    return Comparison(project, code, lambda: imports, project.written_by_main(is_imported=is_main_imported))
 
 
 class Comparison:
@@ -61,9 +61,20 @@ class Comparison:
             for one in sorted(code.read.keys() - code.written)
             if project.modules[one[0]].by_name[one[1]] and (one[0], _ANY_NAME) not in code.written
         }
+        self.reads_arguments, self._written_by_main = code.reads_arguments, written_by_main
         has_arguments = len(sys.argv) > 1
         self.set_by_program = {
             one for one in self.paths if one in written_by_main or (has_arguments and project.comes_from_arguments(one))
+        }
+
+    def loaded(self) -> list[tuple[str, tuple[str, ...], ModuleType | None]]:
+        """The name of the module and the path of each read, with the module if this program has imported it."""
+        return [(one[0], path, self._project.loaded(one)) for one, paths in self.paths.items() for path in paths]
+
+    def from_arguments(self) -> set[str]:
+        """The reads of globals that the import computes from the command line, and that the program leaves alone."""
+        return {
+            name_of(one[0], path) for one in self.set_by_program - self._written_by_main for path in self.paths[one]
         }
 
     def now(self) -> Reads:

@@ -21,6 +21,7 @@ import sys
 import traceback
 from typing import NoReturn
 
+from mobula._settings import start
 from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._worker import folders, open_files, sigterm
 from mobula._worker.calls import Calls
@@ -38,6 +39,8 @@ def main(role: str, *arguments: str) -> None:
     if os.path.exists(cloudpickle := os.path.join(folder, CLOUDPICKLE_FILE)):
         sys.path.insert(2, cloudpickle)
     faulthandler.enable()
+    del sys.argv[1:]
+    start.restore(folder)
     if role == "worker":
         _work(*(socket.socket(fileno=int(descriptor)) for descriptor in rest))
     _Parent(role == "fork", folder).run(rest)
@@ -57,7 +60,6 @@ class _Parent:
         os.setsid()  # a signal to the JVM's group must not end this process before it has killed the workers
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
-        del sys.argv[1:]
         for module in preload if self._forks else []:
             with contextlib.suppress(*[Exception] * module.startswith("?")):
                 importlib.import_module(module.removeprefix("?"))

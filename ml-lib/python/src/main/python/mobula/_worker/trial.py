@@ -12,6 +12,7 @@ from typing import Any, SupportsFloat
 from mobula._errors import TargetError
 from mobula._names import signature_of
 from mobula._protocol.caller import ask
+from mobula._settings.start import check_globals
 from mobula._values import choices
 from mobula._worker.targets import resolve
 from mobula.tuning import Trial, TrialPruned, TrialStopped
@@ -21,7 +22,9 @@ def check(target: str, keywords: list[str]) -> float:
     """Fails unless trials can call the target. Returns the CPU seconds of its import."""
     start = time.process_time()
     _takes_trial(target, resolve(target), keywords)
-    return time.process_time() - start
+    seconds = time.process_time() - start
+    check_globals(target)
+    return seconds
 
 
 def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:

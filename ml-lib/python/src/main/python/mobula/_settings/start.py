@@ -1,0 +1,132 @@
+"""What a client's sweep or training run knows of its program's start: the command line, and checksums of globals.
+
+Each trial imports the module anew, so data that the import draws at random would differ from trial to trial. The
+checksums show that. They come from a sample of the numbers in a value, because the data may be large.
+"""
+
+import importlib
+import itertools
+import json
+import os
+import sys
+import types
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from mobula._settings.checksums import checksum_of_text, name_of, part_of
+
+FILE = ".mobula-start.json"
+"""`PackedProject` does not count it as code in Java, because it may differ at each start of one program."""
+
+Read = tuple[str, Sequence[str]]
+"""A module, and a path that begins with one of its globals."""
+
+_MIN_DATA_LENGTH = 10
+"""A shorter list of numbers is taken for a setting."""
+_SAMPLE_OF_ARRAY, _SAMPLE_OF_LIST, _MAX_SAMPLE, _MAX_DEPTH = 1000, 32, 100_000, 4
+_REMEDY = "Set a seed, pass the value in with_, or use mobula.sweep, whose trials get the script's values"
+
+NO_NUMBERS = [checksum_of_text("[]")] * 2
+
+_in_program: list[tuple[str, list[str], list[str] | None]] = []
+"""Each read with its checksums, or with None if the program has not imported the module."""
+
+
+def restore(folder: str) -> None:
+    """Gives a worker the command line of the program that has uploaded the folder, if it has sent one."""
+    if os.path.isfile(path := os.path.join(folder, FILE)):
+        with open(path, "rb") as file:
+            start = json.load(file)
+        sys.argv[1:], _in_program[:] = start["arguments"], start["globals"]
+
+
+def checksums_of(module: types.ModuleType, path: Sequence[str]) -> list[str]:
+    """The checksum of the data in a global, and that of its other numbers, which may differ harmlessly."""
+    try:
+        value = part_of(vars(module)[path[0]], path[1:])
+        is_code = isinstance(value, type | types.ModuleType | types.FunctionType)
+        data = list(itertools.islice(_numbers(value, 0, is_data=False), _MAX_SAMPLE))
+        others = _numbers(value if data or is_code else getattr(value, "__dict__", value), 0, is_data=True)
+        return [checksum_of_text(repr(one)) for one in (data, list(itertools.islice(others, _MAX_SAMPLE)))]
+    except Exception:  # any method of a user's object may fail
+        return NO_NUMBERS
+
+
+def _numbers(value: Any, depth: int, *, is_data: bool) -> Iterator[object]:
+    """A sample of the numbers in arrays and long lists. With `is_data`, the other numbers count too."""
+    libraries = {kind.__module__.partition(".")[0] for kind in type(value).__mro__}
+    if isinstance(value, int | float):
+        yield from [value] * is_data
+    elif isinstance(value, dict | list | tuple) and depth < _MAX_DEPTH:
+        items = list(value.values()) if isinstance(value, dict) else value
+        is_long = len(items) >= _MIN_DATA_LENGTH and not isinstance(value, dict)
+        for index in _indexes(len(items), _SAMPLE_OF_LIST):
+            yield from _numbers(items[index], depth + 1, is_data=is_data or is_long)
+    elif "numpy" in libraries and hasattr(value, "flat"):
+        if value.dtype.kind in "biufc" and (is_data or value.ndim):
+            yield from value.flat[_indexes(value.size, _SAMPLE_OF_ARRAY)].tolist()
+    elif "pandas" in libraries and hasattr(value, "iloc"):
+        rows = value.iloc[_indexes(len(value), _SAMPLE_OF_ARRAY)]
+        yield from (rows.to_frame() if rows.ndim == 1 else rows).select_dtypes("number").to_numpy().ravel().tolist()
+    elif "scipy" in libraries and hasattr(value, "nnz"):
+        yield from _numbers(value.data, depth, is_data=is_data)
+    elif "torch" in libraries and getattr(value, "requires_grad", None) is False and hasattr(value, "numel"):
+        yield from value.flatten()[_indexes(value.numel(), _SAMPLE_OF_ARRAY)].tolist()
+
+
+def _indexes(length: int, count: int) -> list[int]:
+    """A fixed distance between them could always hit the same column, so they follow the golden ratio."""
+    return list(range(length)) if length <= count else [int(n * 0.6180339887 % 1 * length) for n in range(count)]
+
+
+def check_globals(target: str) -> None:
+    """Raises ValueError if each import gives the target other data. Warns of other globals that differ."""
+    suspects: dict[Read, str] = {}
+    differing = []
+    for module, path, expected in _in_program:
+        if expected or module in sys.modules:
+            here = checksums_of(importlib.import_module(module), path)
+            if here[0] != (expected or NO_NUMBERS)[0]:
+                suspects[module, tuple(path)] = here[0]
+            if expected and here != expected:
+                differing.append(name_of(module, path))
+    # One difference proves nothing: the program's machine may round otherwise, or order a set otherwise.
+    for _ in range(2):
+        again = zip(suspects, _in_new_process(target, list(suspects)) if suspects else [], strict=False)
+        suspects = {read: checksum for read, checksum in again if checksum != suspects[read]}
+    if suspects:
+        names = ", ".join(name_of(*read) for read in suspects)
+        raise ValueError(
+            f"Each trial imports the code anew, and would get another value of {names}."
+            f" So the trials could not be compared. {_REMEDY}"
+        )
+    if differing:
+        print(
+            f"mobula: Each trial imports the code anew, and gets another value of {', '.join(differing)} than the"
+            f" program has. If the results depend on that: {_REMEDY}",
+            file=sys.stderr,
+        )
+
+
+def _data_after_import(target: str, reads: Sequence[Read]) -> list[str]:
+    importlib.import_module(target.partition(":")[0])
+    return [checksums_of(importlib.import_module(module), path)[0] for module, path in reads]
+
+
+def _in_new_process(target: str, reads: Sequence[Read]) -> list[str]:
+    """The checksums of the data after another import. Empty if that fails."""
+    import subprocess
+
+    code = (
+        "import json, os, sys; sys.path[:], sys.argv[:], target, reads = json.load(sys.stdin);"
+        "answer = os.dup(1); os.dup2(2, 1); from mobula._settings.start import _data_after_import;"
+        "os.write(answer, json.dumps(_data_after_import(target, reads)).encode()); os._exit(0)"
+    )
+    done = subprocess.run(
+        [sys.executable, "-c", code],
+        input=json.dumps([sys.path, sys.argv, target, reads], default=str).encode(),
+        env=os.environ | {"PYTHONHASHSEED": "0"},
+        capture_output=True,
+        check=False,
+    )
+    return list(json.loads(done.stdout or "[]"))
