@@ -79,8 +79,8 @@ def _indexes(length: int, count: int) -> list[int]:
     return list(range(length)) if length <= count else [int(n * 0.6180339887 % 1 * length) for n in range(count)]
 
 
-def check_globals(target: str) -> None:
-    """Raises ValueError if each import gives the target other data. Warns of other globals that differ."""
+def check_globals(target: str) -> str | None:
+    """Returns a refusal if each import gives the target other data. Warns of other globals that differ."""
     suspects: dict[Read, str] = {}
     differing = []
     for module, path, expected in _in_program:
@@ -96,16 +96,17 @@ def check_globals(target: str) -> None:
         suspects = {read: checksum for read, checksum in again if checksum != suspects[read]}
     if suspects:
         names = ", ".join(name_of(*read) for read in suspects)
-        raise ValueError(
+        return (
             f"Each trial imports the code anew, and would get another value of {names}."
             f" So the trials could not be compared. {_REMEDY}"
         )
     if differing:
         print(
             f"mobula: Each trial imports the code anew, and gets another value of {', '.join(differing)} than the"
-            f" program has. If the results depend on that: {_REMEDY}",
+            f" program has. That is harmless for a value such as a start time. Otherwise: {_REMEDY}",
             file=sys.stderr,
         )
+    return None
 
 
 def _data_after_import(target: str, reads: Sequence[Read]) -> list[str]:

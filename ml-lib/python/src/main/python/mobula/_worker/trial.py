@@ -23,7 +23,8 @@ def check(target: str, keywords: list[str]) -> float:
     start = time.process_time()
     _takes_trial(target, resolve(target), keywords)
     seconds = time.process_time() - start
-    check_globals(target)
+    if refusal := check_globals(target):
+        raise ValueError(refusal)
     return seconds
 
 
