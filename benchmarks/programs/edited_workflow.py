@@ -1,6 +1,6 @@
 """The rows of `mobula bench --only remote` that start a workflow after an edit. Its argument is the number of repeats.
 
-It prints a line for each repeat, as ray_side.py does.
+For each repeat, it prints the seconds until the start and until the result, in the form of remote_functions.py.
 """
 
 import importlib
@@ -36,8 +36,8 @@ def measure(client, folder, repeats):
         started = time.perf_counter()
         assert run.result() == answer
         if number > 0:
-            print("sample", "remote edit to start", started - began, sep="\t")
-            print("sample", "remote edit to result", time.perf_counter() - began, sep="\t", flush=True)
+            print("start", started - began, sep="\t")
+            print("result", time.perf_counter() - began, sep="\t", flush=True)
 
 
 if __name__ == "__main__":

@@ -33,7 +33,8 @@ public final class Bench {
             Optional<Path> json,
             Optional<Path> markdown,
             Optional<Path> python,
-            Duration limit) {
+            Duration limit,
+            RemoteRuns.Plan remote) {
         static Options parse(String[] arguments) {
             var given = new Arguments();
             new CommandLine(given).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
@@ -42,14 +43,27 @@ public final class Bench {
                 for (String name : names.split(",", -1)) peers.add(Peer.parse(name.strip()));
             if (given.limitSeconds < 1) throw new IllegalArgumentException("--limit must be at least 1 second");
             var selection = new Selection(given.patterns);
+            Timing timing = given.quick ? Timing.QUICK : Timing.FULL;
+            var remote = new RemoteRuns.Plan(
+                    RemoteSystem.choose(given.systems, peers), given.rounds.orElse(timing.repeats()));
+            if (remote.systems().contains(RemoteSystem.RAY)) peers.add(Peer.RAY);
+            List<Section> sections = Section.select(selection, List.copyOf(peers));
+            if ((given.rounds.isPresent() || !given.systems.isEmpty())
+                    && sections.stream().anyMatch(section -> section.kind() != Section.Kind.REMOTE))
+                throw new IllegalArgumentException("--systems and --rounds are for --only remote alone");
+            for (RemoteSystem system : given.systems.isEmpty() ? List.<RemoteSystem>of() : remote.systems())
+                if (RemoteRuns.rowsOf(system, selection).isEmpty())
+                    throw new IllegalArgumentException(
+                            system.word() + " runs none of the benchmarks that --only selects");
             return new Options(
                     selection,
-                    Section.select(selection, List.copyOf(peers)),
-                    given.quick ? Timing.QUICK : Timing.FULL,
+                    sections,
+                    timing,
                     given.json,
                     given.markdown,
                     given.python,
-                    Duration.ofSeconds(given.limitSeconds));
+                    Duration.ofSeconds(given.limitSeconds),
+                    remote);
         }
     }
 
@@ -60,6 +74,12 @@ public final class Bench {
 
         @Option(names = "--peer", paramLabel = "NAME,...")
         private List<String> peers = new ArrayList<>();
+
+        @Option(names = "--systems", paramLabel = "NAME,...", split = ",")
+        private List<String> systems = new ArrayList<>();
+
+        @Option(names = "--rounds", paramLabel = "N")
+        private Optional<Integer> rounds = Optional.empty();
 
         @Option(names = "--quick")
         private boolean quick;
@@ -108,13 +128,12 @@ public final class Bench {
     /** Measures and reports. Returns whether every part succeeded. */
     private boolean run(Console console) throws IOException, InterruptedException {
         // Installs first, so that a missing program is reported before minutes of measuring.
-        Map<Section, List<Measurement>> columns = new LinkedHashMap<>();
-        for (Section section : options.sections()) columns.put(section, install(section));
+        Map<Section, TableMeasurement> tables = new LinkedHashMap<>();
+        for (Section section : options.sections()) tables.put(section, install(section));
 
         List<Report> reports = new ArrayList<>();
         for (Section section : options.sections()) {
-            List<Results> all = new ArrayList<>();
-            for (Measurement column : columns.get(section)) all.add(column.run());
+            List<Results> all = tables.get(section).run();
             reports.add(new Report(Machine.here(), section.kind(), section.benchmarks(), all));
         }
         for (Report report : reports) report.print(console);
@@ -132,7 +151,23 @@ public final class Bench {
         Results run() throws InterruptedException;
     }
 
-    private List<Measurement> install(Section section) throws IOException, InterruptedException {
+    /** The measurement of all systems of a section. */
+    @FunctionalInterface
+    interface TableMeasurement {
+        List<Results> run() throws InterruptedException;
+    }
+
+    private TableMeasurement install(Section section) throws IOException, InterruptedException {
+        if (section.kind() == Section.Kind.REMOTE) return RemoteRuns.install(options, folders, guard);
+        List<Measurement> columns = installColumns(section);
+        return () -> {
+            List<Results> all = new ArrayList<>();
+            for (Measurement column : columns) all.add(column.run());
+            return all;
+        };
+    }
+
+    private List<Measurement> installColumns(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
         if (section.kind() == Section.Kind.REAL) return new RealPrograms(options, folders, guard).install(section);
         if (section.kind() == Section.Kind.GROWTH) return new GrowthRuns(options, guard).install();
@@ -140,8 +175,6 @@ public final class Bench {
             return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
         if (section.kind() == Section.Kind.PYTHON)
             return new PythonRuns(options, folders, guard).install(section.peers());
-        if (section.kind() == Section.Kind.REMOTE)
-            return new RemoteRuns(options, folders, guard).install(section.peers());
         if (section.kind() == Section.Kind.KEYS) return new KeyRuns(options, folders, guard).install(section.peers());
         var rates = new WarmRates(section.benchmarks(), options, folders, guard);
         List<Measurement> columns = new ArrayList<>(List.of(rates::measureMobula));

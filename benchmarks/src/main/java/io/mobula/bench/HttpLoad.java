@@ -110,7 +110,7 @@ final class HttpLoad {
         return checkedRate(run(port, seconds));
     }
 
-    private static double checkedRate(Answers answers) throws IOException {
+    static double checkedRate(Answers answers) throws IOException {
         if (answers.failure().isPresent())
             throw new IOException("The server answered " + answers.failure().get());
         return answers.perSecond();

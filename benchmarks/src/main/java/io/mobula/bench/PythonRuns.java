@@ -18,7 +18,7 @@ record PythonRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
     static final String LONG_SWEEP = "python sweep of 100 trials";
     static final String SHORT_SWEEP = "python sweep of 20 trials";
 
-    static final List<Benchmark> ALL = List.of(
+    private static final List<Benchmark> OF_TASKS = List.of(
             new Benchmark(SYNC, Unit.PER_SECOND, "empty task and its result, one at a time"),
             new Benchmark(ASYNC, Unit.PER_SECOND, "empty task, 1,000 at once"),
             new Benchmark(IN, Unit.MILLISECONDS, "task that sums a stored array"),
@@ -30,6 +30,9 @@ record PythonRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
                     "short scikit-learn trials; each system reuses its processes (`reuseProcesses`, `reuse_actors`)"),
             new Benchmark(
                     SHORT_SWEEP, Unit.SECONDS, "the same trials; a new process for each, as is the default of both"));
+
+    static final List<Benchmark> ALL =
+            Stream.concat(OF_TASKS.stream(), PythonRoute.ALL.stream()).toList();
 
     @FunctionalInterface
     private interface Program {
@@ -43,6 +46,9 @@ record PythonRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
                         Stream.of(options.selection().argument()), options.timing().arguments().stream())
                 .toArray(String[]::new);
         var columns = new ArrayList<>(List.of(column("Mobula", Role.MOBULA, results -> {
+            if (!options.selection().of(PythonRoute.ALL).isEmpty())
+                new PythonRoute(ray.python(), folders, options.timing()).measureInto(results);
+            if (options.selection().of(OF_TASKS).isEmpty()) return;
             var all = new ArrayList<>(List.of(arguments));
             all.addAll(List.of(
                     folders.programs().resolve(PREFIX).toString(), ray.python().toString()));

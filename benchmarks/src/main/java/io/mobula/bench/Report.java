@@ -30,20 +30,19 @@ record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, Li
     private static final String END = "<!-- end of figures -->";
 
     void print(Console console) {
+        boolean showsSpread = kind == Section.Kind.REMOTE; // the other tables would be too wide for a terminal
         List<Column> columns = new ArrayList<>(List.of(Column.word("BENCHMARK")));
         for (String title : titles()) columns.add(Column.figure(title.toUpperCase(Locale.ROOT)));
         Table table = new Table(columns.toArray(Column[]::new));
         for (Benchmark benchmark : benchmarks) {
             List<String> row = new ArrayList<>(List.of(benchmark.name()));
-            row.addAll(figures(
-                    benchmark,
-                    (unit, values) -> unit.text(Results.Spread.of(values).median())));
+            row.addAll(figures(benchmark, showsSpread ? Report::spread : Report::median));
             table.row(row.toArray(String[]::new));
         }
         console.line("");
         table.print(console);
         console.line("");
-        console.line("  Medians; " + machine.text());
+        console.line((showsSpread ? "  Median (minimum to maximum); " : "  Medians; ") + machine.text());
         for (Results results : all) results.failures().forEach(console::failure);
     }
 
@@ -177,6 +176,10 @@ record Report(Machine machine, Section.Kind kind, List<Benchmark> benchmarks, Li
 
     private static String row(List<String> cells) {
         return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    private static String median(Unit unit, List<Double> values) {
+        return unit.text(Results.Spread.of(values).median());
     }
 
     private static String spread(Unit unit, List<Double> values) {

@@ -59,6 +59,13 @@ class ReportTest {
     }
 
     @Test
+    void theTerminalShowsTheSpreadOfRemoteFunctions() {
+        var out = new StringWriter();
+        report(Kind.REMOTE).print(Console.plain(out, out));
+        assertTrue(out.toString().contains("2.00 s (1.00 to 4.00)"), out::toString);
+    }
+
+    @Test
     void aPageKeepsItsTextAndGetsNewFigures(@TempDir Path folder) throws Exception {
         Path page = folder.resolve("page.md");
         Files.writeString(page, "before\n<!-- figures of mobula bench -->\nold\n<!-- end of figures -->\nafter\n");

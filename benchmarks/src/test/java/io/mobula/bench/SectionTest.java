@@ -1,5 +1,9 @@
 package io.mobula.bench;
 
+import static io.mobula.bench.RemoteSystem.CLUSTER;
+import static io.mobula.bench.RemoteSystem.EMBEDDED;
+import static io.mobula.bench.RemoteSystem.PLAIN;
+import static io.mobula.bench.RemoteSystem.RAY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -33,6 +37,31 @@ class SectionTest {
         assertEquals(
                 List.of(new Section(Kind.REMOTE, RemoteRuns.ALL, List.of(Peer.RAY))),
                 sections("--only", "remote", "--peer", "ray"));
+    }
+
+    @Test
+    void theSystemsAndRoundsOfRemoteFunctionsCanBeChosen() {
+        assertEquals(
+                new RemoteRuns.Plan(List.of(EMBEDDED, CLUSTER, PLAIN), 5),
+                Bench.Options.parse(new String[] {"--only", "remote"}).remote());
+        assertEquals(
+                new RemoteRuns.Plan(List.of(EMBEDDED, CLUSTER, RAY, PLAIN), 1),
+                Bench.Options.parse("--only remote --peer ray --quick".split(" "))
+                        .remote());
+        var chosen = Bench.Options.parse("--only remote --systems ray,cluster,ray --rounds 2".split(" "));
+        assertEquals(new RemoteRuns.Plan(List.of(CLUSTER, RAY), 2), chosen.remote());
+        assertEquals(List.of(new Section(Kind.REMOTE, RemoteRuns.ALL, List.of(Peer.RAY))), chosen.sections());
+    }
+
+    @Test
+    void systemsAndRoundsThatWouldHaveNoEffectAreRefused() {
+        for (String wrong : List.of(
+                "--rounds|2",
+                "--only|remote|--only|keys|--systems|cluster",
+                "--only|remote|--rounds|0",
+                "--only|remote|--systems|dask",
+                "--only|remote: wait|--systems|plain"))
+            assertThrows(IllegalArgumentException.class, () -> sections(wrong.split("[|]")), wrong);
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.List;
 final class Benchmarks {
     private static final String HELP = """
             Usage: mobula bench [--peer NAME,...] [--only PATTERN]... [--quick] [--json FILE] [--markdown FILE]
-                                [--python FILE] [--limit SECONDS]
+                                [--python FILE] [--limit SECONDS] [--systems NAME,...] [--rounds N]
                    mobula bench --nodes N,... [OPTIONS OF cluster up]
                    mobula bench --search FOLDER
                    mobula bench --soak MINUTES [OPTIONS OF cluster up]
@@ -41,6 +41,10 @@ final class Benchmarks {
                                    adds XGBoost to the environment of Ray, and its peers are ignite and ray.
                                    --only growth measures rates on 1 to 16 nodes with limited links. It needs the user
                                    namespaces of Linux, and the commands ip, tc, unshare and nsenter.
+                  --systems NAME,...
+                                   With --only remote, measure these systems: embedded, cluster, plain and ray. Plain Python has
+                                   a process pool. Default: all but ray.
+                  --rounds N       With --only remote, run the program N times on each system, in turns. Default: 5.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.
