@@ -218,6 +218,10 @@ def test_inputs_have_the_types_of_their_annotations(java, project, future):
     assert [(one["required"], one["fallback"]) for one in inputs[-3:]] == [(True, None), (False, 3), (False, None)]
 
 
+DECORATOR = ("flows.py", 2 if sys.version_info >= (3, 11) else 3, 1)
+"""Python 3.10 gives the call of a decorator the line of its `def`."""
+
+
 @pytest.mark.parametrize(
     ("code", "place", "message"),
     [
@@ -225,10 +229,10 @@ def test_inputs_have_the_types_of_their_annotations(java, project, future):
         ("\nimport lib.tools", ("lib/tools.py", 3, 1), "JSONDecodeError: Expecting value"),
         ("import missing_library", ("flows.py", 1, 1), "ModuleNotFoundError: No module named 'missing_library'"),
         ("eval('1 +')", ("flows.py", 1, 1), "SyntaxError: invalid syntax"),
-        ("import mobula\n@mobula.workflow\nasync def flow(w): pass", ("flows.py", 2, 1), "must be a plain function"),
-        ("import mobula\n@mobula.workflow\ndef flow(w): yield", ("flows.py", 2, 1), "must be a plain function"),
-        ("import mobula\n@mobula.workflow\ndef flow(): pass", ("flows.py", 2, 1), "must take `w`"),
-        ("import mobula\n@mobula.workflow\ndef flow(w, *days): pass", ("flows.py", 2, 1), "inputs with names"),
+        ("import mobula\n@mobula.workflow\nasync def flow(w): pass", DECORATOR, "must be a plain function"),
+        ("import mobula\n@mobula.workflow\ndef flow(w): yield", DECORATOR, "must be a plain function"),
+        ("import mobula\n@mobula.workflow\ndef flow(): pass", DECORATOR, "must take `w`"),
+        ("import mobula\n@mobula.workflow\ndef flow(w, *days): pass", DECORATOR, "inputs with names"),
         ("import mobula\nmobula.connect()", ("flows.py", 2, 1), 'under `if __name__ == "__main__":`'),
     ],
 )

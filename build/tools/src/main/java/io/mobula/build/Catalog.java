@@ -43,6 +43,18 @@ final class Catalog {
         return join(usualTests(_ -> true), programs.usual());
     }
 
+    /** The tests of the Python package with the oldest and the newest Python. */
+    List<Check> otherPythons() {
+        return new PythonTests(checkout).withOldestAndNewest();
+    }
+
+    /** CI has no time for a third run of pytest. The tests in Java still start workers with the machine's Python. */
+    List<Check> usualOfCi() {
+        String replaced = programs.pytest().name();
+        return join(
+                usual().stream().filter(check -> !check.name().equals(replaced)).toList(), otherPythons());
+    }
+
     List<Check> slow() throws IOException {
         var checks = new ArrayList<Check>();
         for (TestClass test : classes) Check.Tests.slow(test, properties).ifPresent(checks::add);
@@ -95,7 +107,7 @@ final class Catalog {
 
     /** The checks of every run of CI. */
     List<Check> fixed(Changes changes) throws IOException {
-        return join(usual(), linters.of(changes), parts(Set.of(Part.UPGRADE)), clients(List.of("alerts")));
+        return join(usualOfCi(), linters.of(changes), parts(Set.of(Part.UPGRADE)), clients(List.of("alerts")));
     }
 
     /** The slow checks that one run of CI adds to those. */

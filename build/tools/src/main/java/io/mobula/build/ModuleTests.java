@@ -10,6 +10,7 @@ import java.util.List;
 final class ModuleTests {
     private static final String HELP = """
             Usage: mobula test [MODULE] [CLASS[#METHOD] ...] [-DNAME=VALUE ...]
+                   mobula test --python VERSION|INTERPRETER [ARGUMENT OF pytest ...]
 
             Builds what these tests need, as far as it has changed, and runs them. It leaves out the linters: run
             `mobula verify --changed` before a commit.
@@ -18,14 +19,20 @@ final class ModuleTests {
               mobula test ml-lib/tune                   all tests of a module, but the searches for races (*RaceTest)
               mobula test runtime/wire 'Job*Test'       some classes of a module
               mobula test StrictTest -Dtests.long=true  also the slow tests, with the servers or models that they need
+              mobula test --python 3.10                 the Python package; micromamba installs that version once
+              mobula test --python python3 test_runs.py one file of its tests, with the machine's Python
 
-            The output of the tests is in target/test.
+            The output of the tests in Java is in target/test.
             """;
 
     private ModuleTests() {}
 
     static void run(Checkout checkout, List<String> words) throws IOException {
         if (Help.printIfAsked(words, HELP)) return;
+        if (!words.isEmpty() && words.getFirst().equals("--python")) {
+            new PythonTests(checkout).run(words.subList(1, words.size()));
+            return;
+        }
         var time = new Stopwatch();
         List<Check> checks = TestSelection.parse(checkout, words);
         Path folder = checkout.resolve("target/test");

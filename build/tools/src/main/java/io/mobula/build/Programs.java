@@ -1,7 +1,6 @@
 package io.mobula.build;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,11 +8,11 @@ import java.util.stream.Stream;
 
 /** The checks of everything that is not written in Java. */
 record Programs(Checkout checkout) {
-    private static final String PYTHON = "ml-lib/python";
+    private static final String PYTHON = PythonTests.MODULE;
     private static final String DASHBOARD = "console/dashboard";
 
     List<Check> usual() {
-        return List.of(scripts(), pythonLinters(), pytest(), dashboard(), site());
+        return List.of(scripts(), pythonLinters(), pytest(), dashboard(), site(), siteTests());
     }
 
     List<Check> slow() {
@@ -24,7 +23,8 @@ record Programs(Checkout checkout) {
         var checks = new ArrayList<Check>();
         if (Stream.of("mobula", "bin", ".ci").anyMatch(changes::touch)) checks.add(scripts());
         if (changes.haveEnding(".py", ".pyi", "pyproject.toml")) checks.add(pythonLinters());
-        if (Stream.of(PYTHON, "build/site", "pyproject.toml").anyMatch(changes::touch)) checks.add(pytest());
+        if (Stream.of(PYTHON, "pyproject.toml").anyMatch(changes::touch)) checks.add(pytest());
+        if (Stream.of(PYTHON, "build/site", "pyproject.toml").anyMatch(changes::touch)) checks.add(siteTests());
         if (changes.touch(DASHBOARD) || changes.touch("console/control-api/src/main/resources"))
             checks.add(dashboard());
         if (changes.haveEnding(".md") || changes.touch("docs") || changes.touch("build/site")) checks.add(site());
@@ -32,12 +32,7 @@ record Programs(Checkout checkout) {
     }
 
     Check pytest() {
-        return new Check.Program(
-                "pytest",
-                PYTHON,
-                Check.Load.SHARED,
-                Set.of(),
-                () -> List.of(python("pytest", "--quiet", "-rsfE", "--durations=20")));
+        return new PythonTests(checkout).withMachinesPython();
     }
 
     Check browser() {
@@ -98,6 +93,15 @@ record Programs(Checkout checkout) {
         return linter("site", "docs", () -> List.of(tool("site")));
     }
 
+    private Check siteTests() {
+        return new Check.Program(
+                "pytest of the site",
+                "build/site",
+                Check.Load.SHARED,
+                Set.of(),
+                () -> List.of(python("pytest", "--quiet", "-rsfE", "build/site/tests")));
+    }
+
     private static Check linter(String name, String folder, Check.Program.Commands commands) {
         return new Check.Program(name, folder, Check.Load.BACKGROUND, Set.of(), commands);
     }
@@ -107,11 +111,7 @@ record Programs(Checkout checkout) {
     }
 
     private Command python(String program, String... words) throws IOException {
-        Path tools = PythonEnvironment.tools(checkout);
-        // Bytecode among the sources would count as a change, and the next command would build everything again.
-        return TestCommands.withVariables(checkout, Command.of(tools.resolve(program), List.of(words)))
-                .in(checkout.root())
-                .firstOnPath(tools)
-                .variable("PYTHONDONTWRITEBYTECODE", 1);
+        return TestCommands.python(checkout, PythonEnvironment.tools(checkout), program)
+                .with(List.of(words));
     }
 }

@@ -32,17 +32,32 @@ final class PythonEnvironment {
         return programs(checkout, List.of("tools"));
     }
 
-    /** Returns the folder {@code bin}. The environment is made once for each version of the lists and of Python. */
+    /** Like {@link #tools(Checkout)}, for a version such as {@code 3.10} from conda-forge, or for an interpreter. */
+    static Path tools(Checkout checkout, String python) throws IOException {
+        String interpreter = python.matches("\\d+(\\.\\d+)+")
+                ? CondaPrograms.install(List.of("python=" + python))
+                        .resolve("python")
+                        .toString()
+                : python;
+        return programs(checkout, interpreter, List.of("tools"));
+    }
+
+    /** Returns the folder {@code bin} of an environment with the machine's Python. */
     static Path programs(Checkout checkout, List<String> lists) throws IOException {
         if (!Command.isOnPath("python3") || !Command.of("python3", "-c", CHECK).succeeds(_ -> {}))
             throw new Failure("The tests and the site need python3 in version 3.11 or newer, with its module venv.");
+        return programs(checkout, "python3", lists);
+    }
+
+    /** The environment is made once for each version of the lists and of Python. */
+    private static Path programs(Checkout checkout, String python, List<String> lists) throws IOException {
         var packages = new StringBuilder();
         for (String list : lists)
             packages.append(Files.readString(checkout.resolve("ml-lib/python/src/test/" + list + ".txt")));
-        String contents = packages + Command.of("python3", "-VV").output();
+        String contents = packages + Command.of(python, "-VV").output();
         Path environment = UserCache.installed("python-tests", contents, folder -> {
             System.err.printf("Installing the Python packages (%s) into %s ...%n", String.join(" ", lists), folder);
-            Command.of("python3", "-m", "venv", folder).run();
+            Command.of(python, "-m", "venv", folder).run();
             Path file = Files.writeString(folder.resolve("packages.txt"), packages);
             if (!pipInstall(folder, "--requirement", file).succeeds(System.err::println))
                 throw new Failure("Could not install the Python packages. The lines above say why.");

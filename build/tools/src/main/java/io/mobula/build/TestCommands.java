@@ -62,6 +62,15 @@ final class TestCommands {
         return String.join(File.pathSeparator, modules.classPath(setup.module()));
     }
 
+    /** A program in the folder {@code bin} of a Python environment. */
+    static Command python(Checkout checkout, Path tools, String program) {
+        // Bytecode among the sources would count as a change, and the next command would build everything again.
+        return withVariables(checkout, Command.of(tools.resolve(program)))
+                .in(checkout.root())
+                .firstOnPath(tools)
+                .variable("PYTHONDONTWRITEBYTECODE", 1);
+    }
+
     static Command withVariables(Checkout checkout, Command command) {
         HIDDEN_VARIABLES.forEach(command::withoutVariable);
         // Without this, tests that name no address would run on the developer's own hosts.

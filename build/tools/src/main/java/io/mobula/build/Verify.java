@@ -23,10 +23,11 @@ final class Verify {
               --affected   Like --changed, with all tests of the modules that use a changed module.
               --ci         All tests but the slow ones, the linters for the changed files, the upgrades, and a share of the
                            slow tests. A test that lacks a program fails. .ci/run installs the programs, and runs this.
+                           The Python package is tested with the oldest and the newest Python, and not with the machine's.
               --full       All tests but the slow ones, and the linters for all files outside examples/models.
               --long       Like --full, with longer searches, and the slow tests that need no large installation.
               --slow       All parts of the slow tests.
-              --all        Like --long, with all parts. Run it before a release.
+              --all        Like --long, with all parts and the Pythons of --ci. Run it before a release.
               --part [NAME ...]
                            These parts of the slow tests. Without a name, the share that --ci would run.
                              upgrade    clusters move to this build under load. It needs the history of this repository
@@ -133,7 +134,7 @@ final class Verify {
             case FULL -> catalog.full();
             case LONG -> Catalog.join(catalog.full(), catalog.slowWithoutInstallations());
             case SLOW -> catalog.slow();
-            case ALL -> Catalog.join(catalog.usual(), catalog.slow());
+            case ALL -> Catalog.join(catalog.usual(), catalog.otherPythons(), catalog.slow());
             case PART ->
                 names.isEmpty()
                         ? catalog.share(changes(), times)
@@ -177,9 +178,13 @@ final class Verify {
     }
 
     private void finish(Results results, List<Check> passedEarlier) throws IOException {
-        List<Check> all = Catalog.join(catalog.usual(), catalog.slow());
+        List<Check> all =
+                Catalog.join(options.mode() == Mode.CI ? catalog.usualOfCi() : catalog.usual(), catalog.slow());
         if (options.has(Flag.RECORD))
-            Times.read(Results.passedIn(folder)).recordIn(checkout.resolve(Times.RECORDED), all);
+            Times.read(Results.passedIn(folder))
+                    .recordIn(
+                            checkout.resolve(Times.RECORDED),
+                            Catalog.join(all, catalog.usual(), catalog.otherPythons()));
         results.printSummary();
         if (!passedEarlier.isEmpty()) IO.println("Passed in an earlier run: " + passedEarlier.size() + " checks.");
         var leftOut = new LeftOut(Catalog.join(results.checks(), passedEarlier));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,18 @@ class CatalogTest {
         for (Check check : Catalog.join(catalog.usual(), catalog.parts(EnumSet.allOf(Part.class))))
             if (check instanceof Check.Tests tests) missing.remove(tests.test());
         assertEquals(List.of(), missing.stream().map(TestClass::title).toList());
+    }
+
+    @Test
+    void ciTestsThePackageWithTheOldestAndTheNewestPythonInsteadOfTheMachines() throws IOException {
+        assertEquals(
+                List.of("pytest of the site", "pytest with Python 3.10", "pytest with Python 3.15"),
+                Samples.names(catalog.fixed(changeOf("README.md"))).stream()
+                        .filter(name -> name.startsWith("pytest"))
+                        .sorted()
+                        .toList());
+        assertTrue(Files.readString(Outside.CHECKOUT.resolve("pyproject.toml"))
+                .contains("requires-python = \">=" + PythonTests.OF_CI.getFirst() + "\""));
     }
 
     @Test
