@@ -4,14 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.mobula.api.error.ConnectionException;
+import io.mobula.boot.WatchService;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.cli.job.Target;
 import io.mobula.controlapi.operation.ApiJson;
+import io.mobula.report.CommandChange;
 import io.mobula.tls.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -168,6 +173,40 @@ class ControlNodeProcessIT {
             collector.stop(0);
             mobula("cluster", "down");
         }
+    }
+
+    /** The job of an upload reaches its node in this way. Without the CA, a second connection over TLS would fail. */
+    @Test
+    void aChangeReachesTheAuditLogThroughTheUnixSocketAndAFailureNamesItsCause() throws Exception {
+        mobula(
+                "cluster",
+                "up",
+                "--nodes",
+                "2",
+                "--set",
+                "tls.mode=on",
+                "--set",
+                "api.port=0",
+                "--set",
+                "executor.spares=0");
+        try {
+            var watch = new WatchService();
+            watch.addChange(withoutCa("node-1"), new CommandChange("startRun", "nightly-1", "ada"));
+            assertTrue(mobula("audit", "--subject", "nightly-1").contains("startRun"));
+
+            var change = new CommandChange("startRun", "nightly-2", "ada");
+            String message = assertThrows(ConnectionException.class, () -> watch.addChange(withoutCa("node-2"), change))
+                    .getMessage();
+            assertTrue(message.contains("No control node answers") && message.contains("TLS"), message);
+        } finally {
+            mobula("cluster", "down");
+        }
+    }
+
+    private Target withoutCa(String node) throws IOException {
+        var cluster = new ClusterFolder(folder);
+        String socket = "unix:" + cluster.nodeData(node).resolve("node.sock");
+        return new Target(socket, Files.readString(cluster.token()).strip(), Optional.empty());
     }
 
     private static HttpRequest.Builder request(URI link, String path) {

@@ -10,14 +10,10 @@ record ChangeRecorder(Services services, Console console) {
     void record(Target target, String operation, String subject) {
         var change = new CommandChange(operation, subject, System.getProperty("user.name", ""));
         try {
-            if (!services.watch().get().addChange(target, change)) warn("no control node answers");
+            services.watch().get().addChange(target, change);
         } catch (RuntimeException failure) {
-            warn(String.valueOf(failure.getMessage()));
+            console.err().println("The audit log lacks this change: " + failure.getMessage());
+            console.err().flush();
         }
-    }
-
-    private void warn(String cause) {
-        console.err().println("The audit log lacks this change: " + cause);
-        console.err().flush();
     }
 }

@@ -98,7 +98,5 @@ final class FakeWatch implements WatchSource {
     }
 
     @Override
-    public boolean addChange(Target target, CommandChange change) {
-        return true;
-    }
+    public void addChange(Target target, CommandChange change) {}
 }

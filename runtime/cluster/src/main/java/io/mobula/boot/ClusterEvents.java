@@ -45,8 +45,7 @@ final class ClusterEvents implements EventReader {
 
     @Override
     public List<Event> next() {
-        List<ClusterView.Node> nodes = WatchService.view(target).processes();
-        EachNode.Answers<WatchAnswer> answers = new EachNode(nodes, Accesses.of(target))
+        EachNode.Answers<WatchAnswer> answers = EachNode.of(target)
                 .each((node, client) -> client.ask(new WatchAsk.Events(
                         heard.getOrDefault(source(node), 0L), since.toEpochMilli(), WatchAsk.MOST_EVENTS)));
         silent = answers.silent();

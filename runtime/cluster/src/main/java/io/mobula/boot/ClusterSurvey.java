@@ -2,7 +2,6 @@ package io.mobula.boot;
 
 import io.mobula.attach.client.StatusAnswers;
 import io.mobula.attach.client.StatusAnswers.Report;
-import io.mobula.attach.client.StatusClient;
 import io.mobula.attach.message.DirectoryListing;
 import io.mobula.attach.message.NodeStatus;
 import io.mobula.cli.job.Target;
@@ -47,16 +46,15 @@ record ClusterSurvey(
 
     static ClusterSurvey ask(Target target) {
         var listing = CompletableFuture.supplyAsync(() -> StatusService.listing(target), Thread::startVirtualThread);
-        StatusAnswers members = StatusClient.members(NodeChoice.of(target), Accesses.of(target), WatchService.TIMEOUT);
+        EachNode all = EachNode.of(target);
         var answers = new HashMap<ProcessId, Answer>();
-        new EachNode(members.view().processes(), Accesses.of(target))
-                .each((_, client) -> new Answer(
+        all.each((_, client) -> new Answer(
                         client.status(),
                         client.ask(new WatchAsk.Usage(), Duration.ZERO, WatchAnswer.Usage.class),
                         client.ask(OPEN_TASKS, Duration.ZERO, WatchAnswer.Tasks.class)))
                 .given()
                 .forEach(answer -> answers.put(answer.node().process(), answer.value()));
-        return new ClusterSurvey(members.cluster(), members.view(), answers, listing.join());
+        return new ClusterSurvey(all.entry().cluster(), all.entry().view(), answers, listing.join());
     }
 
     ClusterUse use() {

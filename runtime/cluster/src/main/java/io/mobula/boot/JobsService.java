@@ -107,7 +107,7 @@ public final class JobsService implements JobService {
     private static Job submit(Target target, Optional<String> nodeName, Submission submission, ShippedCode code) {
         Access access = Accesses.of(target);
         Address first = NodeChoice.of(target);
-        StatusAnswers status = StatusClient.members(first, access, TIMEOUT);
+        StatusClient.Entry status = StatusClient.enter(first, access, TIMEOUT);
         ClusterView.Node node = node(status, nodeName, first, access);
         Listed listed = new Submitter(ConnectTarget.parse(node.address()), status.cluster(), access)
                 .submit(submission, code, TIMEOUT);
@@ -133,7 +133,7 @@ public final class JobsService implements JobService {
 
     /** The node named in the request, or else the node that was contacted. */
     private static ClusterView.Node node(
-            StatusAnswers status, Optional<String> nodeName, Address asked, Access access) {
+            StatusClient.Entry status, Optional<String> nodeName, Address asked, Access access) {
         List<ClusterView.Node> nodes = status.view().nodes();
         if (nodeName.isPresent()) {
             String name = nodeName.get();

@@ -43,7 +43,7 @@ public final class WatchService implements WatchSource {
     /** The time that a process may need to start and to read a recording, or to write a thread dump. */
     private static final Duration INSPECTION_LIMIT = Duration.ofSeconds(25);
 
-    static ClusterView view(Target target) {
+    private static ClusterView view(Target target) {
         return StatusClient.view(NodeChoice.of(target), Accesses.of(target), TIMEOUT);
     }
 
@@ -52,10 +52,7 @@ public final class WatchService implements WatchSource {
     }
 
     private static EachNode nodes(Target target, Optional<String> node) {
-        List<ClusterView.Node> nodes = view(target).processes().stream()
-                .filter(each -> node.isEmpty() || node.get().equals(each.name()))
-                .toList();
-        return new EachNode(nodes, Accesses.of(target));
+        return EachNode.of(target).only(each -> node.isEmpty() || node.get().equals(each.name()));
     }
 
     @Override
@@ -208,11 +205,17 @@ public final class WatchService implements WatchSource {
     }
 
     @Override
-    public boolean addChange(Target target, CommandChange change) {
-        List<ClusterView.Node> control =
-                view(target).nodes().stream().filter(ClusterView.Node::control).toList();
+    public void addChange(Target target, CommandChange change) {
         var ask = new WatchAsk.AddChange("change " + UUID.randomUUID(), change.text());
-        return !new EachNode(control, Accesses.of(target)).ask(ask).given().isEmpty();
+        EachNode all = EachNode.of(target);
+        List<ClusterView.Node> control = all.entry().view().nodes().stream()
+                .filter(ClusterView.Node::control)
+                .toList();
+        EachNode.Answers<WatchAnswer> answers = all.only(control::contains).ask(ask);
+        if (!answers.given().isEmpty()) return;
+        String causes =
+                answers.causes().stream().map(cause -> " " + cause.detail()).collect(Collectors.joining());
+        throw new ConnectionException(ErrorCode.CONNECTION_REFUSED, "No control node answers." + causes, null);
     }
 
     @Override
@@ -223,7 +226,7 @@ public final class WatchService implements WatchSource {
     }
 
     /** Opens a connection; the caller closes it. */
-    static WatchClient open(ClusterView.Node node, Access access) throws ConnectionException {
+    private static WatchClient open(ClusterView.Node node, Access access) throws ConnectionException {
         return WatchClient.open(ConnectTarget.parse(node.address()), access, TIMEOUT);
     }
 }

@@ -39,7 +39,7 @@ class LostSubmitAnswerProcessIT {
             Access access = Access.of(Token.of(Files.readString(folder.resolve("token"))));
             var submitter = new Submitter(
                     new Address.Tcp(real.host(), relay.getLocalPort()),
-                    StatusClient.members(real, access, TIMEOUT).cluster(),
+                    StatusClient.enter(real, access, TIMEOUT).cluster(),
                     access);
             var shell = new Submission.Shell("true", Map.of(), Optional.empty(), Map.of());
             var job = new Submission("once", shell, new Manifest(List.of()), ClassVersion.NONE, OptionalLong.empty());

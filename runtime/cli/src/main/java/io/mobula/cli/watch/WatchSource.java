@@ -114,8 +114,8 @@ public interface WatchSource {
     /** Opens a reader of the events since this time. */
     EventReader events(Target target, Instant since);
 
-    /** Adds the change to the events of every control node. Returns false if none has answered. */
-    boolean addChange(Target target, CommandChange change);
+    /** Adds the change to the events of every control node. Throws with the causes if none has answered. */
+    void addChange(Target target, CommandChange change);
 
     /** Asks every node for its latest tasks, actor calls and object transfers, with their times. */
     Trace trace(Target target);

@@ -12,6 +12,7 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.VersionRange;
 import io.mobula.core.control.ClusterView;
+import io.mobula.core.id.ProcessId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,14 +56,13 @@ public final class StatusClient {
         return askFirst(node, access, timeout).view();
     }
 
-    /**
-     * The id and the nodes of a cluster, as one of them sees it. The lists of reports are empty.
-     *
-     * @throws ConnectionException if it does not answer, with the cause and the remedy
-     */
-    public static StatusAnswers members(Address node, Access access, Duration timeout) {
+    /** The node that a command has asked first, with the cluster as it sees it. */
+    public record Entry(Address address, ProcessId process, UUID cluster, ClusterView view) {}
+
+    /** @throws ConnectionException if the node does not answer, with the cause and the remedy */
+    public static Entry enter(Address node, Access access, Duration timeout) {
         ToDriver.Status known = askFirst(node, access, timeout);
-        return new StatusAnswers(known.cluster(), known.view(), List.of(), List.of());
+        return new Entry(node, known.node().figures().process(), known.cluster(), known.view());
     }
 
     /** A node's own view, which has its own executors but maybe not all others. */
