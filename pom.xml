@@ -539,7 +539,7 @@
       <id>hosts-are-up</id>
       <activation>
         <file>
-          <exists>${user.home}/.mobula/hosts.address</exists>
+          <exists>${env.HOME}/.mobula/hosts.address</exists>
         </file>
       </activation>
       <build>

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from control_api import ControlApi, Raw, problem
@@ -55,6 +56,32 @@ def test_a_token_comes_from_the_argument_then_the_variable_then_the_file(server,
     (tmp_path / "token").unlink()
     with pytest.raises(mobula.MobulaError, match=r"token cannot be read \(No such file .* Set MOBULA_TOKEN"):
         mobula.connect()
+
+
+@pytest.mark.parametrize(
+    ("existing", "home", "expected"),
+    [
+        ([], "{}/home", "home"),
+        (["home"], "{}/home", "home"),
+        (["account"], "{}/home", "account"),
+        (["account", "home"], "{}/home", "account"),
+        ([], "{}/missing", "account"),
+        ([], "", "account"),
+    ],
+)
+@pytest.mark.parametrize("source", ["list of users", "option of Java"])
+def test_the_folder_is_in_home_unless_the_account_has_one(existing, home, expected, source, tmp_path, monkeypatch):
+    """`UserHomeTest` has these cases for Java."""
+    for name in ("account", "home"):
+        (tmp_path / name / (".mobula" if name in existing else "")).mkdir(parents=True)
+    for name in ("MOBULA_DIR", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.setenv("HOME", home.format(tmp_path))
+    if source == "list of users":
+        monkeypatch.setattr("pwd.getpwuid", lambda _: SimpleNamespace(pw_dir=str(tmp_path / "account")))
+    else:
+        monkeypatch.setenv("JAVA_TOOL_OPTIONS", f"-Xmx1g -Duser.home={tmp_path}/account -ea")
+    assert cluster._folder() == tmp_path / expected / ".mobula"
 
 
 def test_a_tunnel_that_has_ended_is_opened_again(server, tmp_path, monkeypatch):

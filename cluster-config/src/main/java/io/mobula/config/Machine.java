@@ -12,9 +12,9 @@ import java.util.function.Supplier;
  * @param address host name or IP address where other machines can reach this one
  */
 public record Machine(
-        int cpus, long memoryBytes, String hostName, Supplier<String> address, Path home, Path workingDir) {
+        int cpus, long memoryBytes, String hostName, Supplier<String> address, UserHome home, Path workingDir) {
     Machine(int cpus, long memoryBytes, String hostName, Path home, Path workingDir) {
-        this(cpus, memoryBytes, hostName, () -> hostName, home, workingDir);
+        this(cpus, memoryBytes, hostName, () -> hostName, new UserHome(home, home), workingDir);
     }
 
     public static Machine local() {
@@ -24,7 +24,7 @@ public record Machine(
                 memory(),
                 hostName,
                 () -> OwnAddress.of(hostName),
-                Path.of(System.getProperty("user.home", ".")),
+                UserHome.of(System.getenv()),
                 Path.of("").toAbsolutePath());
     }
 

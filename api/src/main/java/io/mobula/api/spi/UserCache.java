@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -12,8 +13,16 @@ public final class UserCache {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(folder -> !folder.isEmpty())
                 .map(Path::of)
-                .or(() -> Optional.ofNullable(System.getProperty("user.home")).map(home -> Path.of(home, ".cache")))
+                .or(() -> home().map(home -> home.resolve(".cache")))
                 .filter(Path::isAbsolute)
                 .map(folder -> folder.resolve("mobula"));
+    }
+
+    /** {@code HOME} if it can be written, else the folder that the system's list of users names. */
+    private static Optional<Path> home() {
+        return Optional.ofNullable(System.getenv("HOME"))
+                .map(Path::of)
+                .filter(home -> home.isAbsolute() && Files.isWritable(home))
+                .or(() -> Optional.ofNullable(System.getProperty("user.home")).map(Path::of));
     }
 }

@@ -74,7 +74,8 @@ final class TestCommands {
     static Command withVariables(Checkout checkout, Command command) {
         HIDDEN_VARIABLES.forEach(command::withoutVariable);
         // Without this, tests that name no address would run on the developer's own hosts.
-        if (Files.exists(Path.of(System.getProperty("user.home"), ".mobula/hosts.address")))
+        if (Stream.of(System.getProperty("user.home"), System.getenv().getOrDefault("HOME", "/"))
+                .anyMatch(home -> Files.exists(Path.of(home, ".mobula/hosts.address"))))
             command.variable("MOBULA_DIR", checkout.resolve("target/mobula"));
         return command.variable("JAVA_HOME", Checkout.JDK)
                 .firstOnPath(Checkout.JDK.resolve("bin"))

@@ -1,6 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.config.UserHome;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -15,9 +16,6 @@ public final class FolderOption {
     private Optional<Path> dir = Optional.empty();
 
     public ClusterFolder folder() {
-        return new ClusterFolder(dir.or(() -> Optional.ofNullable(System.getenv("MOBULA_DIR"))
-                        .filter(text -> !text.isEmpty())
-                        .map(Path::of))
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".mobula")));
+        return new ClusterFolder(dir.orElseGet(() -> UserHome.mobulaFolder(System.getenv())));
     }
 }

@@ -6,6 +6,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.call.Access;
 import io.mobula.call.Address;
 import io.mobula.call.Token;
+import io.mobula.config.UserHome;
 import io.mobula.credential.JobToken;
 import io.mobula.ssh.Tunnels;
 import java.io.IOException;
@@ -75,9 +76,7 @@ public record ConnectTarget(List<Address> nodes, Access access) {
 
     /** The user's Mobula folder. */
     public static Path folder(ConnectOptions options, Map<String, String> environment) {
-        return options.directory()
-                .or(() -> Optional.ofNullable(environment.get("MOBULA_DIR")).map(Path::of))
-                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".mobula"));
+        return options.directory().orElseGet(() -> UserHome.mobulaFolder(environment));
     }
 
     private static String token(ConnectOptions options, Map<String, String> environment) {

@@ -7,6 +7,7 @@ import io.mobula.cli.text.Figures;
 import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import io.mobula.config.ApiConfig;
+import io.mobula.config.UserHome;
 import io.mobula.report.Counts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public final class ClusterReport {
                     Figures.amount(node.cpus()),
                     node.control() ? "control" : "worker",
                     Long.toString(node.pid()),
-                    Figures.path(Path.of(node.log()), home()));
+                    Figures.path(Path.of(node.log()), home().ofVariable()));
         }
         table.print(console);
         console.line("");
@@ -63,7 +64,7 @@ public final class ClusterReport {
 
     /** Prints how to name the folder unless it is the default one, and how to stop its cluster. */
     public static void printFolder(ClusterFolder folder, Console console) {
-        boolean isDefault = folder.equals(new ClusterFolder(home().resolve(".mobula")));
+        boolean isDefault = folder.equals(new ClusterFolder(home().defaultMobulaFolder()));
         if (!isDefault)
             console.line("  export MOBULA_DIR="
                     + ShellWords.quoteIfNeeded(folder.dir().toString()));
@@ -77,8 +78,8 @@ public final class ClusterReport {
                                         + ShellWords.quoteIfNeeded(folder.dir().toString()))));
     }
 
-    private static Path home() {
-        return Path.of(System.getProperty("user.home", "/"));
+    private static UserHome home() {
+        return UserHome.of(System.getenv());
     }
 
     /** The address of one control node's dashboard. All show the same. */

@@ -32,11 +32,11 @@ public final class Hub {
     private final PrintStream progress;
 
     Hub(Map<String, String> environment, PrintStream progress) {
-        String home = environment.getOrDefault("XDG_CACHE_HOME", "");
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+        String caches = environment.getOrDefault("XDG_CACHE_HOME", "");
         String mirror = environment.getOrDefault("HF_ENDPOINT", "");
         this.endpoint = mirror.isEmpty() ? "https://huggingface.co" : mirror.replaceFirst("/+$", "");
-        this.cache = (home.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(home))
-                .resolve("mobula/models");
+        this.cache = (caches.isEmpty() ? Path.of(home, ".cache") : Path.of(caches)).resolve("mobula/models");
         this.progress = progress;
         if (!endpoint.matches("https?://\\S+"))
             throw new IllegalArgumentException("HF_ENDPOINT must begin with https:// or http://, but is " + mirror);
