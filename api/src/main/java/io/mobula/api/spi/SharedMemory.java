@@ -34,7 +34,10 @@ public interface SharedMemory {
         return Providers.get().sharedMemory();
     }
 
-    /** Empty unless the bytes lie in the store's file. */
+    /**
+     * Empty unless the bytes lie in the store's file, or in that of another process on this machine. The path is valid as
+     * long as the segment's pin, even if that process dies. Later the same path may lead to another file.
+     */
     default Optional<Place> placeOf(MemorySegment bytes) {
         return Optional.empty();
     }

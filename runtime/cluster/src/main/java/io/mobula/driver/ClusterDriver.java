@@ -140,14 +140,13 @@ public final class ClusterDriver implements AutoCloseable {
         var served = new ServedData(store, code, Optional.empty());
         bulk = new BulkLinks(dialer, reachability, served);
         otherDrivers = new CallBackListener(
-                dialer,
-                addresses,
-                links.sessions(),
-                (connection, hello) -> bulk.accepted(hello.from().sender().orElseThrow(), connection));
+                dialer, addresses, links.sessions(), (connection, hello) -> bulk.accepted(hello, connection));
         journal = new ClusterJournal(new JournalDialer(dialer, addresses, reachability));
         var durable = ProcessValues.ofDriver(new BulkNodes(bulk, addresses::view), self);
         served.setDurableValues(durable);
-        var stored = new StoredValues(store, () -> self, new Transfers(store, bulk::peer, TransferLimits.DEFAULT));
+        // Only a program with an arena releases its pins by itself, and so gives loans back soon.
+        var transfers = new Transfers(store, bulk::peer, TransferLimits.DEFAULT, _ -> store.isShareable());
+        var stored = new StoredValues(store, () -> self, transfers);
         stored.setDurableStorage(new StoredValues.DurableStorage(durable, bulk::peer));
         var core = new ProcessCore.Settings(
                 self,

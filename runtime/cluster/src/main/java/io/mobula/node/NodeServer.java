@@ -134,7 +134,7 @@ final class NodeServer implements AutoCloseable {
                     hello.versions().max() < RecordTranslator.UNTIL_PROTOCOL
                             ? RecordView.ofEarlierRelease()
                             : RecordView.STORED);
-        else if (who.runsAnywhere()) peers.bulk().accepted(sender, channel);
+        else if (who.runsAnywhere()) peers.bulk().accepted(hello, channel);
         else peers.bulk().acceptedReader(sender, channel);
     }
 

@@ -163,7 +163,9 @@ final class TaskHosting implements AutoCloseable {
     private static StoredValues stored(NodeParts node, ProcessValues values) {
         PeerLinks peers = node.peers();
         peers.served().setDurableValues(values);
-        var transfers = new Transfers(node.store(), peers.bulk()::peer, TransferLimits.DEFAULT);
+        // Between nodes and executors, copies save values that would be lost with their holder (REF-12).
+        var transfers =
+                new Transfers(node.store(), peers.bulk()::peer, TransferLimits.DEFAULT, holder -> !holder.isNode());
         var stored = new StoredValues(node.store(), node.control()::self, transfers);
         stored.setDurableStorage(new StoredValues.DurableStorage(values, peers.bulk()::peer));
         return stored;

@@ -4,6 +4,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.call.Address;
 import io.mobula.call.Conduit;
 import io.mobula.call.Dialer;
+import io.mobula.call.Hello;
 import io.mobula.call.PeerAddresses;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectedException;
@@ -87,10 +88,11 @@ public final class BulkLinks implements AutoCloseable {
      * Takes a connection that a peer has dialed. Each command line gets a peer object of its own, which ends with its
      * connection.
      */
-    public void accepted(ProcessId id, Conduit channel) {
+    public void accepted(Hello hello, Conduit channel) {
+        ProcessId id = hello.from().sender().orElseThrow();
         BulkPeer peer =
                 id.equals(VISITOR) ? new BulkPeer(VISITOR, host, (_, _) -> {}, BulkPeer.RESUME_GRACE) : peer(id);
-        peer.attach(channel);
+        peer.attach(channel, hello.versions().max());
     }
 
     /** Takes the connection of a peer that may only read code and durable values, by their hashes. */
@@ -161,10 +163,13 @@ public final class BulkLinks implements AutoCloseable {
     private boolean dialDirectly(BulkPeer peer, Duration timeout) {
         Optional<Address> address = addresses.of(peer.peer());
         if (address.isEmpty()) return false;
-        peer.attach(dialer.dial(address.get(), new Purpose.Bulk(peer.peer()), timeout)
-                .channel());
+        attach(peer, dialer.dial(address.get(), new Purpose.Bulk(peer.peer()), timeout));
         addresses.answeredDirectly(peer.peer());
         return true;
+    }
+
+    private static void attach(BulkPeer peer, Dialer.Dialed dialed) {
+        peer.attach(dialed.channel(), dialed.welcome().version());
     }
 
     /** Connects through another node that can reach the peer. */
@@ -173,8 +178,7 @@ public final class BulkLinks implements AutoCloseable {
         for (PeerAddresses.Detour by : addresses.detours(id)) {
             if (!isWanted(id)) return false;
             try {
-                peer.attach(
-                        dialer.dial(by, new Purpose.Bulk(id), DETOUR_TIMEOUT).channel());
+                attach(peer, dialer.dial(by, new Purpose.Bulk(id), DETOUR_TIMEOUT));
                 if (addresses.isCutOff(id)) addresses.detoured(id, by.through());
                 recheck(peer, () -> addresses.detoured(id, by.through()));
                 return true;

@@ -1,6 +1,7 @@
 package io.mobula.session;
 
 import io.mobula.process.RefRegistry;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,22 +11,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: any thread.
  */
 public abstract sealed class CountedHandle implements RefRegistry.Handle permits CellRef, ActorHold {
-    private RefRegistry.@Nullable Hold hold;
+    private static final AtomicIntegerFieldUpdater<CountedHandle> USES =
+            AtomicIntegerFieldUpdater.newUpdater(CountedHandle.class, "uses");
+
+    // Each method writes one of these fields before it reads the others, so the last of them ends the hold.
+    private volatile RefRegistry.@Nullable Hold hold;
     private volatile boolean released;
 
     /** The unfinished tasks, calls, actors and answers that need this handle. */
-    private int uses;
+    private volatile int uses;
 
     CountedHandle() {}
 
     @Override
-    public final synchronized boolean holdUntilReleased(RefRegistry.Hold newHold) {
+    public final boolean holdUntilReleased(RefRegistry.Hold newHold) {
         hold = newHold;
         return !released || uses > 0;
     }
 
     /** False for a ref that came with a task, because the task's message protects it. */
-    public final synchronized boolean hasHold() {
+    public final boolean hasHold() {
         return hold != null;
     }
 
@@ -35,24 +40,20 @@ public abstract sealed class CountedHandle implements RefRegistry.Handle permits
 
     public void release() {
         released = true;
-        changeUses(0);
+        if (uses == 0) endHold();
     }
 
     /** Delays the effect of {@link #release} until {@link #endUse}. */
     public final void addUse() {
-        changeUses(1);
+        USES.incrementAndGet(this);
     }
 
     public final void endUse() {
-        changeUses(-1);
+        if (USES.decrementAndGet(this) == 0 && released) endHold();
     }
 
-    private void changeUses(int change) {
-        RefRegistry.Hold unused;
-        synchronized (this) {
-            uses += change;
-            unused = released && uses == 0 ? hold : null;
-        }
-        if (unused != null) unused.run();
+    private void endHold() {
+        RefRegistry.Hold present = hold;
+        if (present != null) present.run();
     }
 }

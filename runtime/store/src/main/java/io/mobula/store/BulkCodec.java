@@ -8,13 +8,18 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.RefKey;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.ValueRequest;
+import io.mobula.store.memory.ArenaAddress;
+import io.mobula.store.proto.BulkArena;
 import io.mobula.store.proto.BulkAskTurn;
+import io.mobula.store.proto.BulkBorrow;
 import io.mobula.store.proto.BulkData;
 import io.mobula.store.proto.BulkDone;
 import io.mobula.store.proto.BulkElsewhere;
 import io.mobula.store.proto.BulkEndTurn;
 import io.mobula.store.proto.BulkFailed;
+import io.mobula.store.proto.BulkGiveBack;
 import io.mobula.store.proto.BulkHeader;
+import io.mobula.store.proto.BulkLent;
 import io.mobula.store.proto.BulkNotFound;
 import io.mobula.store.proto.BulkOfferBlob;
 import io.mobula.store.proto.BulkReadBlob;
@@ -22,6 +27,8 @@ import io.mobula.store.proto.BulkReadObject;
 import io.mobula.wire.CommonProtos;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 
 /** Converts bulk frames to and from their Protobuf headers. Refuses headers that break a limit. */
 final class BulkCodec {
@@ -77,6 +84,23 @@ final class BulkCodec {
             case BulkFrame.Saved saved -> header.setSaved(value(saved.value()));
             case BulkFrame.Elsewhere elsewhere ->
                 header.setElsewhere(BulkElsewhere.newBuilder().setCopy(CommonProtos.process(elsewhere.copy())));
+            case BulkFrame.Borrow borrow -> {
+                BulkBorrow.Builder fields = BulkBorrow.newBuilder()
+                        .setObject(BulkNames.encode(borrow.key()))
+                        .setLoan(borrow.loan())
+                        .setPid(borrow.pid());
+                borrow.arena().ifPresent(fields::setArena);
+                header.setBorrow(fields);
+            }
+            case BulkFrame.GiveBack back ->
+                header.setGiveBack(BulkGiveBack.newBuilder().addAllLoans(back.loans()));
+            case BulkFrame.MapFirst(int _, ArenaAddress arena) ->
+                header.setArena(BulkArena.newBuilder()
+                        .setPid(arena.pid())
+                        .setFileDescriptor(arena.descriptor())
+                        .setName(arena.name()));
+            case BulkFrame.Lent lent ->
+                header.setLent(BulkLent.newBuilder().setOffset(lent.offset()).setSizeBytes(lent.sizeBytes()));
             case BulkFrame.Alive _ -> header.setDone(BulkDone.getDefaultInstance());
         }
         return header.build();
@@ -122,6 +146,24 @@ final class BulkCodec {
             case LOAD_VALUE -> new BulkFrame.AskValue(id, ValueRequest.LOAD, value(header.getLoadValue()));
             case SAVE_OBJECT -> new BulkFrame.SaveObject(id, BulkNames.decode(header.getSaveObject()));
             case SAVED -> new BulkFrame.Saved(id, value(header.getSaved()));
+            case BORROW -> {
+                BulkBorrow borrow = header.getBorrow();
+                Optional<String> arena = borrow.hasArena() ? Optional.of(borrow.getArena()) : Optional.empty();
+                yield new BulkFrame.Borrow(
+                        id, BulkNames.decode(borrow.getObject()), borrow.getLoan(), borrow.getPid(), arena);
+            }
+            case GIVE_BACK ->
+                new BulkFrame.GiveBack(id, List.copyOf(header.getGiveBack().getLoansList()));
+            case ARENA -> {
+                BulkArena arena = header.getArena();
+                yield new BulkFrame.MapFirst(
+                        id, new ArenaAddress(arena.getPid(), arena.getFileDescriptor(), arena.getName()));
+            }
+            case LENT ->
+                new BulkFrame.Lent(
+                        id,
+                        offset(header.getLent().getOffset()),
+                        offset(header.getLent().getSizeBytes()));
             case FRAME_NOT_SET ->
                 throw new BulkProtocolException("its header has a type that this version does not know");
         };

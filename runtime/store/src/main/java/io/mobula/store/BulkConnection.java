@@ -36,6 +36,7 @@ final class BulkConnection {
 
     private final SilenceRule rule;
     private final boolean overNetwork;
+    private final int protocol;
 
     private final Outbox outbox = new Outbox();
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -45,7 +46,9 @@ final class BulkConnection {
     private int lastId;
     private Optional<String> ended = Optional.empty();
 
-    BulkConnection(Conduit socket, ServedData served, BulkPeer peer, SilenceRule rule, Listener listener) {
+    BulkConnection(
+            Conduit socket, int protocol, ServedData served, BulkPeer peer, SilenceRule rule, Listener listener) {
+        this.protocol = protocol;
         this.overNetwork = isOverNetwork(socket);
         this.rule = rule;
         this.channel = new FrameChannel(socket);
@@ -114,8 +117,15 @@ final class BulkConnection {
             request = ask.request(++lastId);
             asked.put(lastId, ask);
         }
-        outbox.addSmall(() -> channel.write(request));
+        if (request instanceof BulkFrame.LoanRequest && protocol < BulkFrame.LoanRequest.SINCE_PROTOCOL)
+            outbox.addSmall(() -> refuseHere(request));
+        else outbox.addSmall(() -> channel.write(request));
         return true;
+    }
+
+    /** Answers in the place of a peer that would close the connection for an unknown request. */
+    private void refuseHere(BulkFrame.Request request) throws IOException {
+        settle(new BulkFrame.Failed(request.id(), "the connection has protocol version " + protocol));
     }
 
     /** Closes the connection. The reader then reports all unanswered requests as lost. */
@@ -150,6 +160,7 @@ final class BulkConnection {
         } finally {
             turns.endAll();
             loseAll();
+            served.lender().disconnected(peer);
         }
     }
 
@@ -169,7 +180,11 @@ final class BulkConnection {
                     settled = true;
                     ask.answered(data);
                 }
-                case BulkFrame.Done _, BulkFrame.Elsewhere _, BulkFrame.Saved _ -> {
+                case BulkFrame.Done _,
+                        BulkFrame.Elsewhere _,
+                        BulkFrame.Saved _,
+                        BulkFrame.MapFirst _,
+                        BulkFrame.Lent _ -> {
                     if (ask.target().hasRemaining())
                         throw new BulkProtocolException("bytes were requested and none arrived");
                     settled = true;
@@ -216,6 +231,11 @@ final class BulkConnection {
             case BulkFrame.OfferBlob offer -> later("bulk-offer", () -> server.take(offer, peer));
             case BulkFrame.AskValue ask -> later("bulk-value", () -> server.fulfil(ask, peer));
             case BulkFrame.SaveObject save -> later("bulk-value", () -> server.save(save));
+            case BulkFrame.Borrow borrow -> answer(served.lender().lend(peer.peer(), borrow));
+            case BulkFrame.GiveBack back -> {
+                served.lender().end(peer.peer(), back.loans());
+                answer(new BulkFrame.Done(back.id()));
+            }
             case BulkFrame.AskTurn ask -> turns.ask(ask, this::answer);
             case BulkFrame.EndTurn end -> {
                 turns.end(end.key(), end.whole());

@@ -4,6 +4,9 @@ import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.ValueRequest;
+import io.mobula.store.memory.ArenaAddress;
+import java.util.List;
+import java.util.Optional;
 
 /** Messages of a bulk connection. Both sides send requests and answers. */
 sealed interface BulkFrame {
@@ -50,6 +53,27 @@ sealed interface BulkFrame {
 
     /** Asks the peer to save one of its objects as a durable value. Answered with {@link Saved}. */
     record SaveObject(int id, CopyKey key) implements Request {}
+
+    /** A request about loans (BULK-6). */
+    sealed interface LoanRequest extends Request {
+        int SINCE_PROTOCOL = 7;
+    }
+
+    /**
+     * Asks to read an object in the peer's arena. Answered with {@link MapFirst} or {@link Lent}, with {@link Failed} if the
+     * peer does not lend this object now, and with {@link Done} if it never lends to the sender.
+     *
+     * @param loan a number that the sender uses for no other loan, so that a repetition does no harm
+     * @param arena the name of the peer's arena, once the sender has mapped it
+     */
+    record Borrow(int id, CopyKey key, long loan, long pid, Optional<String> arena) implements LoanRequest {}
+
+    /** Ends loans; unknown ones are ignored. Answered with {@link Done}. */
+    record GiveBack(int id, List<Long> loans) implements LoanRequest {}
+
+    record MapFirst(int id, ArenaAddress arena) implements Answer {}
+
+    record Lent(int id, long offset, long sizeBytes) implements Answer {}
 
     /** Followed by {@code length} bytes. */
     record Data(int id, int length) implements Answer {}

@@ -2,6 +2,7 @@ package io.mobula.store;
 
 import io.mobula.call.Conduit;
 import io.mobula.call.SilenceRule;
+import io.mobula.call.VersionRange;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.Manifest;
 import io.mobula.core.id.CopyKey;
@@ -62,6 +63,7 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     private final Link link;
     private final Duration grace;
     private final SilenceRule silence;
+    private final CompletableFuture<Void> whenClosed = new CompletableFuture<>();
 
     // Guarded by this.
     private final List<ChunkedRead> reads = new ArrayList<>();
@@ -104,9 +106,18 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         return connection.isEmpty() && closed.isEmpty() && isWaitedFor();
     }
 
-    /** Uses this connection from now on and closes the previous one. The handshake must be done, and the socket must be in blocking mode. */
+    /** Like {@link #attach(Conduit, int)}, for a peer of this release. */
     public void attach(Conduit socket) {
-        var fresh = new BulkConnection(socket, served, this, silence, this::ended);
+        attach(socket, VersionRange.CURRENT.max());
+    }
+
+    /**
+     * Uses this connection from now on and closes the previous one. The handshake must be done, and the socket must be in blocking mode.
+     *
+     * @param protocol a version that the peer speaks
+     */
+    public void attach(Conduit socket, int protocol) {
+        var fresh = new BulkConnection(socket, protocol, served, this, silence, this::ended);
         Optional<BulkConnection> before;
         Optional<String> refused;
         synchronized (this) {
@@ -185,7 +196,8 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         var _ = send(id -> new BulkFrame.EndTurn(id, key, whole)).cancel(false);
     }
 
-    private CompletableFuture<BulkFrame.Answer> send(IntFunction<BulkFrame.Request> request) {
+    /** Sends a request whose answer has no payload, and repeats it over the next connection if necessary. */
+    CompletableFuture<BulkFrame.Answer> send(IntFunction<BulkFrame.Request> request) {
         var retried = new RetriedRequest(request);
         Optional<String> refused;
         synchronized (this) {
@@ -205,6 +217,7 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
             closed = Optional.of(reason);
             last = connection;
         }
+        whenClosed.complete(null);
         last.ifPresent(open -> open.end(reason));
         failAll(reason);
     }
@@ -212,6 +225,10 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     @Override
     public void close() {
         close("it was closed");
+    }
+
+    CompletableFuture<Void> whenClosed() {
+        return whenClosed;
     }
 
     CompletableFuture<Void> readBlob(String sha256, long offset, MemorySegment target) {

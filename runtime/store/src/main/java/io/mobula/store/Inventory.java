@@ -83,8 +83,10 @@ final class Inventory {
     private static String pinnedBy(StoredObject object) {
         var readers = new ArrayList<String>();
         int spilling = object.spilling ? 1 : 0;
-        int own = object.pins - spilling;
+        int loans = object.loans.get();
+        int own = object.pins - spilling - loans;
         if (own > 0) readers.add(own == 1 ? "this process" : "this process " + own + " times");
+        if (loans > 0) readers.add(loans == 1 ? "another process" : loans + " other processes");
         if (spilling > 0) readers.add("the write to disk");
         return String.join(", ", readers);
     }

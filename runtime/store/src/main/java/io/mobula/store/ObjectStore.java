@@ -6,6 +6,8 @@ import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
+import io.mobula.store.memory.ArenaAddress;
+import io.mobula.store.memory.ArenaMemory;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.memory.ProgramMemory;
 import io.mobula.store.spill.SpillFiles;
@@ -273,12 +275,32 @@ public final class ObjectStore implements AutoCloseable {
         return new Pin(this, object, bytes);
     }
 
+    /** Like {@link #repin} for a caller without a pin. Empty if the object's last pin was closed. */
+    Optional<Pin> repinIfPinned(StoredObject object, MemorySegment bytes) {
+        synchronized (state) {
+            return object.pins == 0 ? Optional.empty() : Optional.of(repin(object, Optional.of(bytes)));
+        }
+    }
+
+    Optional<ArenaAddress> arenaAddress() {
+        return state.memory.arena().map(ArenaMemory::address);
+    }
+
+    boolean isClosed() {
+        synchronized (state) {
+            return state.closed;
+        }
+    }
+
     void unpin(StoredObject object) {
         boolean memoryIsShort;
+        boolean wasLast;
         synchronized (state) {
             state.unpin(object);
+            wasLast = object.pins == 0;
             memoryIsShort = wantedBytes() > 0;
         }
+        if (wasLast) object.afterLastPin.ifPresent(Runnable::run);
         state.memory.settle();
         if (memoryIsShort) reclaimer.wake();
     }

@@ -1,5 +1,6 @@
 package io.mobula.store;
 
+import io.mobula.api.spi.SharedMemory;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -81,6 +82,15 @@ public final class Pin implements AutoCloseable {
     void fromDisk(long offset, ByteBuffer into) {
         requireOpen();
         store.readFromDisk(object, offset, into);
+    }
+
+    /** The offset of the bytes in the store's arena; empty if they lie elsewhere. */
+    Optional<Long> arenaOffset() {
+        return memory.flatMap(store::placeOf).map(SharedMemory.Place::offset);
+    }
+
+    StoredObject object() {
+        return object;
     }
 
     /** The file with the object's bytes; empty if they are only in memory. */

@@ -14,6 +14,7 @@ public final class ServedData {
     private final BlobSource blobs;
     private final Optional<CodeStore> code;
     private final ReadTurnScheduler readTurns;
+    private final Lender lender;
     private volatile Optional<ProcessValues> values = Optional.empty();
 
     private volatile boolean readOnly;
@@ -27,6 +28,7 @@ public final class ServedData {
         this.blobs = blobs;
         this.code = code;
         this.readTurns = new ReadTurnScheduler(objects);
+        this.lender = new Lender(objects);
     }
 
     /** Sets the durable values of this process. Call it before the first connection. */
@@ -63,6 +65,10 @@ public final class ServedData {
 
     Optional<CodeStore> code() {
         return code;
+    }
+
+    Lender lender() {
+        return lender;
     }
 
     ReadTurnScheduler readTurns() {

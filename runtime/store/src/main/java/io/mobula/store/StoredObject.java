@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** One object in the store. Fields are guarded by the store's lock. */
 final class StoredObject {
@@ -45,6 +46,12 @@ final class StoredObject {
 
     /** Number of open pins: of readers in this and other processes, and of a running write to disk. */
     int pins;
+
+    /** The number of pins that {@link Lender} has for other processes. Needs no lock. */
+    final AtomicInteger loans = new AtomicInteger();
+
+    /** Gives borrowed bytes back. Present only for an object in another process's arena, which the store does not list. */
+    Optional<Runnable> afterLastPin = Optional.empty();
 
     boolean spilling;
 

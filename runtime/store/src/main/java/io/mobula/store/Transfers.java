@@ -1,7 +1,9 @@
 package io.mobula.store;
 
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
+import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Fetches objects of other processes into this process's store. Each object is transferred once, even if several callers ask for it. A limited number of transfers run at a time, small objects first.
@@ -21,6 +24,7 @@ public final class Transfers {
     private final ObjectStore store;
     private final Function<ProcessId, BulkPeer> peers;
     private final TransferLimits limits;
+    private final Borrower borrower;
 
     // Guarded by this.
     private final Map<CopyKey, Transfer> known = new HashMap<>();
@@ -29,10 +33,41 @@ public final class Transfers {
     private long runningBytes;
     private boolean starting;
 
+    /** Transfers that always copy. */
     public Transfers(ObjectStore store, Function<ProcessId, BulkPeer> peers, TransferLimits limits) {
+        this(store, peers, limits, _ -> false);
+    }
+
+    /** @param mayLend chooses the processes that {@link #read} asks for loans */
+    public Transfers(
+            ObjectStore store,
+            Function<ProcessId, BulkPeer> peers,
+            TransferLimits limits,
+            Predicate<ProcessId> mayLend) {
+        this.borrower = new Borrower(store, peers, mayLend);
         this.store = store;
         this.peers = peers;
         this.limits = limits;
+    }
+
+    /** Like {@link #fetch}, but borrows the object's place at its holder if it can. This store then has no copy. */
+    public CompletableFuture<Pin> read(CopyKey key, ProcessId from, long sizeBytes) {
+        Optional<Pin> here = store.pin(key);
+        if (here.isPresent()) return CompletableFuture.completedFuture(here.get());
+        var pin = new CompletableFuture<Pin>();
+        var _ = borrower.borrow(key, from, sizeBytes)
+                .thenCompose(lent ->
+                        lent.map(CompletableFuture::completedFuture).orElseGet(() -> fetch(key, from, sizeBytes)))
+                .whenComplete((own, failure) -> {
+                    if (failure != null) pin.completeExceptionally(unwrapped(failure));
+                    else if (!pin.complete(own)) own.close(); // cancelled by its caller
+                });
+        return pin;
+    }
+
+    /** The place of pinned bytes, in this store's arena or in a borrowed one. */
+    public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
+        return store.placeOf(bytes).or(() -> borrower.placeOf(bytes));
     }
 
     /** Fetches an object, unless it is already here, and pins it. The caller must close the pin. */

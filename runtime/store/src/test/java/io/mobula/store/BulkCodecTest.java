@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.ValueRequest;
+import io.mobula.store.memory.ArenaAddress;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +46,12 @@ class BulkCodecTest {
                 Arguments.of(
                         new BulkFrame.Elsewhere(10, new ProcessId(ProcessId.Kind.NODE, 2, 3, 4)),
                         "080a5a080a06100218032004"),
+                Arguments.of(new BulkFrame.GiveBack(11, List.of(1L, 300L)), "080baa01050a0301ac02"),
+                Arguments.of(new BulkFrame.Lent(12, 4096, 9), "080ca201050880201009"),
+                Arguments.of(new BulkFrame.MapFirst(13, new ArenaAddress(7, 8, "a")), "080d9a0107080710081a0161"),
+                Arguments.of(
+                        new BulkFrame.Borrow(14, key(5), 2, 7, Optional.of("a")),
+                        "080e9201250a1c0905000000000000001105000000000000001a06080110072001200510021807220161"),
                 Arguments.of(new BulkFrame.Alive(), "3a00"),
                 Arguments.of(
                         new BulkFrame.AskValue(4, ValueRequest.SAVE, VALUE), "080462240a20" + "ab".repeat(32) + "1009"),

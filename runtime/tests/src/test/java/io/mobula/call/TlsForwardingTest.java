@@ -65,6 +65,20 @@ class TlsForwardingTest {
     }
 
     @Test
+    void aForwardedConnectionHasTheVersionOfItsTwoEnds() throws Exception {
+        var older = new VersionRange(VersionRange.CURRENT.min(), VersionRange.CURRENT.max() - 1);
+        var forwarder = new Forwarder(
+                VersionRange.CURRENT,
+                Optional.of(TlsDialing.ofNode(plane.authority.credentials("right"), NAMES)),
+                _ -> Optional.of(plane.listener.address()),
+                new CallBacks((_, _) -> {}));
+        Dialer.Dialed beyond =
+                forwarder.dial(RIGHT, new Hello(older, TlsPlane.identity(THIRD), OPEN, Optional.empty()), OPEN);
+        beyond.channel().close();
+        assertEquals(older.max(), beyond.welcome().version());
+    }
+
+    @Test
     void theForwardingNodeChecksTheCertificateOfTheSender() {
         var refusal = assertThrows(RejectedException.class, () -> dialThroughRight("other"));
         assertEquals(RejectCode.CERTIFICATE_REFUSED, refusal.code());

@@ -33,18 +33,21 @@ public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAdd
     /** Dials the process that is meant, in the name of the sender. */
     Dialer.Dialed dial(ProcessId self, Hello hello, Purpose.ToProcess purpose)
             throws IOException, FrameInvalidException, RejectedException {
-        if (!purpose.to().isNode()) return dialDriver(self, hello.from(), purpose);
+        // The process must not take the sender for a newer one than it is.
+        var both = new VersionRange(
+                versions.min(), Math.min(versions.max(), hello.versions().max()));
+        if (!purpose.to().isNode()) return dialDriver(self, both, hello.from(), purpose);
         Address address = addresses.of(purpose.to()).orElseThrow(() -> new IOException("it has just left"));
-        return new Dialer(versions, hello.from(), tls, Optional.of(self)).dialOnce(address, purpose, DIAL_TIMEOUT);
+        return new Dialer(both, hello.from(), tls, Optional.of(self)).dialOnce(address, purpose, DIAL_TIMEOUT);
     }
 
     /** The driver gets no credentials of the sender: it trusts this node, which has checked them. */
-    private Dialer.Dialed dialDriver(ProcessId self, Identity sender, Purpose.ToProcess purpose)
+    private Dialer.Dialed dialDriver(ProcessId self, VersionRange both, Identity sender, Purpose.ToProcess purpose)
             throws IOException, FrameInvalidException, RejectedException {
         var named = Identity.of(sender.cluster(), Token.of(""), sender.sender().orElseThrow(), sender.host());
         Conduit calledBack = drivers.await(purpose.to(), DIAL_TIMEOUT);
         try {
-            return new Dialer(versions, named, tls, Optional.of(self))
+            return new Dialer(both, named, tls, Optional.of(self))
                     .greet(calledBack, purpose, System.nanoTime() + DIAL_TIMEOUT.toNanos());
         } catch (IOException | FrameInvalidException | RejectedException | RuntimeException e) {
             calledBack.close();

@@ -41,8 +41,13 @@ final class HandshakeAcceptor {
          * Accepts the connection.
          *
          * @param self the process to which the dialer is connected
+         * @param version the version with that process, if the connection is forwarded to it
          */
-        record Welcome(ProcessId self, long received, Next then) implements Plan {}
+        record Welcome(ProcessId self, long received, OptionalInt version, Next then) implements Plan {
+            Welcome(ProcessId self, long received, Next then) {
+                this(self, received, OptionalInt.empty(), then);
+            }
+        }
     }
 
     private final VersionRange versions;
@@ -127,8 +132,8 @@ final class HandshakeAcceptor {
                         yield Optional.empty();
                     }
                     case Plan.Welcome welcome -> {
-                        io.write(HandshakeCodec.encode(
-                                new Answer.Welcome(version.getAsInt(), welcome.self(), welcome.received())));
+                        io.write(HandshakeCodec.encode(new Answer.Welcome(
+                                welcome.version().orElse(version.getAsInt()), welcome.self(), welcome.received())));
                         yield Optional.of(welcome.then());
                     }
                 };
@@ -195,6 +200,7 @@ final class HandshakeAcceptor {
             return new Plan.Welcome(
                     beyond.welcome().self(),
                     beyond.welcome().received(),
+                    OptionalInt.of(beyond.welcome().version()),
                     channel -> Forwarder.join(sender, channel, beyond.channel()));
         } catch (RejectedException e) {
             return new Plan.Refuse(e.code(), e.getMessage());

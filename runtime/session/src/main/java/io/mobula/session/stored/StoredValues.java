@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.SharedMemory;
 import io.mobula.code.Blob;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
@@ -33,6 +34,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -150,6 +152,11 @@ public final class StoredValues implements Arguments {
         return store;
     }
 
+    /** The place of pinned bytes, for child processes. */
+    public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
+        return transfers.placeOf(bytes);
+    }
+
     /** Sets the receiver of events about stored values. */
     public void watchedBy(StoreWatch observer) {
         watch = observer;
@@ -217,8 +224,13 @@ public final class StoredValues implements Arguments {
                 cause);
     }
 
+    /** Pins the bytes for reading. They may stay in the arena of another process. */
     private CompletableFuture<Pin> fetch(Outcome.Stored stored) {
-        if (!stored.at().equals(self.get())) return fetchRemote(stored);
+        return fetch(stored, () -> transfers.read(stored.copy(), stored.at(), stored.sizeBytes()));
+    }
+
+    private CompletableFuture<Pin> fetch(Outcome.Stored stored, Supplier<CompletableFuture<Pin>> transfer) {
+        if (!stored.at().equals(self.get())) return fetchRemote(stored, transfer);
         return store.pin(stored.copy())
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> CompletableFuture.failedFuture(missing(stored.copy())));
@@ -229,9 +241,9 @@ public final class StoredValues implements Arguments {
         return new TransferException(TransferException.Reason.NOT_FOUND, "Object " + key + ": " + why);
     }
 
-    private CompletableFuture<Pin> fetchRemote(Outcome.Stored stored) {
+    private CompletableFuture<Pin> fetchRemote(Outcome.Stored stored, Supplier<CompletableFuture<Pin>> transfer) {
         long start = System.nanoTime();
-        CompletableFuture<Pin> fetch = transfers.fetch(stored.copy(), stored.at(), stored.sizeBytes());
+        CompletableFuture<Pin> fetch = transfer.get();
         if (fetch.isDone() && !fetch.isCompletedExceptionally()) return fetch; // a copy is already here
         String object = stored.copy().ref().object().toString();
         var _ = fetch.whenComplete((_, failure) -> watch.fetched(
@@ -298,7 +310,8 @@ public final class StoredValues implements Arguments {
 
     @Override
     public void bring(Outcome.Stored value, Consumer<Boolean> done) {
-        var _ = fetch(value).whenComplete((pin, failure) -> {
+        var copy = fetch(value, () -> transfers.fetch(value.copy(), value.at(), value.sizeBytes()));
+        var _ = copy.whenComplete((pin, failure) -> {
             boolean here = failure == null && store.keep(value.copy());
             if (pin != null) pin.close();
             done.accept(here);

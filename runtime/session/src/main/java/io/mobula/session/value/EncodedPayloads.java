@@ -85,7 +85,7 @@ public final class EncodedPayloads implements Payloads {
         this.exceptions = new ExceptionCodec(code.codec);
         this.factories = new ActorFactories(this, code, store, inlineLimitBytes);
         this.store = store;
-        this.lent = new LentMemory(this, store.objects());
+        this.lent = new LentMemory(this, store);
         this.inlineLimitBytes = inlineLimitBytes;
     }
 

@@ -10,6 +10,7 @@ import io.mobula.core.message.Outcome;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
+import io.mobula.session.stored.StoredValues;
 import io.mobula.store.CopyKind;
 import io.mobula.store.NewObject;
 import io.mobula.store.ObjectStore;
@@ -27,19 +28,21 @@ final class LentMemory implements SharedMemory {
     private static final int MAX_SHARE_DIVISOR = 4;
 
     private final EncodedPayloads payloads;
+    private final StoredValues values;
     private final ObjectStore store;
 
     /** The results that child processes are writing. */
     private final ConcurrentHashMap<HostedTask, Reservation> results = new ConcurrentHashMap<>();
 
-    LentMemory(EncodedPayloads payloads, ObjectStore store) {
+    LentMemory(EncodedPayloads payloads, StoredValues values) {
         this.payloads = payloads;
-        this.store = store;
+        this.values = values;
+        this.store = values.objects();
     }
 
     @Override
     public Optional<Place> placeOf(MemorySegment bytes) {
-        return store.placeOf(bytes);
+        return values.placeOf(bytes);
     }
 
     @Override

@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The file behind an arena. It lies in memory (tmpfs) and is mapped completely, but its pages are reserved step by step with {@link #back}. Only reserved addresses are used: touching an address for
@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>On Linux, {@code DELETE_ON_CLOSE} deletes the file's name as soon as it is open. So the system frees the file when the last process that uses it has ended, even after a crash.
  */
 final class ArenaFile {
+    private static final String PREFIX = "mobula-";
     private static final String SUFFIX = ".arena";
-    private static final AtomicInteger CREATED = new AtomicInteger();
 
     /** Bytes to reserve at a time while somebody waits. */
     private static final long STEP_BYTES = 16L << 20;
@@ -38,7 +38,7 @@ final class ArenaFile {
     private final Arena scope = Arena.ofShared();
     private final FileChannel channel;
     private final MemorySegment map;
-    private final int descriptor;
+    private final ArenaAddress address;
     private final long capacityBytes;
     private final Object growing = new Object();
     private final AtomicBoolean growsAhead = new AtomicBoolean();
@@ -50,7 +50,7 @@ final class ArenaFile {
         this.capacityBytes = capacityBytes;
         try {
             map = channel.map(FileChannel.MapMode.READ_WRITE, 0, capacityBytes, scope);
-            descriptor = descriptor(file);
+            address = ArenaAddress.inThisProcess(file.getFileName().toString()).getFirst();
             Libc.require();
         } catch (IOException | RuntimeException | Error failed) {
             scope.close();
@@ -72,8 +72,8 @@ final class ArenaFile {
         try {
             long free = Files.getFileStore(folder).getUsableSpace();
             if (free < capacityBytes) throw tooSmall(folder, free, capacityBytes);
-            // The count tells this file from an earlier one that the process still has open.
-            String name = "mobula-" + owner + "-" + CREATED.incrementAndGet() + "-"
+            String name = PREFIX + owner + "-"
+                    + Long.toHexString(ThreadLocalRandom.current().nextLong()) + "-"
                     + ProcessHandle.current().pid() + SUFFIX;
             Path file = folder.toRealPath().resolve(name);
             FileChannel channel = FileChannel.open(
@@ -92,24 +92,8 @@ final class ArenaFile {
         }
     }
 
-    /** The number of the channel's file descriptor. Java does not expose it, so this looks for the file's former name in {@code /proc/self/fd}. */
-    private static int descriptor(Path file) throws IOException {
-        Path path = Path.of(file + " (deleted)");
-        try (DirectoryStream<Path> open = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
-            for (Path one : open) {
-                if (leadsTo(one, path))
-                    return Integer.parseInt(one.getFileName().toString());
-            }
-        }
-        throw new IOException("/proc/self/fd does not list " + file);
-    }
-
-    private static boolean leadsTo(Path link, Path file) {
-        try {
-            return Files.readSymbolicLink(link).equals(file);
-        } catch (IOException closed) {
-            return false; // Another thread has closed this descriptor meanwhile.
-        }
+    static boolean isArenaName(String name) {
+        return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
     }
 
     private static ArenaUnavailableException tooSmall(Path folder, long free, long wanted) {
@@ -123,7 +107,7 @@ final class ArenaFile {
      * can go on using it.
      */
     private static void removeLeft(Path folder, String owner) {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, "mobula-" + owner + "-*" + SUFFIX)) {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, PREFIX + owner + "-*" + SUFFIX)) {
             for (Path file : left) Files.deleteIfExists(file);
         } catch (IOException e) {
             // The file belongs to another user. It does no harm.
@@ -134,9 +118,8 @@ final class ArenaFile {
         return map;
     }
 
-    /** A path by which other processes of this user can open the file, although it has no name. */
-    String path() {
-        return "/proc/" + ProcessHandle.current().pid() + "/fd/" + descriptor;
+    ArenaAddress address() {
+        return address;
     }
 
     long backedBytes() {
@@ -157,7 +140,7 @@ final class ArenaFile {
 
     private boolean reserve(long length) {
         long from = backedBytes;
-        if (Libc.fallocate(descriptor, from, length) != 0) return false;
+        if (Libc.fallocate(address.descriptor(), from, length) != 0) return false;
         Libc.populate(map.asSlice(from, length));
         backedBytes = from + length;
         return true;

@@ -57,10 +57,11 @@ public final class ArenaMemory implements Memory {
 
     /** Empty unless the bytes lie in this arena. Needs no lock. */
     public Optional<SharedMemory.Place> placeOf(MemorySegment bytes) {
-        long offset = bytes.address() - file.map().address();
-        boolean isInside =
-                bytes.isNative() && offset >= 0 && offset <= file.map().byteSize() - bytes.byteSize();
-        return isInside ? Optional.of(new SharedMemory.Place(file.path(), offset)) : Optional.empty();
+        return file.address().placeOf(bytes, file.map());
+    }
+
+    public ArenaAddress address() {
+        return file.address();
     }
 
     /** Always true, because the arena reserves its pages in advance. */
