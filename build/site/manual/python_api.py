@@ -4,7 +4,17 @@ import mobula
 from manual.markdown import fenced
 from manual.sources import GeneratedPage
 
-_MODULES = ("actor", "exceptions", "util", "util.queue", "util.scheduling_strategies", "util.joblib")
+_MODULES = (
+    "actor",
+    "cloudpickle",
+    "exceptions",
+    "job_config",
+    "util",
+    "util.multiprocessing",
+    "util.queue",
+    "util.scheduling_strategies",
+    "util.joblib",
+)
 _CLASSES = {
     "util.placement_group": ("PlacementGroup",),
     "experimental.tqdm_ray": ("tqdm",),

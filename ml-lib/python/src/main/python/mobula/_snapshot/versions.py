@@ -22,7 +22,7 @@ from mobula._snapshot.reader import CACHED_FUNCTION
 _PLAIN = frozenset((type(None), bool, int, float, str, bytes, tuple, list, dict))
 _REDUCERS = dict(cloudpickle.Pickler.dispatch_table)
 """For the types that `pickle` refuses, such as `property`."""
-_NO_PART_OF_CLASS = re.compile(r"__(dict|weakref|doc|firstlineno|slotnames|annotat\w+)__|_abc_impl")
+_NO_PART_OF_CLASS = re.compile(r"__(dict|weakref|doc|firstlineno|slotnames|classdictcell|annotat\w+)__|_abc_impl")
 _FLAGS = inspect.CO_VARARGS | inspect.CO_VARKEYWORDS | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
 
 
