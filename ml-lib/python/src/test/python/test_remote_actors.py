@@ -471,3 +471,12 @@ def test_a_call_that_waits_for_its_argument_holds_up_only_its_own_process():
         return get(keeper.add.remote(3))
 
     assert work() == get(call.remote(work)) == [1, 2, 2, 3]
+
+
+def test_exit_actor_ends_a_coroutine_that_would_never_return(tmp_path):
+    gate = Gate.remote()
+    endless, pid = gate.wait.remote(tmp_path / "notes"), pid_of(gate)
+    gate.call.remote(mobula.actor.exit_actor)
+    with pytest.raises(exceptions.ActorDiedError):
+        get(endless)
+    until(lambda: has_ended(pid))

@@ -18,7 +18,7 @@ from mobula._remote.refs import ask_async, put
 from mobula._remote.values import pack
 from mobula._snapshot import by_value
 from mobula._worker import errors, targets
-from mobula._worker.call import Call, Threads, flush_output
+from mobula._worker.call import Call, Threads, flush_output, open_calls
 from mobula._worker.open_files import OpenFiles
 from mobula._worker.received_code import ReceivedCodes
 from mobula._worker.turns import AwakeKeys
@@ -41,6 +41,7 @@ class ProgramCalls:
         self._files = files
         self._keys = AwakeKeys()
         self._instance: Any = None
+        self._has_exited = False
         self._run: _Runner = self._run_here
         self._groups: dict[str, _Runner] = {}
         """By the name of their concurrency group. The default one has an empty name."""
@@ -205,6 +206,11 @@ class ProgramCalls:
             self._files.flush()
             os._exit(error.code if isinstance(error.code, int) else int(error.code is not None))
         if isinstance(error, ActorExit) and not call.key:
+            self._has_exited = True
+            for other in list(open_calls.values()):  # a coroutine that never ends would keep the actor
+                if other is not call:
+                    other.stop()
+        if self._has_exited and not isinstance(error, Exception):
             return Exited(call.number)
         if isinstance(error, ActorExit) and call.name != _CONSTRUCTOR:
             return self._finish(call, () if call.results == options.STREAM else None)
