@@ -39,8 +39,6 @@ public final class OpenCall {
     /** An event that only ends the wait of the thread. */
     private static final Message LOOK_AGAIN = new Message.Stop(0);
 
-    private static final Runnable NOTHING = () -> {};
-
     private final Connection connection;
     private final long number;
     private final Asks asks;
@@ -116,7 +114,7 @@ public final class OpenCall {
 
     /** The call goes on after an exception that is not its own. */
     public List<Value> await() throws InterruptedException {
-        Runnable resume = NOTHING;
+        Runnable resume = () -> {};
         try {
             while (!end.isDone() || hasEvents()) {
                 if (!hasEvents()) connection.readFor(this);
@@ -125,7 +123,7 @@ public final class OpenCall {
                     case Message.Question question -> answer(question);
                     case Message.Waits waits -> {
                         resume.run();
-                        resume = waits.isWaiting() ? Providers.get().lendCpus() : NOTHING;
+                        resume = waits.isWaiting() ? Providers.get().lendCpus() : () -> {};
                     }
                     default -> {}
                 }
