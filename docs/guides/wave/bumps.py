@@ -1,6 +1,8 @@
 import math
+import pickle
 import random
 import time
+from pathlib import Path
 
 import mobula
 
@@ -27,7 +29,7 @@ def bump(config, i, x):
 
 
 if __name__ == "__main__":
-    run = mobula.connect().sweep(
+    search = mobula.sweep(
         "wave",
         train,
         space={
@@ -39,6 +41,7 @@ if __name__ == "__main__":
         trials=27,
         scheduler={"asha": 9, "reduction": 3},  # keeps the best third after 1 and after 3 epochs
         seed=1,
+        detached=True,
     )
-    best = run.watch()
-    print(f"{best['trial']} of run {run.id} has an error of {best['metrics']['error']:.4f}")
+    Path("best.pkl").write_bytes(pickle.dumps(search.best.checkpoint))
+    print(f"{search.best.id} has an error of {search.best.value:.4f}")

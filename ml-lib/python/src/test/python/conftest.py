@@ -10,6 +10,7 @@ import pytest
 from control_api import ControlApi, Document
 from java_side import JavaSide
 from remote_tools import CLUSTER, LIMIT_SECONDS
+from scripts import start as start
 
 import mobula
 from mobula._protocol import connection

@@ -299,7 +299,7 @@ def test_failed_trials_can_run_again_only_in_a_named_run(flows):
     "values", [list(range(100_000)), [0] * 100_000, ["a" * (1 << 20)]], ids=["bytes", "values", "text"]
 )
 def test_a_choice_that_is_too_long_is_named(server, flows, values):
-    with pytest.raises(mobula.DefinitionError, match=r"^space\['gene'] is too long.*mobula\.sweep"):
+    with pytest.raises(mobula.DefinitionError, match=r"^space\['gene'] is too long.*pass the list in with_"):
         mobula.connect().sweep("a", flows.loop, space={"rate": 1, "gene": {"choice": values}}, trials=1)
     assert server.to("/definitions") == []
 

@@ -1,53 +1,14 @@
 """Whole programs, each in a process of its own."""
 
 import os
-import shutil
 import signal
-import subprocess
-import sys
-import textwrap
-from pathlib import Path
 
 import pytest
-import remote_tools
 from remote_tools import CLUSTER, has_ended, noted, until
-
-import mobula
+from scripts import lines
 
 pytestmark = pytest.mark.usefixtures("time_limit")
 on_cluster = pytest.mark.skipif(not CLUSTER, reason="needs a cluster")
-
-IMPORTS = "import os, sys, mobula\nfrom mobula import get, put\nfrom remote_tools import *\n"
-
-
-@pytest.fixture
-def start(tmp_path, monkeypatch):
-    """Starts a script that has a module beside it, from another folder. `PIDS` is a file for notes."""
-    folder = tmp_path / "project"
-    folder.mkdir()
-    shutil.copy(remote_tools.__file__, folder)
-    monkeypatch.setenv("PYTHONPATH", str(Path(mobula.__file__).parents[1]), prepend=os.pathsep)
-    monkeypatch.setenv("MOBULA_DIR", CLUSTER or str(tmp_path))
-    programs = []
-
-    def start(text, *before):
-        (folder / "main.py").write_text(f"{IMPORTS}PIDS = Path({str(tmp_path / 'pids')!r})\n{textwrap.dedent(text)}")
-        command = [sys.executable, "-u", *before, folder / "main.py"]
-        programs.append(
-            subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True, start_new_session=True)
-        )
-        return programs[-1]
-
-    yield start
-    for program in programs:
-        with program:
-            program.kill()
-
-
-def lines(program):
-    output = program.communicate()[0]
-    assert program.returncode == 0
-    return output.splitlines()
 
 
 def test_ctrl_c_ends_only_the_wait_and_a_kill_ends_everything(start, tmp_path):

@@ -1,4 +1,4 @@
-"""Mobula for Python. `remote` makes tasks and actors, `workflow` durable functions, and `connect` a client."""
+"""Mobula for Python. `remote` makes tasks and actors, on which `sweep`, `train`, `deploy` and `start` build."""
 
 from typing import TYPE_CHECKING
 
@@ -16,12 +16,23 @@ if TYPE_CHECKING:
     from mobula import util as util
     from mobula._client.client import Client, connect
     from mobula._client.deployment import Deployment
-    from mobula._client.deployment import DeploymentHandle as DeploymentHandle
     from mobula._client.run import LogEntry, Run
     from mobula._client.sweeps import AskedTrial as AskedTrial
     from mobula._flow.steps import StartedStep as StartedStep
     from mobula._flow.steps import Steps
     from mobula._flow.workflow import Workflow, workflow
+    from mobula._libraries.fitting import TrainResult as TrainResult
+    from mobula._libraries.fitting import sweep as sweep
+    from mobula._libraries.fitting import train as train
+    from mobula._libraries.handle import DeploymentHandle as DeploymentHandle
+    from mobula._libraries.results import SweepResults as SweepResults
+    from mobula._libraries.results import TrialResult as TrialResult
+    from mobula._libraries.services import Service as Service
+    from mobula._libraries.services import deploy as deploy
+    from mobula._libraries.services import get_service as get_service
+    from mobula._libraries.workflows import WorkflowRun as WorkflowRun
+    from mobula._libraries.workflows import start as start
+    from mobula._libraries.workflows import start_once as start_once
     from mobula._remote.actors import get_actor as get_actor
     from mobula._remote.actors import kill as kill
     from mobula._remote.actors import method as method
@@ -53,11 +64,16 @@ else:
     # Each worker imports this package, so the larger parts are imported at their first use.
     _MODULES = {
         "_client.client": ("Client", "connect"),
-        "_client.deployment": ("Deployment", "DeploymentHandle"),
+        "_client.deployment": ("Deployment",),
         "_client.run": ("LogEntry", "Run"),
         "_client.sweeps": ("AskedTrial",),
         "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),
+        "_libraries.fitting": ("TrainResult", "sweep", "train"),
+        "_libraries.handle": ("DeploymentHandle",),
+        "_libraries.results": ("SweepResults", "TrialResult"),
+        "_libraries.services": ("Service", "deploy", "get_service"),
+        "_libraries.workflows": ("WorkflowRun", "start", "start_once"),
         "_remote.actors": ("get_actor", "kill", "method"),
         "_remote.context": ("available_resources", "cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),
         "_remote.functions": ("remote",),
@@ -84,7 +100,7 @@ else:
         raise AttributeError(f"module 'mobula' has no attribute {name!r}")
 
 
-# Without the names for remote functions: with `import *`, `get` or `wait` would hide those of released programs.
+# Without the later names: with `import *`, `get` or `wait` would hide those of released programs.
 __all__ = [
     "BadInput",
     "Client",

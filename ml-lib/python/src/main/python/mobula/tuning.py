@@ -140,7 +140,7 @@ class Trial(Suggestions):
 def copy_checkpoint(checkpoint: Mapping[str, Any], folder: str | os.PathLike[str]) -> Path:
     """Copies a sweep's checkpoint that is a folder into a new or empty folder, and returns its path.
 
-    For the code of a step, and for the constructor of a deployment. A program calls `Run.copy_checkpoint`.
+    After `connect()`, a program calls `Run.copy_checkpoint` instead.
     """
     address = _address_of(checkpoint)
     if connection.active is None:

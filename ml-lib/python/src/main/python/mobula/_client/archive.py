@@ -12,10 +12,10 @@ from pathlib import Path
 from typing import IO, NamedTuple
 
 from mobula._errors import MobulaError
+from mobula._libraries.settings import listed
 
 _MAX_BYTES = 512 << 20
 _MAX_FILES = 20_000
-_MAX_NAMED = 20
 _NEVER = (
     ".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
     " .ipynb_checkpoints node_modules .idea .vscode .DS_Store"
@@ -91,10 +91,6 @@ def pack(folder: Path, extra: Mapping[str, bytes], left_out: Sequence[str] = ())
             for name, content in extra.items():
                 archive.writestr(name, content)
         yield file
-
-
-def listed(names: Sequence[str]) -> str:
-    return ", ".join(names[:_MAX_NAMED]) + f" and {len(names) - _MAX_NAMED} more" * (len(names) > _MAX_NAMED)
 
 
 def _suffixes_in(folder: Path) -> str:

@@ -9,15 +9,25 @@ from os.path import normpath
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
-from mobula._client import cluster, jupyter, own_file, preview
+from mobula._client import cluster, jupyter, own_file
 from mobula._client.api import Api, path_of
 from mobula._client.deployment import Deployment
-from mobula._client.program import Program, StepStart
+from mobula._client.program import Program
 from mobula._client.run import Run, end_of_log
 from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake, MobulaError
-from mobula._flow.inputs import INPUT_FILE, json_file, key_of, python_input, refuse_keywords_of_optuna, step_options
+from mobula._flow.inputs import (
+    INPUT_FILE,
+    json_file,
+    key_of,
+    options_file,
+    python_input,
+    refuse_keywords_of_optuna,
+    step_options,
+)
 from mobula._flow.workflow import Workflow, require_workflow
+from mobula._libraries import preview
+from mobula._libraries.settings import StepStart
 from mobula._settings.variables import check_named
 from mobula._values import models, pickles
 from mobula._values.plain import json_bytes, to_json
@@ -194,7 +204,7 @@ class Client:
         file: dict[str, object] = {"deployments": {name: {"python": upload.target, **keys}}}
         if listen is not None or not self._api.get("/serving")["listeners"]:
             file["listen"] = to_json(listen or {"port": 8000}, "listen")
-        upload.files[own_file.NAME] = own_file.written(file, keys)
+        upload.files[own_file.NAME] = options_file(file, keys)
         self._upload("deploy", upload, own_file.NAME)
         return Deployment(self._api, name, allow_pickle=True, is_by_value=upload.is_by_value)
 
@@ -237,7 +247,7 @@ class Client:
             "steps": {step: {verb: keys if function is None else {"python": upload.target, **keys}}},
             "result": f"${{{{ steps.{step} }}}}",
         } | ({"inputs": inputs} if inputs else {})
-        upload.files |= files | {own_file.NAME: own_file.written(file, keys)}
+        upload.files |= files | {own_file.NAME: options_file(file, keys)}
         upload.step = StepStart(verb == "sweep", retry_run)
         query = {}
         if retry_run is not None:

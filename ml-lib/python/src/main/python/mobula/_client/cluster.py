@@ -12,10 +12,10 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from mobula._client import preview
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
 from mobula._launcher import launcher
+from mobula._libraries import preview
 from mobula._settings import starter
 from mobula._settings.variables import refuse_misspelt
 

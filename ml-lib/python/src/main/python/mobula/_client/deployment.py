@@ -1,14 +1,15 @@
-"""A deployment, and the handle that calls its methods."""
+"""A deployment, as the control API shows it."""
 
 import contextlib
 import functools
 import io
-from collections.abc import Callable
 from typing import Any
 
-from mobula._client import jupyter, preview
+from mobula._client import jupyter
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
+from mobula._libraries import preview
+from mobula._libraries.handle import DeploymentHandle
 from mobula._names import register_main, target_of
 from mobula._values import pickles
 
@@ -35,7 +36,7 @@ class Deployment:
             return str(listener).rstrip("/")
         raise MobulaError("NOT_FOUND", f"No listener serves {self.name}. Deploy it with `listen`")
 
-    def handle(self, *, key: str | None = None) -> "DeploymentHandle":
+    def handle(self, *, key: str | None = None) -> DeploymentHandle:
         """Has the methods of the deployed class: `handle().predict(rows)`. The key chooses the replica or object."""
         if not self._allow_pickle:
             remedy = "If you trust the deployment, pass allow_pickle=True to Client.deployment()"
@@ -68,15 +69,3 @@ class Deployment:
         _, answer = self._api.request("POST", f"{self._path}/call", {"method": method, "key": key}, body)
         register_main()
         return pickles.load(memoryview(bytearray(answer)))
-
-
-class DeploymentHandle:
-    """Each method runs on one replica and returns its result. It raises MobulaError if the replica's method fails."""
-
-    def __init__(self, call: Callable[..., Any]) -> None:
-        self._call = call
-
-    def __getattr__(self, method: str) -> Callable[..., Any]:
-        if method.startswith("_"):
-            raise AttributeError(f"A handle calls only public methods, and not {method}")
-        return functools.partial(self._call, method)

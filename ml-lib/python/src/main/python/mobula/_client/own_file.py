@@ -9,15 +9,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from mobula._client.api import Api, path_of
-from mobula._errors import DefinitionError
-from mobula._flow.inputs import json_file
-from mobula._values.plain import json_bytes
 
 NAME = "mobula-client.yaml"
 """`ClientFile` reads it in Java, to name the job."""
-
-_MAX_BYTES, _MAX_VALUES = 1 << 20, 100_000
-"""The limits of a YAML file."""
 
 _KINDS = {"sweep": "sweeps", "train": "training"}
 
@@ -28,21 +22,6 @@ _MEANINGS = {
     r"\.mobula-cloudpickle\.zip": "the version of cloudpickle",
     re.escape(NAME): "the call",
 }
-
-
-def written(file: Mapping[str, object], keys: Mapping[str, Any]) -> bytes:
-    """Refuses a file that the cluster would not read, and names its longest option."""
-    text = json_file(file)
-    if len(text) <= _MAX_BYTES and text.count(b"\n") < _MAX_VALUES:
-        return text
-    space = keys.get("space")
-    parts = {f"space[{name!r}]": domain for name, domain in space.items()} if isinstance(space, dict) else {}
-    parts |= {key: value for key, value in keys.items() if not (parts and key == "space")}
-    longest = max(parts, key=lambda name: len(json_bytes(parts[name])))
-    message = f"{longest} is too long: connect() can send 1 MiB of options, with fewer than 100,000 values"
-    if longest.startswith("space["):
-        message += ". Choose an index with a range, and pass the list in with_. Or use mobula.sweep"
-    raise DefinitionError("REQUEST_INVALID", message, [])
 
 
 def defines(details: Mapping[str, Any]) -> bool:

@@ -10,15 +10,15 @@ from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
 from mobula._client import jupyter, own_file
 from mobula._client.api import SERVER_IS_AWAY, WAIT_MILLIS, Api, path_of
-from mobula._client.program import note
 from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
 from mobula._errors import MobulaError, RunFailed
+from mobula._libraries.runs import State
+from mobula._libraries.settings import note
 from mobula._values.plain import to_json
 
 R = TypeVar("R")
 
-State = Literal["running", "paused", "cancelling", "succeeded", "failed", "cancelled"]
 
 _ENDED = ("succeeded", "failed", "cancelled")
 _DONE = ("succeeded", "cached", "skipped")

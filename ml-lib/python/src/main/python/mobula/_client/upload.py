@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 
 from mobula._client.archive import pack
-from mobula._client.program import Program, StepStart
+from mobula._client.program import Program
+from mobula._libraries.settings import StepStart
 from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, target_of
 from mobula._snapshot import environment, reader
 from mobula._values import pickles

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from mobula._errors import UnfitValue
+from mobula._errors import DefinitionError, UnfitValue
 from mobula._flow import samplers
 from mobula._values import choices, values
 from mobula._values.plain import for_python, json_bytes, to_json
@@ -13,6 +13,9 @@ INPUT_FILE = ".mobula-input.json"
 
 _PICKLES = ".pickles"
 """The key of the input that lists the pickles. JSON never holds their bytes, because strangers may write JSON."""
+
+_MAX_BYTES, _MAX_VALUES = 1 << 20, 100_000
+"""The limits of a YAML file."""
 
 _OF_OPTUNA = {
     "direction": 'maximize="accuracy" or minimize="loss"',
@@ -31,6 +34,21 @@ def refuse_keywords_of_optuna(options: Mapping[str, object]) -> None:
 def json_file(value: object) -> bytes:
     """Has a line for each value, so that a mistake can be quoted."""
     return json_bytes(value, indent=1)
+
+
+def options_file(file: Mapping[str, object], keys: Mapping[str, Any]) -> bytes:
+    """Refuses a file that Java would not read, and names its longest option."""
+    text = json_file(file)
+    if len(text) <= _MAX_BYTES and text.count(b"\n") < _MAX_VALUES:
+        return text
+    space = keys.get("space")
+    parts = {f"space[{name!r}]": domain for name, domain in space.items()} if isinstance(space, dict) else {}
+    parts |= {key: value for key, value in keys.items() if not (parts and key == "space")}
+    longest = max(parts, key=lambda name: len(json_bytes(parts[name])))
+    message = f"{longest} is too long: a call can have 1 MiB of options, with fewer than 100,000 values"
+    if longest.startswith("space["):
+        message += ". Choose an index with a range, and pass the list in with_"
+    raise DefinitionError("REQUEST_INVALID", message, [])
 
 
 def python_input(

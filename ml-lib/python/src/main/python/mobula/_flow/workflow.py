@@ -21,7 +21,7 @@ _INPUT_TYPES: tuple[type, ...] = (str, int, float, bool, list, dict)
 
 
 class Workflow(Generic[P, R]):
-    """A function whose progress is on disk. `Client.start` starts it, and another workflow can call it with its `w`."""
+    """A function whose progress is on disk. `mobula.start` starts it, and another workflow can call it with its `w`."""
 
     def __init__(self, function: Callable[Concatenate[Steps, P], R]) -> None:
         if not inspect.isfunction(function):
@@ -42,8 +42,7 @@ class Workflow(Generic[P, R]):
         if w is _NO_STEPS or type(w) in _INPUT_TYPES:
             name = self._function.__name__
             raise TypeError(
-                f"{name} is a workflow. Start it with mobula.connect().start({name}, …),"
-                f" or call {name}(w, …) in another workflow"
+                f"{name} is a workflow. Start it with mobula.start({name}, …), or call {name}(w, …) in another workflow"
             )
         return self._function(w, *args, **kwargs)
 

@@ -17,6 +17,8 @@ class _OfThread(threading.local):
     """The call that this thread runs, if it is not the main thread."""
     keys: Any = None
     """The `AwakeKeys`, if that is the call of a key."""
+    blocked_deployment: str | None = None
+    """The deployment whose replica runs no other method until the method on this thread returns."""
 
 
 this_thread = _OfThread()
@@ -27,6 +29,8 @@ class WorkerConnection(connection.Connection):
 
     refusal: str | None = None
     """Why the code of this worker must not use tasks and actors."""
+    script: tuple[str, str] | None = None
+    """The id and the namespace of the program that has started this trial, rank, replica or step, if one has."""
     is_forked = False
 
     def __init__(self, channel: socket.socket) -> None:

@@ -1,8 +1,9 @@
 """Turns objects into the values of messages, and back. A large blob is written once, into the JVM's store."""
 
+import contextlib
 import contextvars
 import pickle
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from mobula._protocol.messages import Ask, Blob, Held, Loan, Value
@@ -36,6 +37,16 @@ class Inside:
 def held_at(position: int) -> Held:
     """Stored pickles name this function."""
     return _inside.get()[position]
+
+
+@contextlib.contextmanager
+def holding(held: list[Held]) -> Iterator[None]:
+    """For a pickle that is no value of a message. Its refs and handles are added to this list, or taken from it."""
+    token = _inside.set(held)
+    try:
+        yield
+    finally:
+        _inside.reset(token)
 
 
 class Objects(list[Held]):
@@ -147,8 +158,5 @@ def _unpickled(blob: Loan | bytearray, held: list[Held]) -> Any:
     view = memoryview(blob) if isinstance(blob, bytearray) else blob.private()
     if not held:
         return pickles.load(view)
-    token = _inside.set(held)
-    try:
+    with holding(held):
         return pickles.load(view)
-    finally:
-        _inside.reset(token)

@@ -30,6 +30,9 @@ _REMEDIES = {"OBJECT_STORE_FULL": " Without a cluster, init(object_store_memory=
 _PYTHON_WORDS = {
     "maxRetries(…)": "max_task_retries",
     "it was stopped.": "it was stopped, as by exit_actor().",
+    "ifChanged(IfChanged.REPEAT)": 'if_changed="repeat"',
+    "ifChanged(IfChanged.KEEP)": 'if_changed="keep"',
+    "Read it with find(…), wait for its end,": "Wait for its end,",
     "maxRetries(0)": "max_retries=0",
     "Raise maxRetries": "Raise max_retries",
     "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",

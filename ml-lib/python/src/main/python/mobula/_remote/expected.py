@@ -15,6 +15,17 @@ def checksum_of_variable(name: str) -> str | None:
     return None if value is None else checksums.checksum_of_text(value)
 
 
+def refusal_of_variables(checksums_in_program: dict[str, str]) -> str | None:
+    for name, wanted in checksums_in_program.items():
+        if name not in named_variables and checksum_of_variable(name) != wanted:
+            return (
+                f"The code reads the environment variable {name}, and this worker lacks the program's value. Pass"
+                f' it as an argument, or send it with runtime_env={{"env_vars": {{"{name}": value}}}} in init() or'
+                " options(). To use the node's value, remove the variable from the program"
+            )
+    return None
+
+
 class ExpectedSettings(NamedTuple):
     """Has only short checksums of the values, which may be passwords."""
 
@@ -27,13 +38,8 @@ class ExpectedSettings(NamedTuple):
         # A path may lie in the program's folder or in this worker's copy.
         in_either = (checksums.unlike(self.globals, Path(one).resolve()) for one in (self.folder, own_folder) if one)
         changed = sorted(set.intersection(*map(set, in_either)))
-        for name, wanted in self.variables.items():
-            if name not in named_variables and checksum_of_variable(name) != wanted:
-                return (
-                    f"The code reads the environment variable {name}, and this worker lacks the program's value. Pass"
-                    f' it as an argument, or send it with runtime_env={{"env_vars": {{"{name}": value}}}} in init() or'
-                    " options(). To use the node's value, remove the variable from the program"
-                )
+        if refusal := refusal_of_variables(self.variables):
+            return refusal
         if changed:
             return f"The code reads {', '.join(changed)}, which has another value in the program. {checksums.REMEDY}"
         return None

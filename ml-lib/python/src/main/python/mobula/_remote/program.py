@@ -123,8 +123,8 @@ def _join(worker: WorkerConnection, address: str | None, given: options.Given) -
         raise RuntimeError(worker.refusal)
     if address not in (None, "auto") or given.keys() - {"namespace", *_OF_JVM}:
         raise ValueError("A step uses the cluster and the files of its run, so its init() takes only a namespace")
-    program = os.urandom(8).hex()
-    namespace = given.get("namespace", program)
+    program, namespace = worker.script or (os.urandom(8).hex(),) * 2
+    namespace = given.get("namespace", namespace)
     worker.ask("join", {"id": program, "namespace": namespace, "interpreter": sys.executable, "python": PYTHON})
     worker.namespace, worker.program, worker.has_own_program = namespace, program, True
 

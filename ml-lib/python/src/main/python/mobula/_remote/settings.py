@@ -38,7 +38,7 @@ class ProgramSettings:
     """Reads the source of a function at most once, however often the program wraps or pickles it."""
 
     def __init__(self, folder: Path) -> None:
-        self._folder = folder
+        self.folder = folder
         self._watch = functools.lru_cache(_MAX_WATCHES)(self._new_watch)
         self._lock = threading.RLock()
         linecache.getlines(getattr(sys.modules[MAIN], "__file__", None) or "")  # it may be edited while it runs
@@ -60,13 +60,13 @@ class ProgramSettings:
 
     def _has_module(self, name: str) -> bool:
         top = name.partition(".")[0]
-        return any(os.path.exists(f"{self._folder}/{root}{top}{end}") for root in ("", "src/") for end in ("/", ".py"))
+        return any(os.path.exists(f"{self.folder}/{root}{top}{end}") for root in ("", "src/") for end in ("/", ".py"))
 
     @functools.cached_property
     def _reader(self) -> "SourceReader":
         from mobula._remote.settings_watch import SourceReader  # slow to import, and most programs do not need it
 
-        return SourceReader(self._folder)
+        return SourceReader(self.folder)
 
 
 def names_in(code: CodeType) -> set[str]:

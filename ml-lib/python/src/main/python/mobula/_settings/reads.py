@@ -18,7 +18,7 @@ _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
 _IMPORTS = (ast.Import, ast.ImportFrom)
 _CHANGES = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "sort", "update"}
-_ARGUMENTS = {"argv", "parse_args", "parse_known_args"}
+ARGUMENT_READERS = {"argv", "parse_args", "parse_known_args"}
 _ANY_NAME = "__dict__"
 """Stands for the computed name that `setattr` or `globals()` writes."""
 
@@ -296,7 +296,7 @@ class Walk:
         imported = {name: path for name, path, _ in _imports_in(node, self._project.modules[module].package)}
         for one in ast.walk(node):
             self._note_variable(one)
-            self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in _ARGUMENTS
+            self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in ARGUMENT_READERS
         for path, writes in uses:
             if path[0] in imported:
                 self.follow(imported[path[0]] + path[1:], writes=writes)

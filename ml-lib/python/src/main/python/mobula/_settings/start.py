@@ -1,4 +1,4 @@
-"""What a client's sweep or training run knows of its program's start: the command line, and checksums of globals.
+"""What a sweep or training run knows of its program's start: the command line, and checksums of globals.
 
 Each trial imports the module anew, so data that the import draws at random would differ from trial to trial. The
 checksums show that. They come from a sample of the numbers in a value, because the data may be large.
@@ -24,7 +24,7 @@ Read = tuple[str, Sequence[str]]
 _MIN_DATA_LENGTH = 10
 """A shorter list of numbers is taken for a setting."""
 _SAMPLE_OF_ARRAY, _SAMPLE_OF_LIST, _MAX_SAMPLE, _MAX_DEPTH = 1000, 32, 100_000, 4
-_REMEDY = "Set a seed, pass the value in with_, or use mobula.sweep, whose trials get the script's values"
+_REMEDY = "Set a seed, pass the value in with_, or make it in the script that calls mobula.sweep"
 
 NO_NUMBERS = [checksum_of_text("[]")] * 2
 

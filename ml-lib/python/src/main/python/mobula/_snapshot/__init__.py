@@ -18,6 +18,9 @@ VERSIONS_FILE = ".mobula-snapshot.json"
 CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip"
 """The program's own cloudpickle. A project's packages may lack it, or have a version that cannot read its pickles."""
 
+WORK = "the work"
+"""The entry that uses all others, in the snapshot of work that a program has given to a library itself."""
+
 
 class Version(NamedTuple):
     digest: str

@@ -115,6 +115,11 @@ def with_own_shape(part: Any, reduced: Any) -> Any:
     return reduced
 
 
+def adopt(kind: type) -> None:
+    """Treats a class of a snapshot as if this process had defined it, so that no arriving value changes it."""
+    _is_defined_here[kind] = True
+
+
 def has_arrived(kind: type) -> bool:
     """Whether the class is a copy that a `Pickler` has sent."""
     return not _is_defined_here.get(kind, True)

@@ -20,21 +20,30 @@ _ALL = "*"
 @cache
 def code_hash(target: str, roots: tuple[Path, ...]) -> str:
     """Comments, docstrings and layout do not count. Code outside the roots counts only by its name."""
-    module, _, name = target.partition(":")
-    if module == MAIN:
+    if reader.global_of(target) is not None:
         return _snapshot_hash(target, roots)
-    texts, due = {target}, [(module, name.partition(".")[0])]
+    return _hash({target, *(f"{module} {ast.unparse(node)}" for module, node in statements_of(target, roots))})
+
+
+def statements_of(target: str, roots: tuple[Path, ...]) -> Iterator[tuple[str, ast.stmt]]:
+    """The statements in the project's files that `module:name` reaches, each with its module."""
+    module, _, name = target.partition(":")
+    due = [(module, name.partition(".")[0])]
     seen = set(due)
     while due:
         module, name = due.pop()
         source = _read(module, roots)
         for node in source.defining(name) if source else ():
             assert source
-            texts.add(f"{module} {ast.unparse(node)}")
+            yield module, node
             new = set(source.used_by(node, name)) - seen
             seen |= new
             due += new
-    return _hash(texts)
+
+
+def forget_sources() -> None:
+    """The files of a worker never change, but those of a program may."""
+    _read.cache_clear()
 
 
 def hash_of(version: Version, roots: tuple[Path, ...]) -> str:

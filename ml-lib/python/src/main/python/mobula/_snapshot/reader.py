@@ -7,9 +7,10 @@ import linecache
 import marshal
 import pickle
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from types import CodeType, ModuleType
-from typing import Any
+from typing import IO, Any
 
 from mobula._names import MAIN
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version
@@ -18,9 +19,13 @@ CACHED_FUNCTION = type(functools.cache(len))
 PYTHON = "{}.{}".format(*sys.version_info)
 
 
-def offer(folder: Path) -> None:
-    """Makes the folder's snapshot the module `__main__`, if there is one. It is loaded at its first use."""
-    if not versions_in(folder):
+def offer(folder: Path, sent: Callable[[], Any] | None = None) -> None:
+    """Makes the folder's snapshot the module `__main__`, if there is one. It is loaded at its first use.
+
+    Args:
+        sent: loads the values, if they have come through the object store and not as a file.
+    """
+    if not (sent or (folder / VALUES_FILE).exists()):
         return
     main = sys.modules[MAIN] = ModuleType(MAIN)
 
@@ -29,23 +34,29 @@ def offer(folder: Path) -> None:
             raise AttributeError(f"module {MAIN!r} has no attribute {name!r}")
         del vars(main)["__getattr__"]
         try:
-            vars(main).update(_load(folder))
+            vars(main).update(_load(folder, sent))
         except BaseException:
-            offer(folder)  # the next call must not find half of the globals
+            offer(folder, sent)  # the next call must not find half of the globals
             raise
         return vars(main)[name]
 
     vars(main)["__getattr__"] = load_for
 
 
-def _load(folder: Path) -> Any:
+def _load(folder: Path, sent: Callable[[], Any] | None) -> Any:
     require_cloudpickle()
     parts = (folder / SOURCES_FILE).read_text("utf-8").split("\0")
     for name, text in zip(parts[::2], parts[1::2], strict=False):
         linecache.cache[name] = (0, None, [line + "\n" for line in text.split("\n")], name)
+    if sent:
+        return sent()
     with open(folder / VALUES_FILE, "rb") as file:
-        check_python(pickle.load(file))
-        return pickle.load(file)
+        return read_values(file, [])
+
+
+def read_values(file: IO[bytes], arrays: list[memoryview]) -> Any:
+    check_python(pickle.load(file))
+    return pickle.load(file, buffers=arrays)
 
 
 @functools.cache

@@ -5,7 +5,7 @@ import functools
 import inspect
 import re
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from importlib.util import resolve_name
 from pathlib import Path
@@ -25,11 +25,15 @@ _REDUCERS = dict(cloudpickle.Pickler.dispatch_table)
 _NO_PART_OF_CLASS = re.compile(r"__(dict|weakref|doc|firstlineno|slotnames|classdictcell|annotat\w+)__|_abc_impl")
 _FLAGS = inspect.CO_VARARGS | inspect.CO_VARKEYWORDS | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
 
+StandIn = Callable[[Any], object]
+"""Sees each text, and each object that is neither plain data nor a name. Returns what counts in its place, or None."""
+
 
 class Describer:
     """Computes one version."""
 
-    def __init__(self, roots: tuple[Path, ...]) -> None:
+    def __init__(self, roots: tuple[Path, ...], stand_in: StandIn | None = None) -> None:
+        self._stand_in = stand_in
         self._roots = roots
         self._uses: set[str] = set()
         self._open: list[int] = []
@@ -38,6 +42,8 @@ class Describer:
         """The globals that have versions of their own. All others are a part of the function that reads them."""
         self.variables: set[str] = set()
         """The texts in code that reads environment variables."""
+        self.words: set[str] = set()
+        """The globals and attributes that the code names."""
 
     def of_global(self, name: str, value: Any) -> Version:
         self._snapshot = vars(sys.modules[MAIN])
@@ -58,6 +64,8 @@ class Describer:
 
     def _identify(self, value: Any) -> str | None:
         if type(value) in _PLAIN:
+            if self._stand_in and type(value) is str:
+                self._stand_in(value)
             return None
         if target := _target(value):
             self._uses.add(target)
@@ -74,6 +82,8 @@ class Describer:
 
     def _parts(self, value: Any) -> object:
         """None for a value that counts by its pickle."""
+        if self._stand_in and (other := self._stand_in(value)) is not None:
+            return other
         if isinstance(value, FunctionType):
             return self._body(value), captured_by(value)
         if isinstance(value, CodeType):
@@ -92,6 +102,7 @@ class Describer:
     def _body(self, function: FunctionType) -> object:
         codes, known = list(_with_inner(function.__code__)), function.__globals__
         words = {name for code in codes for name in code.co_names}
+        self.words |= words
         instructions = [one for code in codes for one in _instructions(code)]
         loaded = {one.argval for one in instructions if one.opname in ("LOAD_GLOBAL", "LOAD_NAME")}
         read = {name: known[name] for name in sorted(loaded & known.keys())}

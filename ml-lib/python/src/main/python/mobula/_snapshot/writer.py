@@ -6,6 +6,7 @@ import json
 import linecache
 import pickle
 import sys
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 from types import CodeType, FunctionType
@@ -17,21 +18,30 @@ from mobula._names import MAIN, has_name, label_of
 from mobula._raised import summary
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, by_value, reader
 from mobula._snapshot.pickler import FunctionPickler
-from mobula._snapshot.versions import Describer
+from mobula._snapshot.versions import Describer, StandIn
 
 _MAX_BYTES = 32 << 20
 """Half of the limit of a project."""
+
+Arrays = list[pickle.PickleBuffer]
+
+
+class Refused(Exception):
+    """A `StandIn` refuses a value. The message has the reason and the remedy."""
 
 
 class Snapshot:
     """Collects the globals of `__main__` that some code needs."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, stand_in: StandIn | None = None) -> None:
+        self._stand_in = stand_in
         self._roots = (folder, folder / "src")
         self._known = dict(vars(sys.modules[MAIN]))
         self.versions: dict[str, Version] = {}
         self.variables: set[str] = set()
         """The environment variables that the code may read."""
+        self.words: set[str] = set()
+        """The globals and attributes that the code names."""
 
     def add(self, code: Any) -> str:
         """Returns the `module:name` under which a worker finds the code. Raises TypeError if it cannot travel."""
@@ -44,6 +54,13 @@ class Snapshot:
         self.versions |= self._with_uses(name.partition(".")[0])
         return f"{MAIN}:{name}"
 
+    def add_value(self, name: str, value: object, also_uses: Iterable[str] = ()) -> str:
+        """Adds a value that is no global of the program, and returns its `module:name`."""
+        self._known[name] = value
+        self.versions |= self._with_uses(name)
+        self.versions[name].uses.extend(also_uses)
+        return f"{MAIN}:{name}"
+
     def add_classes(self) -> None:
         """Adds all classes that can travel. A stored value may have one that the code never names."""
         for name, value in self._known.items():
@@ -54,10 +71,11 @@ class Snapshot:
                         self._pickle(self.versions | more)
                     self.versions |= more
 
-    def files(self) -> dict[str, bytes]:
+    def files(self, arrays: Arrays | None = None) -> dict[str, bytes]:
+        """With `arrays`, which gets the arrays of the values, those stay outside the files and may have any size."""
         if not self.versions:
             return {}
-        return self._pickle(self.versions) | {VERSIONS_FILE: json.dumps(self.versions, sort_keys=True).encode()}
+        return self._pickle(self.versions, arrays) | {VERSIONS_FILE: json.dumps(self.versions, sort_keys=True).encode()}
 
     def _with_uses(self, first: str) -> dict[str, Version]:
         """The new versions, each before those that it uses."""
@@ -65,38 +83,41 @@ class Snapshot:
         due = [first]
         for name in due:
             if name in self._known and name not in found and name not in self.versions:
-                describer = Describer(self._roots)
+                describer = Describer(self._roots, self._stand_in)
                 try:
                     found[name] = describer.of_global(name, self._known[name])
                 except Exception as error:
                     raise _refusal(name, error) from None
                 self.variables |= describer.variables
+                self.words |= describer.words
                 due += filter(None, map(reader.global_of, found[name].uses))
         return found
 
-    def _pickle(self, versions: dict[str, Version]) -> dict[str, bytes]:
+    def _pickle(self, versions: dict[str, Version], arrays: Arrays | None = None) -> dict[str, bytes]:
         try:
-            return _dumps({name: self._known[name] for name in versions})
+            return _dumps({name: self._known[name] for name in versions}, arrays)
         except Exception as of_all:
             for name in reversed(versions):
                 try:
-                    _dumps(self._known[name])
+                    _dumps(self._known[name], arrays)
                 except Exception as error:
                     raise _refusal(name, error) from None
             raise _refusal(", ".join(versions), of_all) from None
 
 
 def _refusal(name: str, error: Exception) -> TypeError:
+    if isinstance(error, Refused):
+        return TypeError(f"The code needs '{name}', which cannot travel with it: {error}")
     return TypeError(
         f"The code needs '{name}', which cannot travel with it ({summary(error)})."
         " Create such a value inside the function, and pass large data as an input"
     )
 
 
-def _dumps(value: object) -> dict[str, bytes]:
-    stream = _LimitedStream()
+def _dumps(value: object, arrays: Arrays | None) -> dict[str, bytes]:
+    stream = _LimitedStream() if arrays is None else io.BytesIO()
     pickle.dump(reader.PYTHON, stream, 5)
-    pickler = _Pickler(stream)
+    pickler = _Pickler(stream, arrays)
     pickler.dump(value)
     sources = "\0".join(f"{name}\0{''.join(lines)}" for name, lines in pickler.sources.items())
     return {VALUES_FILE: stream.getvalue(), SOURCES_FILE: sources.encode(errors="replace")}
@@ -120,8 +141,8 @@ class _MainGlobals:
 class _Pickler(FunctionPickler):
     """Also pickles by value all that `__main__` defines, and classes without a name."""
 
-    def __init__(self, stream: io.BytesIO) -> None:
-        super().__init__(stream, 5)
+    def __init__(self, stream: io.BytesIO, arrays: Arrays | None) -> None:
+        super().__init__(stream, 5, None if arrays is None else arrays.append)
         self.globals_ref[id(reader.main_globals())] = _MainGlobals()
         self.sources: dict[str, list[str]] = {}
         """For tracebacks. The other lines of a cell stay behind, because they may have passwords."""

@@ -90,6 +90,8 @@ class Replica:
             self._bind(self._create(), self._routes)
         self._slots = threading.Semaphore(settings["max_ongoing"])
         self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
+        is_single = settings["takes_turns"] or settings["max_ongoing"] == 1
+        self._blocks = settings["id"].rpartition("#")[0] if is_single else None
         self._loop = asyncio.new_event_loop()
         threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()
 
@@ -212,6 +214,7 @@ class Replica:
             arguments = [inputs if style == "BATCH" else inputs[0]]
         is_async = inspect.iscoroutinefunction(method) or inspect.isasyncgenfunction(method)
         with contextlib.nullcontext() if is_async else _holding(self._turn):
+            caller.this_thread.blocked_deployment = None if is_async else self._blocks
             result = method(*arguments, **keywords)
             if style == "BATCH" and inspect.isgenerator(result):
                 result = list(result)

@@ -5,13 +5,12 @@ sampler's random numbers and its notes in the study.
 """
 
 import base64
-import math
 import pickle
-from decimal import Decimal
 from typing import Any, cast
 
 import optuna
 
+from mobula._libraries.optuna_forms import choices_of, distribution_of
 from mobula._values import choices
 from mobula._worker.targets import resolve
 
@@ -61,7 +60,7 @@ class Study:
             return {"refusal": str(refusal)}
         if "choice" not in domain:
             return {"number": float(value)}
-        equal = [(type(one) is not type(value), index) for index, one in enumerate(_choices(domain)) if one == value]
+        equal = [(type(one) is not type(value), index) for index, one in enumerate(choices_of(domain)) if one == value]
         return {"index": min(equal)[1]}  # 1, 1.0 and True are equal, so the type decides among them
 
     def _stop(self) -> None:
@@ -110,23 +109,9 @@ class _Replaying:
 
 
 def _suggest(trial: optuna.Trial, name: str, domain: dict[str, Any]) -> Any:
-    match domain:
-        case {"range": [low, high], "step": step}:
-            return trial.suggest_int(name, low, high, step=step)
-        case {"log-range": [low, high]}:
-            return trial.suggest_int(name, low, high, log=True)
-        case {"uniform": [low, high], "points": points}:
-            return trial.suggest_float(name, low, high, step=_step(low, high, points))
-        case {"uniform": [low, high]} | {"log-uniform": [low, high]}:
-            return trial.suggest_float(name, low, high, log="log-uniform" in domain)
-    return trial.suggest_categorical(name, _choices(domain))
-
-
-def _step(low: float, high: float, points: int) -> float:
-    """Never rounds up, because Optuna would then drop the last point."""
-    exact = (Decimal(str(high)) - Decimal(str(low))) / (points - 1)
-    return float(exact) if Decimal(str(float(exact))) <= exact else math.nextafter(float(exact), 0)
-
-
-def _choices(domain: dict[str, Any]) -> list[Any]:
-    return [choices.restored({"choice": one})["choice"] for one in domain["choice"]]
+    match found := distribution_of(domain):
+        case optuna.distributions.IntDistribution():
+            return trial.suggest_int(name, found.low, found.high, step=found.step, log=found.log)
+        case optuna.distributions.FloatDistribution():
+            return trial.suggest_float(name, found.low, found.high, step=found.step, log=found.log)
+    return trial.suggest_categorical(name, choices_of(domain))

@@ -3,6 +3,7 @@
 import contextlib
 import importlib
 import os
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +17,9 @@ _MAX_LISTED = 30
 
 _folder_after_imports: str | None = None
 _project = Path()
+
+prepared: dict[str, Callable[[Any], Any]] = {}
+"""For the target that a program has started, the function that gives its code the arguments of that start."""
 
 
 def restore_folder() -> None:
@@ -55,13 +59,19 @@ def resolve(target: str) -> Any:
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
+    check_imports(target, file)
+    with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
+        _folder_after_imports = os.getcwd()
+    code = member(found, path, f"The module {module_name} ({file or 'no file'})")
+    return prepared[target](code) if target in prepared else code
+
+
+def check_imports(target: str, file: str | None) -> None:
+    """Refuses code that reads a global which has another value here than in its program."""
     if names := checksums.differing(target, file):
         raise ValueError(
             f"The code reads {', '.join(names)}, which has another value in the program. {checksums.REMEDY}"
         )
-    with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
-        _folder_after_imports = os.getcwd()
-    return member(found, path, f"The module {module_name} ({file or 'no file'})")
 
 
 def member(owner: Any, path: str, owner_text: str) -> Any:

@@ -4,7 +4,6 @@ import inspect
 import os
 import sys
 import tempfile
-import uuid
 import zipfile
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta, timezone
@@ -12,15 +11,14 @@ from pathlib import Path
 from typing import Any, Generic, ParamSpec, TypeVar
 
 from mobula._client.program import Program
-from mobula._client.run import State
 from mobula._client.upload import Upload
 from mobula._errors import RunFailed
 from mobula._flow.options import Seconds, millis
 from mobula._flow.workflow import Workflow, require_workflow
+from mobula._libraries.runs import RunCalls
 from mobula._names import folder_of, has_name
 from mobula._settings.variables import check_named
-from mobula._values.plain import for_python, to_json
-from mobula._values.values import data
+from mobula._values.plain import for_python
 from mobula.testing._jvm import Jvm
 from mobula.testing._replacements import Replacements
 
@@ -28,17 +26,10 @@ P = ParamSpec("P")
 R = TypeVar("R")
 
 
-class TestRun(Generic[R]):
+class TestRun(RunCalls, Generic[R]):
     """A run of a kit. Each method first waits until the run has done all that it can. None moves the clock."""
 
     __test__ = False
-
-    def __init__(self, ask: Callable[..., Any], id: str) -> None:
-        self.id = id
-        self._ask = ask
-
-    def __repr__(self) -> str:
-        return f"TestRun({self.id!r})"
 
     def result(self) -> R:
         """Raises RunFailed, or AssertionError if the run waits for a signal or a time."""
@@ -48,21 +39,6 @@ class TestRun(Generic[R]):
             raise RunFailed(end["code"], f"Run {self.id} has no result: {end['why']}", end["step"] or None)
         result: R = end["value"]
         return result
-
-    def state(self) -> State:
-        state: State = self._ask("state", self.id)
-        return state
-
-    def steps(self) -> list[dict[str, Any]]:
-        """The steps that have begun, each with `path`, `state` and `attempts`."""
-        return list(self._ask("steps", self.id))
-
-    def signal(self, name: str, payload: object = True, *, id: str | None = None) -> None:
-        """Sends JSON, also before the run waits for it. A signal with the name and id of an earlier one is ignored."""
-        self._ask("signal", self.id, name, data(to_json(payload, "The payload")), id or str(uuid.uuid4()))
-
-    def cancel(self) -> None:
-        self._ask("cancel", self.id)
 
 
 class TestKit:

@@ -20,7 +20,7 @@ enum Guide {
     enum Language {
         /** Also has the commands that only Java needs, or whose output the page shows only for Java. */
         JAVA("\\.java|mobula (triggers|runs (delete|list|logs|show nightly))"),
-        PYTHON("\\.py|schedule\\.yaml"),
+        PYTHON("(?<!results)\\.py|schedule\\.yaml|runs delete sweep"),
         YAML("(?<!schedule)\\.yaml|results\\.py");
 
         private final Pattern ownCommands;

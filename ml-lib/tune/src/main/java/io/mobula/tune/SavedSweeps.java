@@ -104,7 +104,7 @@ final class SavedSweeps<C, M> {
             }
             // A claim would end the run a second time, and so repeat its triggers and notifications.
             if (run.get().whenFound().state() == State.SUCCEEDED && history.isComplete()) {
-                announce(history);
+                announce(history, given);
                 return new FoundSweep<>(run.get(), history, options);
             }
         }
@@ -127,7 +127,7 @@ final class SavedSweeps<C, M> {
             Decision<C, M> decision = decide(own, history, trainable);
             SweepJournal.begin(setup, lease, history, decision.how, Optional.of(decision.trainable.fingerprint()));
             decision.news.ifPresent(this::print);
-            if (!history.started().isEmpty()) announce(history);
+            if (!history.started().isEmpty()) announce(history, given);
             if (!options.detached)
                 return LocalSweep.resume(
                         setup, lease, history, decision.how.proposals(), HostedTrials.orOwned(setup, lease));
@@ -226,13 +226,15 @@ final class SavedSweeps<C, M> {
                 "Watch it with find(…), or stop it with `mobula runs cancel " + run.id() + "`");
     }
 
-    private void announce(SweepHistory<C, M> history) {
+    private void announce(SweepHistory<C, M> history, SweepSetup<C, M> setup) {
         long finished = finished(history);
         String id = history.data.id();
         String news =
                 "continues run " + id + ", in which " + finished + " of " + history.total() + " trials have finished";
         int failed = history.failed().size();
-        String retry = StepContext.find().isPresent() ? "`retry-failed: true` or retryFailed()" : "retryFailed()";
+        String retry = "retryFailed()";
+        if (StepContext.find().isPresent()) retry = "`retry-failed: true` or " + retry;
+        else if (setup.trainable() instanceof PreparedTrainable) retry = "retry_failed=True or " + retry;
         if (failed > 0) news += "; " + failed + " failed, which " + retry + " would run again";
         if (finished == history.total()) news += ". To start over: mobula runs delete " + id;
         print(news);

@@ -20,12 +20,11 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 
-/** Does the work of {@code w.deploy}: it deploys a file of deployments from a copy of the workflow's project. */
+/** Does the work of {@code w.deploy} and {@code mobula.deploy}: it deploys a file of deployments from a copy of the project. */
 record DeployStep(FlowEntry entry) {
     private static final String USUAL_LISTENER = "\"listen\": {\"port\": 8000},";
 
-    Map<String, Object> run() throws IOException, InterruptedException {
-        Mobula mobula = Mobula.current();
+    Map<String, Object> run(Mobula mobula) throws IOException, InterruptedException {
         DeploymentFiles files = ServiceLoader.load(DeploymentFiles.class, Serve.class.getClassLoader())
                 .findFirst()
                 .orElseThrow();
@@ -56,7 +55,7 @@ record DeployStep(FlowEntry entry) {
         return new ServeMonitor(mobula.withNamespace(Serve.NAMESPACE)).listeners();
     }
 
-    /** Prints into the log of the step. */
+    /** Prints into the log of the step, or the output of the program. */
     private record StepTerminal(Mobula mobula) implements CommandProvider.Terminal {
         @Override
         public PrintWriter out() {

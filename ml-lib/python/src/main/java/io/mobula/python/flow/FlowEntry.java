@@ -2,12 +2,17 @@ package io.mobula.python.flow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
+import io.mobula.python.PythonTrainable;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.run.exec.ForeignCode;
+import io.mobula.tune.Domain;
+import io.mobula.tune.Tuner;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlParser;
+import java.io.IOException;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sweep, a training run or a deployment of a Python workflow, as a YAML file would have it. Runs store this record, so
+ * A sweep, a training run or a deployment of a Python workflow or program, as a YAML file would have it. Runs store this record, so
  * its name and components stay.
  *
  * @param kind {@code sweep}, {@code train} or {@code deploy}
@@ -32,22 +37,41 @@ public record FlowEntry(ProjectSource source, String kind, String name, String t
     public interface Reader {
         /** Throws the entry's {@link #refusal} if it has mistakes. */
         Plan read(FlowEntry entry);
+
+        /** Reads a sweep for a program that runs it itself. */
+        Tuning tuning(FlowEntry entry);
+
+        /** Trains in this session, and returns the result that the step {@code train} has. */
+        Map<String, @Nullable Object> train(FlowEntry entry, Mobula mobula);
     }
 
     /** @param retry the default of the step */
     public record Plan(Callable<@Nullable Object> work, Retry retry) {}
+
+    /** @param space empty if the trials suggest their parameters */
+    public record Tuning(
+            Tuner<Map<String, Object>, Map<String, Object>> tuner,
+            PythonTrainable trainable,
+            Map<String, Domain<?>> space) {}
 
     boolean isDeployment() {
         return kind.equals("deploy");
     }
 
     Plan read() {
-        if (isDeployment()) return new Plan(new DeployStep(this)::run, Retry.none());
+        return isDeployment() ? new Plan(() -> deploy(Mobula.current()), Retry.none()) : reader().read(this);
+    }
+
+    /** Returns the version and the URL, when the deployment serves. */
+    public Map<String, Object> deploy(Mobula mobula) throws IOException, InterruptedException {
+        return new DeployStep(this).run(mobula);
+    }
+
+    public Reader reader() {
         return ServiceLoader.load(Reader.class, FlowEntry.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(
-                        "w." + kind + " needs the artifact mobula-workflow-ml. Add it to the program"))
-                .read(this);
+                        "w." + kind + " needs the artifact mobula-workflow-ml. Add it to the program"));
     }
 
     public YamlNode parse() {
@@ -61,6 +85,6 @@ public record FlowEntry(ProjectSource source, String kind, String name, String t
                 .toList();
         return new IllegalArgumentException(mistakes.stream()
                 .map(one -> "At " + lines.get(one.place().line() - 1) + ": " + one.problem())
-                .collect(Collectors.joining("\n", "The step " + name + " has wrong keywords. ", "")));
+                .collect(Collectors.joining("\n", kind + "(\"" + name + "\", …) has wrong keywords. ", "")));
     }
 }

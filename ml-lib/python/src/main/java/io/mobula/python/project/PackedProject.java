@@ -63,9 +63,10 @@ public record PackedProject(String code, Environment environment, List<String> p
         return of(path, interpreter, leftOut, variables, ProgramEnvironment.ofUpload(path));
     }
 
-    /** Reads the folder of a program with remote functions. */
-    public static PackedProject of(Path folder, ProgramEnvironment program) {
-        return of(folder, Optional.empty(), Set.of(), System.getenv(), program);
+    /** Reads the folder of a running Python program. */
+    public static PackedProject of(
+            Path folder, Optional<String> interpreter, Set<Path> leftOut, ProgramEnvironment program) {
+        return of(folder, interpreter, leftOut, System.getenv(), program);
     }
 
     private static PackedProject of(

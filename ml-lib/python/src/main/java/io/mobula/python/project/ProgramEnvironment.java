@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * of Python, and its cloudpickle. {@code mobula._snapshot.environment} makes them.
  */
 public interface ProgramEnvironment {
-    String CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip";
+    /** Only uv reads it. */
+    String VERSION_FILE = ".python-version";
 
     /** The files for a project with requirements. */
     Map<String, byte[]> files() throws IOException;
@@ -22,7 +23,7 @@ public interface ProgramEnvironment {
         return Map.of();
     }
 
-    /** The environment of a program with remote functions, whose cloudpickle always travels. */
+    /** The environment of a running program, whose other files always travel. */
     static ProgramEnvironment of(Map<String, byte[]> files) {
         return new ProgramEnvironment() {
             @Override
@@ -32,8 +33,9 @@ public interface ProgramEnvironment {
 
             @Override
             public Map<String, byte[]> filesWithoutRequirements() {
-                byte[] cloudpickle = files.get(CLOUDPICKLE_FILE);
-                return cloudpickle == null ? Map.of() : Map.of(CLOUDPICKLE_FILE, cloudpickle);
+                var needed = new HashMap<>(files);
+                needed.remove(VERSION_FILE);
+                return needed;
             }
         };
     }

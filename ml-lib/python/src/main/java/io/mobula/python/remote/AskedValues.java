@@ -1,7 +1,9 @@
 package io.mobula.python.remote;
 
+import io.mobula.python.values.Fields;
 import io.mobula.python.values.Received;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
@@ -24,6 +26,16 @@ final class AskedValues {
 
     boolean flag() {
         return rest.next().as(Boolean.class);
+    }
+
+    Fields fields() {
+        return new Fields(rest.next());
+    }
+
+    List<Received> rest() {
+        var all = new ArrayList<Received>();
+        rest.forEachRemaining(all::add);
+        return all;
     }
 
     /** Nanoseconds, or {@code None} for no limit. */

@@ -89,16 +89,23 @@ public final class Peer implements Connection.Requests {
     /** Makes the code of a project a program of its own. */
     void join(Fields given) {
         var _ = scope();
-        if (!(source instanceof PackedProject project))
-            throw new IllegalStateException("This Python code has no project, from which its tasks could start");
+        PackedProject project = switch (source) {
+            case PackedProject packed -> packed;
+            case ScriptSource script -> script.project();
+            case null, default ->
+                throw new IllegalStateException("This Python code has no project, from which its tasks could start");
+        };
+        Map<String, String> inherited =
+                source instanceof ScriptSource script ? script.program().variables() : Map.of();
         program = new Program(
-                given.text("id"),
-                given.text("namespace"),
-                given.text("interpreter"),
-                given.text("python"),
-                ".",
-                Optional.of(project),
-                variablesOfChildren);
+                        given.text("id"),
+                        given.text("namespace"),
+                        given.text("interpreter"),
+                        given.text("python"),
+                        ".",
+                        Optional.of(project),
+                        inherited)
+                .with(variablesOfChildren);
     }
 
     @Override

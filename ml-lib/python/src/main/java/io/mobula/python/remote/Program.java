@@ -36,12 +36,16 @@ public record Program(
         return new Program(id, namespace, interpreter, python, folder, project, all);
     }
 
-    @Override
-    public Object sharingKey() {
-        return variables;
+    Program with(PackedProject files) {
+        return new Program(id, namespace, interpreter, python, folder, Optional.of(files), variables);
     }
 
     @Override
+    public Object sharingKey() {
+        return List.of(variables, project.map(PackedProject::code));
+    }
+
+    /** The program's own folder, if the workers use that and no copy. */
     public Optional<Path> folderInPlace() {
         return project.isPresent() ? Optional.empty() : Optional.of(Path.of(folder));
     }

@@ -24,6 +24,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -93,7 +94,10 @@ public final class ProgramMain implements Connection.Requests {
                 settings.text("python"),
                 folder,
                 address.map(_ -> PackedProject.of(
-                        Path.of(folder), ProgramEnvironment.of(settings.mapOf("environment", byte[].class)))),
+                        Path.of(folder),
+                        Optional.empty(),
+                        Set.of(),
+                        ProgramEnvironment.of(settings.mapOf("environment", byte[].class)))),
                 settings.mapOf("variables", String.class));
         Mobula opened = address.isPresent()
                 ? Providers.get().connectWithStore(ConnectOptions.to(address.get()))

@@ -12,6 +12,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SharedMemory;
+import io.mobula.python.library.LibraryQuestions;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Held;
 import io.mobula.python.values.Received;
@@ -51,6 +52,8 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "actor_names" -> Providers.get().actorNames(session);
             case "nodes" -> nodes();
             case "context" -> context();
+            case "script" -> new Held(ScriptSource.of(peer.program(), in.fields(), in.held()));
+            case "library" -> new LibraryQuestions(session).answer(in.text(), in.rest());
             case "copy_checkpoint" -> FolderAddress.copy(session, arguments);
             case "start", "find", "describe", "kill", "own_handle" -> new ActorQuestions(peer, scope).answer(name, in);
             case "define_keys",

@@ -66,6 +66,7 @@ public record ReplicaPlan(
                 .toList();
         List<List<Object>> methods = routes.stream().map(PythonRoute::setting).toList();
         return Map.of(
+                "id", replica.id(),
                 "files", files,
                 "folders", folders,
                 "arguments", arguments,

@@ -2,16 +2,14 @@ package io.mobula.python.testing;
 
 import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
+import io.mobula.python.library.RunQuestions;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Received;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Ending;
-import io.mobula.run.view.Words;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunInterval;
-import io.mobula.workflow.Signal;
-import io.mobula.workflow.StepStatus;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
@@ -45,9 +43,7 @@ final class KitAsks implements Asks {
         return switch (kind) {
             case "now" -> engine.now().toEpochMilli();
             case "start" -> start(values.getFirst());
-            case "state" -> Words.of(idleRun(values).status().state());
-            case "steps" ->
-                idleRun(values).steps().stream().map(KitAsks::describe).toList();
+            case "state", "steps", "signal", "cancel" -> new RunQuestions(idleRun(values)).answer(kind, values);
             case "result" -> outcome(idleRun(values));
             default -> {
                 perform(kind, values);
@@ -80,13 +76,6 @@ final class KitAsks implements Asks {
                 engine.crashUntilEnd(
                         code().workflow(), idleRun(values), "Send signals in the argument prepare of run_with_crashes");
             case "release" -> engine.release();
-            case "signal" ->
-                idleRun(values)
-                        .send(
-                                Signal.of(text(values, 1), Object.class),
-                                values.get(2).as(Object.class),
-                                text(values, 3));
-            case "cancel" -> idleRun(values).cancel();
             case "close" -> engine.close();
             default -> throw new IllegalArgumentException("A test kit cannot answer '" + kind + "'");
         }
@@ -111,10 +100,6 @@ final class KitAsks implements Asks {
     private Run<?> idleRun(List<Received> values) {
         engine.awaitIdle();
         return workflows.find(text(values, 0)).orElseThrow();
-    }
-
-    private static Map<String, ?> describe(StepStatus step) {
-        return Map.of("path", step.path(), "state", Words.of(step.state()), "attempts", step.attempts());
     }
 
     private Map<String, ?> outcome(Run<?> run) {

@@ -51,7 +51,7 @@ public final class PlainParameters {
         throw new IllegalArgumentException("A range needs whole numbers of 32 bits, but has " + value);
     }
 
-    static Map<String, Object> of(Domain<?> domain) {
+    public static Map<String, Object> of(Domain<?> domain) {
         return switch (domain) {
             case Domain.Steps(int min, int max, int step) -> Map.of("range", List.of(min, max), "step", step);
             case Domain.LogWhole whole -> Map.of("log-range", List.of(whole.min(), whole.max()));

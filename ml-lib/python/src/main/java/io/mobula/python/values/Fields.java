@@ -1,6 +1,7 @@
 package io.mobula.python.values;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,6 +31,13 @@ public record Fields(Map<?, ?> map) {
 
     public boolean flag(String name) {
         return find(name, Boolean.class).orElse(false);
+    }
+
+    /** An inner list, which is empty if it is absent. */
+    public List<String> texts(String name) {
+        return map.get(name) instanceof List<?> given
+                ? given.stream().map(String.class::cast).toList()
+                : List.of();
     }
 
     /** An inner dict, which is empty if it is absent. */

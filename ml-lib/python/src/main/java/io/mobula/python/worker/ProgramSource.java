@@ -2,20 +2,12 @@ package io.mobula.python.worker;
 
 import io.mobula.python.project.WorkerSource;
 import io.mobula.python.remote.Program;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
 
 /** The source of workers that work for a running Python program, or for one that has left work behind. */
 public interface ProgramSource extends WorkerSource {
 
     /** The sources whose workers can stand in for each other have equal keys. */
     Object sharingKey();
-
-    /** The program's own folder, if the workers use that and no copy. */
-    Optional<Path> folderInPlace();
-
-    Map<String, String> variables();
 
     /** Prepares a new worker for the program's code. */
     void setUp(PythonWorker worker) throws InterruptedException;

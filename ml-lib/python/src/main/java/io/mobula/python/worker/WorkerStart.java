@@ -31,7 +31,7 @@ final class WorkerStart {
     static WorkerProcess start(WorkerSource source, Map<String, String> variables, boolean getsSecrets, Move move)
             throws InterruptedException {
         var all = new HashMap<>(Gpus.current().environment());
-        if (source instanceof ProgramSource program) all.putAll(program.variables());
+        if (source instanceof ProgramSource own) all.putAll(own.program().variables());
         all.putAll(variables);
         all.forEach(ProcessVariables::checkPlain);
         var ofParent = new HashMap<>(all);
@@ -44,7 +44,7 @@ final class WorkerStart {
         var worker = new PythonWorker(process, source);
         try {
             Optional<Path> inPlace =
-                    source instanceof ProgramSource program ? program.folderInPlace() : Optional.empty();
+                    source instanceof ProgramSource own ? own.program().folderInPlace() : Optional.empty();
             if (inPlace.isPresent()) use(worker, inPlace.get());
             else move.moveIn(worker);
             if (launch.program().logLevel() > 0)

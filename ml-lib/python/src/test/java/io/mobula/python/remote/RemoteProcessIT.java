@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the Python tests of remote functions, actors and keys on a cluster of processes. */
+/** Runs the Python tests of remote functions, actors, keys and the libraries on a cluster of processes. */
 @EnabledOnOs(OS.LINUX)
 @ExtendWith(SharedTestCluster.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -31,7 +31,7 @@ class RemoteProcessIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "actors", "state", "code", "map", "java", "settings"})
+    @ValueSource(strings = {"tasks", "actors", "state", "code", "map", "java", "settings", "libraries", "scripts"})
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, "not " + SLOW);
     }

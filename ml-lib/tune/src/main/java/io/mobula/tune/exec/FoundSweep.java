@@ -11,6 +11,7 @@ import io.mobula.tune.request.RequestSlots;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.Options;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.state.Checkpoint;
 import io.mobula.tune.state.SavedTrial;
@@ -101,6 +102,11 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
     @Override
     public SweepAnswer send(SweepRequest request) {
         return new RequestSlots(history.data, history.values).send(found.runs(), request);
+    }
+
+    @Override
+    public synchronized List<Parameter> parameters(int trial) {
+        return history.parameters(trial);
     }
 
     @Override

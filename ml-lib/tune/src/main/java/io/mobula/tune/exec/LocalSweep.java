@@ -17,6 +17,7 @@ import io.mobula.tune.core.SweepState;
 import io.mobula.tune.rank.TrialRanking;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.setup.Proposals;
 import io.mobula.tune.setup.SweepAccess;
 import io.mobula.tune.setup.SweepSetup;
@@ -44,6 +45,7 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
     private final SweepAccess access;
     private final TrialRanking<M> ranking;
     private final TrialRecords<C, M> records;
+    private final Proposals<C, M> proposals;
     private final SweepLoop<C, M> loop;
     private final CompletableFuture<Results<C, M>> done = new CompletableFuture<>();
 
@@ -63,6 +65,7 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
         this.access = setup.options().access;
         this.ranking = setup.options().ranking();
         this.records = records;
+        this.proposals = proposals;
         this.lease = Optional.ofNullable(journal).map(SweepJournal::lease);
         this.loop = new SweepLoop<>(setup, records, new SearchDriver<>(setup, proposals, records), journal, runner);
         this.recorder = RunRecorder.start(setup.mobula(), lease, new SweepRecording<>(setup, records), loop::stop);
@@ -193,6 +196,11 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
         } finally {
             takeCpusBack.run();
         }
+    }
+
+    @Override
+    public List<Parameter> parameters(int trial) {
+        return proposals.parameters(trial);
     }
 
     @Override

@@ -3,13 +3,18 @@ package io.mobula.tune.exec;
 import io.mobula.tune.AskedTrial;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
+import io.mobula.tune.setup.Parameter;
 import io.mobula.tune.view.WatchedSweep;
+import java.util.List;
 import java.util.Optional;
 
 /** Implements the methods of a sweep that send it a request. */
 public interface SweepClient<C, M> extends WatchedSweep<C, M> {
 
     SweepAnswer send(SweepRequest request);
+
+    /** The parameters that a trial of an open space has asked for. Call it only after {@link #results}. */
+    List<Parameter> parameters(int trial);
 
     @Override
     default String add(C config) {

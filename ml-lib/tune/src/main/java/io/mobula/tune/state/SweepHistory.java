@@ -118,6 +118,10 @@ public final class SweepHistory<C, M> {
         });
     }
 
+    public List<Parameter> parameters(int trial) {
+        return parameters.getOrDefault(trial, List.of());
+    }
+
     /** The fingerprint of the last start's trainable; empty if only earlier releases have started the sweep. */
     public Optional<StoredFingerprint> fingerprint() {
         return fingerprint;
@@ -164,7 +168,7 @@ public final class SweepHistory<C, M> {
 
     /** The configuration of a trial that has started. */
     public C config(int trial) {
-        if (space.isOpen()) return Parameter.config(space, parameters.getOrDefault(trial, List.of()));
+        if (space.isOpen()) return Parameter.config(space, parameters(trial));
         return Objects.requireNonNull(configs.get(trial));
     }
 

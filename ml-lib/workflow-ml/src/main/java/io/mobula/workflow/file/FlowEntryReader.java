@@ -1,7 +1,12 @@
 package io.mobula.workflow.file;
 
+import io.mobula.api.Mobula;
 import io.mobula.python.PythonProject;
 import io.mobula.python.flow.FlowEntry;
+import io.mobula.workflow.IfChanged;
+import io.mobula.workflow.file.body.IfChangedRecipe;
+import io.mobula.workflow.file.body.SweepRecipe;
+import io.mobula.workflow.file.body.TrainRecipe;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.expression.Shape;
 import io.mobula.workflow.file.reading.Problems;
@@ -15,23 +20,52 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Reads a sweep or a training run of a Python workflow as the only step of a file. */
+/** Reads a sweep or a training run of a Python workflow or program as the only step of a file. */
 abstract class FlowEntryReader implements FlowEntry.Reader {
     /** Public only for the service loader. */
     public static final class Service extends FlowEntryReader {}
 
     @Override
     public FlowEntry.Plan read(FlowEntry entry) {
+        TaskPlan plan = plan(entry);
+        return new FlowEntry.Plan(
+                () -> plan.recipe().body(entry.inputs()::get).call(),
+                plan.leaderRetry().orElseThrow());
+    }
+
+    @Override
+    public FlowEntry.Tuning tuning(FlowEntry entry) {
+        IfChangedRecipe chosen = withChoice(entry);
+        var sweep = (SweepRecipe) chosen.recipe();
+        return new FlowEntry.Tuning(
+                sweep.tuner(entry.inputs()::get, chosen.choice()),
+                sweep.trainable(entry.inputs()::get),
+                sweep.settings().space());
+    }
+
+    @Override
+    public Map<String, @Nullable Object> train(FlowEntry entry, Mobula mobula) {
+        IfChangedRecipe chosen = withChoice(entry);
+        return ((TrainRecipe) chosen.recipe()).fit(mobula, entry.inputs()::get, chosen.choice());
+    }
+
+    private static IfChangedRecipe withChoice(FlowEntry entry) {
+        var recipe = plan(entry).recipe();
+        return recipe instanceof IfChangedRecipe chosen
+                ? chosen
+                : new IfChangedRecipe((IfChangedRecipe.Resumable) recipe, IfChanged.STOP);
+    }
+
+    private static TaskPlan plan(FlowEntry entry) {
         RecipeKind kind = new MlExtension.Service().kind(entry.kind());
         StepSource step = source(entry);
         Problems problems = step.problems();
         new FormCheck(problems).check(kind.schema(), step.field());
         TaskPlan plan = problems.attemptAgain(0, () -> kind.plan(step)).orElse(TaskPlan.BROKEN);
         if (problems.count() > 0) throw entry.refusal(problems.shown());
-        return new FlowEntry.Plan(
-                () -> plan.recipe().body(entry.inputs()::get).call(),
-                plan.leaderRetry().orElseThrow());
+        return plan;
     }
 
     private static StepSource source(FlowEntry entry) {

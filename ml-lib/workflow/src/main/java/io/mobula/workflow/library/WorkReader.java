@@ -137,6 +137,7 @@ final class WorkReader {
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }
+                holder.namedPaths().forEach(path -> paths.add(new File(path)));
                 return holder.withoutFiles();
             }
             case Path path -> paths.add(new File(path.toString()));

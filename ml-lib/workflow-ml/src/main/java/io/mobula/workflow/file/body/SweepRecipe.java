@@ -12,6 +12,7 @@ import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepException;
+import io.mobula.tune.Tuner;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.file.expression.Expression;
@@ -21,6 +22,7 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,11 +65,7 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
     @Override
     public Task<?> body(Sources sources, IfChanged choice) {
         return () -> {
-            var tuner = settings.tuner().ifChanged(choice);
-            for (var option : computed.entrySet())
-                if (SweepSettings.NUMBERS.contains(option.getKey()))
-                    tuner = SweepSettings.with(
-                            tuner, option.getKey(), option.getValue().evaluate(sources));
+            var tuner = tuner(sources, choice);
             // The name is valid only within the step, so it need not be unique.
             String name = step.substring(0, Math.min(step.length(), MAX_NAME_CHARS));
             try {
@@ -75,7 +73,7 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
                         name,
                         code == null
                                 ? tuner.start(Mobula.current(), name).watch(Display.LINES)
-                                : tuner.fit(Mobula.current(), name, trainable(code, sources)));
+                                : tuner.fit(Mobula.current(), name, trainable(sources)));
             } catch (SweepException failure) {
                 boolean canContinue = failure.code() == SweepException.Code.SWEEP_LOST
                         || failure.code() == SweepException.Code.SWEEP_BUSY;
@@ -84,7 +82,18 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
         };
     }
 
-    private PythonTrainable trainable(Code code, Sources sources) {
+    public Tuner<Map<String, Object>, Map<String, Object>> tuner(Sources sources, IfChanged choice) {
+        var tuner = settings.tuner().ifChanged(choice);
+        for (var option : computed.entrySet())
+            if (SweepSettings.NUMBERS.contains(option.getKey()))
+                tuner = SweepSettings.with(
+                        tuner, option.getKey(), option.getValue().evaluate(sources));
+        return tuner;
+    }
+
+    /** Only for a sweep with code. */
+    public PythonTrainable trainable(Sources sources) {
+        Code code = Objects.requireNonNull(this.code);
         PythonTrainable trainable = code.project.trainable(code.target).withSecrets(code.secrets);
         if (code.reusesProcesses) trainable = trainable.reuseProcesses();
         for (var argument : PythonArguments.evaluate(code.arguments, sources).entrySet())

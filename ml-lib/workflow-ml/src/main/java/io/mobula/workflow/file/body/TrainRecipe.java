@@ -56,6 +56,10 @@ public record TrainRecipe(String name, PythonProject project, Loop loop, Group g
 
     @Override
     public Task<?> body(Sources sources, IfChanged choice) {
+        return () -> fit(Mobula.current(), sources, choice);
+    }
+
+    public Map<String, @Nullable Object> fit(Mobula mobula, Sources sources, IfChanged choice) {
         PythonLoop ranks = switch (loop) {
             case Function(String target, Map<String, Expression> arguments) ->
                 PythonLoop.function(project.source(), target, PythonArguments.evaluate(arguments, sources));
@@ -66,7 +70,7 @@ public record TrainRecipe(String name, PythonProject project, Loop loop, Group g
                         arguments.stream().map(word -> word.text(sources)).toList());
         };
         Trainer trainer = trainer(sources).ifChanged(choice);
-        return () -> fields(trainer.fit(Mobula.current(), name, ranks.withCheckpoint()));
+        return fields(trainer.fit(mobula, name, ranks.withCheckpoint()));
     }
 
     private Trainer trainer(Sources sources) {

@@ -1,0 +1,64 @@
+package io.mobula.python.library;
+
+import io.mobula.api.Mobula;
+import io.mobula.python.PythonProject;
+import io.mobula.python.flow.FlowEntry;
+import io.mobula.python.project.ProjectSource;
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Fields;
+import io.mobula.python.values.Held;
+import io.mobula.python.values.Received;
+import io.mobula.run.record.DryStart;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.Workflows;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Passes each question to its library. The arguments of a start begin with its code and a dict of its settings. */
+public record LibraryQuestions(Mobula session) implements Asks {
+
+    @Override
+    public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
+        return switch (name) {
+            case "sweep" -> new ProgramSweep(session, entry(name, arguments)).run(new Fields(arguments.get(1)));
+            case "train" -> {
+                FlowEntry entry = entry(name, arguments);
+                yield entry.reader().train(entry, session);
+            }
+            case "deploy" -> entry(name, arguments).deploy(session);
+            case "workflow" -> start(arguments.getFirst().held(), new Fields(arguments.get(1)), arguments.get(2));
+            case "deployment" -> pass(arguments, new DeploymentQuestions(session));
+            case "run" -> pass(arguments, new RunQuestions(arguments.get(1).held()));
+            case "preview" ->
+                DryStart.of(Optional.empty(), () -> {
+                    var _ = pass(arguments, this);
+                });
+            default -> NONE.answer(name, arguments);
+        };
+    }
+
+    /** The first argument is the name of the inner question. */
+    private static @Nullable Object pass(List<Received> arguments, Asks inner) throws Exception {
+        return inner.answer(arguments.getFirst().as(String.class), arguments.subList(1, arguments.size()));
+    }
+
+    /** No run stores this entry, so it needs no version. */
+    private static FlowEntry entry(String kind, List<Received> arguments) {
+        var given = new Fields(arguments.get(1));
+        return new FlowEntry(arguments.getFirst().held(), kind, given.text("name"), given.text("text"), "", Map.of());
+    }
+
+    /** Returns the id of the run, and the run. */
+    @SuppressWarnings("unchecked") // the arguments by their names
+    private List<Object> start(ProjectSource code, Fields given, Received input) {
+        var workflow = new PythonProject(code).workflow(given.text("target"));
+        var arguments = (Map<String, Object>) input.as(Object.class);
+        Workflows workflows = Workflows.on(session);
+        Run<?> run = given.findText("key")
+                .map(key -> workflows.startOnce(key, workflow, arguments))
+                .orElseGet(() -> workflows.start(workflow, arguments));
+        return List.of(run.id(), new Held(run));
+    }
+}

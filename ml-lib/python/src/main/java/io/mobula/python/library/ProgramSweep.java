@@ -1,0 +1,67 @@
+package io.mobula.python.library;
+
+import io.mobula.api.Mobula;
+import io.mobula.python.PythonValue;
+import io.mobula.python.flow.FlowEntry;
+import io.mobula.python.tune.PlainParameters;
+import io.mobula.python.values.Fields;
+import io.mobula.python.worker.FolderAddress;
+import io.mobula.tune.Display;
+import io.mobula.tune.Result;
+import io.mobula.tune.SavedFolder;
+import io.mobula.tune.exec.SweepClient;
+import io.mobula.tune.progress.SweepProgress;
+import io.mobula.tune.setup.Parameter;
+import io.mobula.workflow.library.NamedRun;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the saved sweep of {@code mobula.sweep}, and writes its results as the data of Python's {@code SweepResults}. */
+record ProgramSweep(Mobula session, FlowEntry entry) {
+
+    Map<String, Object> run(Fields given) {
+        FlowEntry.Tuning tuning = entry.reader().tuning(entry);
+        Display display = given.flag("isQuiet") ? Display.NONE : Display.LINES;
+        var tuner = (given.flag("isDetached") ? tuning.tuner().detached() : tuning.tuner())
+                .keepCheckpoints(Math.toIntExact(given.number("keptCheckpoints")))
+                .display(display);
+        var sweep = (SweepClient<Map<String, Object>, Map<String, Object>>)
+                tuner.start(session, entry.name(), tuning.trainable());
+        String id = NamedRun.shared(session, SweepProgress.KIND, entry.name())
+                .find()
+                .orElseThrow()
+                .id();
+        var results = sweep.watch(display);
+
+        var trials = new ArrayList<Map<String, Object>>();
+        for (var result : results.all()) trials.add(trial(id, trials.size(), result, sweep.parameters(trials.size())));
+        var space = new HashMap<String, Object>();
+        tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
+        List<String> best = results.best(1).stream().map(Result::id).toList();
+        return Map.of("id", id, "space", space, "trials", trials, "best", best);
+    }
+
+    private static Map<String, Object> trial(
+            String sweep, int number, Result<Map<String, Object>, ?> result, List<Parameter> suggested) {
+        var domains = new LinkedHashMap<String, Object>();
+        suggested.forEach(parameter -> domains.put(parameter.name(), PlainParameters.of(parameter.domain())));
+        var fields = new HashMap<String, Object>();
+        fields.put("id", result.id());
+        fields.put("status", result.status().name());
+        fields.put("config", PlainParameters.config(result.config()));
+        fields.put("domains", domains);
+        fields.put("reports", result.reports());
+        fields.put("attempts", result.attempts());
+        fields.put("nanos", result.computed().toNanos());
+        fields.put("cause", result.cause());
+        if (result.counts()) fields.put("value", result.value().orElseThrow());
+        result.held().ifPresent(checkpoint -> {
+            if (checkpoint instanceof SavedFolder folder) fields.put("folder", FolderAddress.of(sweep, number, folder));
+            else fields.put("pickle", ((PythonValue) checkpoint).bytes());
+        });
+        return fields;
+    }
+}

@@ -1,0 +1,65 @@
+package io.mobula.python.library;
+
+import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Received;
+import io.mobula.run.view.Words;
+import io.mobula.workflow.Run;
+import io.mobula.workflow.Signal;
+import io.mobula.workflow.StepStatus;
+import io.mobula.workflow.WorkflowException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the methods of a workflow's run in Python. The first argument names the run. */
+public record RunQuestions(Run<?> run) implements Asks {
+
+    @Override
+    public @Nullable Object answer(String name, List<Received> arguments) {
+        return switch (name) {
+            case "state" -> Words.of(run.status().state());
+            case "steps" -> run.steps().stream().map(RunQuestions::describe).toList();
+            case "result" -> outcome(arguments.get(1));
+            default -> {
+                steer(name, arguments);
+                yield null;
+            }
+        };
+    }
+
+    private void steer(String name, List<Received> arguments) {
+        switch (name) {
+            case "signal" ->
+                run.send(
+                        Signal.of(arguments.get(1).as(String.class), Object.class),
+                        arguments.get(2).as(Object.class),
+                        arguments.get(3).as(String.class));
+            case "cancel" -> run.cancel();
+            case "retry" -> run.retry();
+            case "retry_from" -> run.retryFrom(arguments.get(1).as(String.class));
+            default -> throw new IllegalArgumentException("A run cannot answer '" + name + "'");
+        }
+    }
+
+    private static Map<String, ?> describe(StepStatus step) {
+        return Map.of("path", step.path(), "state", Words.of(step.state()), "attempts", step.attempts());
+    }
+
+    /** @param limit nanoseconds, or {@code None} */
+    private Map<String, ?> outcome(Received limit) {
+        try {
+            return Collections.singletonMap(
+                    "value", limit.value() instanceof Long nanos ? run.result(Duration.ofNanos(nanos)) : run.result());
+        } catch (WorkflowException failure) {
+            return Map.of(
+                    "code",
+                    failure.codeName(),
+                    "step",
+                    failure.step().orElse(""),
+                    "why",
+                    String.valueOf(failure.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.python.project.Launch;
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramEnvironment;
+import io.mobula.python.project.ProjectSource;
+import io.mobula.python.values.Fields;
+import io.mobula.python.worker.ProgramSource;
+import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.cache.CacheIdentity;
+import io.mobula.run.exec.CapturedFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The code of a sweep, a training run, a deployment or a workflow that a Python program has started itself. Runs and
+ * deployments store this record, so its name and components stay.
+ *
+ * @param id keeps the workers of two starts apart, because equal code may hold other actors
+ * @param program has a copy of the project as it was at the start
+ * @param values the script's globals and the arguments, as {@code mobula._libraries.script} has pickled them
+ * @param versions a digest of each part that the code reaches, by its name in messages
+ * @param namedPaths the files and folders that those parts name
+ */
+public record ScriptSource(
+        String id, Program program, ObjectRef<Pickled> values, Map<String, String> versions, List<String> namedPaths)
+        implements ProjectSource, ProgramSource, CapturedFiles, CacheIdentity {
+
+    /** Packs the project anew, because the program may have written or edited files since it has connected. */
+    static ScriptSource of(Program program, Fields given, ObjectRef<Pickled> values) {
+        PackedProject project = PackedProject.of(
+                        Path.of(given.text("folder")),
+                        program.folderInPlace().map(_ -> program.interpreter()),
+                        given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet()),
+                        ProgramEnvironment.of(given.mapOf("files", byte[].class)))
+                .withPreload(given.texts("preload"));
+        var versions = new TreeMap<>(given.mapOf("versions", String.class));
+        program.variables().forEach((name, value) -> {
+            // An embedded program sets it to its own module path, which changes with its working folder.
+            if (!name.equals("PYTHONPATH")) versions.put("the variable " + name, value);
+        });
+        project.environment().lock().ifPresent(lock -> versions.put("the lock of the Python packages", lock));
+        return new ScriptSource(
+                UUID.randomUUID().toString(), program.with(project), values, versions, given.texts("paths"));
+    }
+
+    PackedProject project() {
+        return program.project().orElseThrow();
+    }
+
+    @Override
+    public Launch prepare() throws IOException, InterruptedException {
+        return program.prepare();
+    }
+
+    @Override
+    public void copyTo(Path folder) throws IOException, InterruptedException {
+        project().copyTo(folder);
+    }
+
+    @Override
+    public Object sharingKey() {
+        return id;
+    }
+
+    @Override
+    public void setUp(PythonWorker worker) throws InterruptedException {
+        worker.call(
+                Void.class,
+                "mobula._worker.script:receive",
+                program.id(),
+                program.namespace(),
+                List.copyOf(program.variables().keySet()),
+                values.get());
+    }
+
+    @Override
+    public Map<String, byte[]> files() {
+        return project().files();
+    }
+
+    @Override
+    public Optional<String> lock() {
+        return project().lock();
+    }
+
+    @Override
+    public ScriptSource withPreload(List<String> modules) {
+        return new ScriptSource(id, program.with(project().withPreload(modules)), values, versions, namedPaths);
+    }
+
+    @Override
+    public Map<String, String> fileVersions(Mobula mobula) {
+        return versions;
+    }
+
+    @Override
+    public Object withoutFiles() {
+        return program.python();
+    }
+
+    @Override
+    public Object inCacheKey() {
+        return List.of(project().inCacheKey(), versions);
+    }
+}

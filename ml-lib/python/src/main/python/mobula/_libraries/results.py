@@ -1,0 +1,91 @@
+"""The results of a sweep, and their forms for pandas and Optuna."""
+
+import functools
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
+
+from mobula._errors import MobulaError
+from mobula._values import choices, pickles
+
+if TYPE_CHECKING:
+    import optuna
+
+
+class TrialResult:
+    """One trial of a sweep that has ended."""
+
+    def __init__(self, number: int, fields: Mapping[str, Any]) -> None:
+        self.number = number
+        self.id: str = fields["id"]
+        """The name in tables, such as `trial-07`."""
+        self.status: str = fields["status"]
+        """Such as `COMPLETED`, `STOPPED` or `FAILED`."""
+        self.config = choices.restored(fields["config"])
+        self.reports: list[dict[str, Any]] = fields["reports"]
+        self.metrics = self.reports[-1] if self.reports else {}
+        """The last report."""
+        self.value: float | None = fields.get("value")
+        """The objective in the last report. None if the trial cannot be the best, as after a failure."""
+        self.attempts: int = fields["attempts"]
+        self.seconds: float = fields["nanos"] / 1e9
+        """The running time, without waits."""
+        self.cause: str | None = fields["cause"] or None
+        """The reason of a failure or a cancel."""
+        self._domains = fields["domains"]
+        self._folder = fields.get("folder")
+        self._pickle = bytearray(fields["pickle"]) if "pickle" in fields else None
+
+    @functools.cached_property
+    def checkpoint(self) -> Any:
+        """The last checkpoint, which only the best trials keep, or None. For a folder, pass it to `copy_checkpoint`."""
+        return self._folder if self._pickle is None else pickles.load(memoryview(self._pickle))
+
+    def __repr__(self) -> str:
+        return f"TrialResult({self.id!r}, {self.status}, config={self.config}, metrics={self.metrics})"
+
+
+class SweepResults:
+    """The result of `sweep`."""
+
+    def __init__(self, fields: Mapping[str, Any], maximizes: bool, objective: str) -> None:
+        self.id: str = fields["id"]
+        """The id of the run, for `mobula runs` and the dashboard."""
+        self.trials = [TrialResult(number, one) for number, one in enumerate(fields["trials"])]
+        """All trials, in the order of their numbers."""
+        self._best = [one for one in self.trials if one.id in fields["best"]]
+        self._space, self._maximizes, self._objective = fields["space"], maximizes, objective
+
+    @property
+    def best(self) -> TrialResult:
+        """The trial with the best value in its last report. With `repeats`, a trial of the best configuration."""
+        if not self._best:
+            raise MobulaError(
+                "SWEEP_EMPTY", f"No trial of {self.id} has a result. See the status and cause of `trials`"
+            )
+        return self._best[0]
+
+    def __repr__(self) -> str:
+        return f"SweepResults({self.id!r}, {len(self.trials)} trials{''.join(f', best={one}' for one in self._best)})"
+
+    def to_dataframe(self) -> Any:
+        """A `pandas.DataFrame` with a row for each trial, and columns such as `config.rate` and `metrics.loss`."""
+        import pandas
+
+        rows = [
+            {"status": one.status, "value": one.value}
+            | {f"config.{name}": value for name, value in one.config.items()}
+            | {f"metrics.{name}": value for name, value in one.metrics.items()}
+            | {"iterations": len(one.reports), "seconds": one.seconds, "cause": one.cause}
+            for one in self.trials
+        ]
+        return pandas.DataFrame(rows, index=pandas.Index([one.id for one in self.trials], name="trial"))
+
+    def to_optuna(self) -> "optuna.Study":
+        """A study in memory, for Optuna's plots. Its steps are the numbers of the reports, from 0."""
+        import optuna
+
+        from mobula._libraries.optuna_forms import frozen_trial
+
+        study = optuna.create_study(study_name=self.id, direction="maximize" if self._maximizes else "minimize")
+        study.add_trials(frozen_trial(one, self._space, self._objective) for one in self.trials)
+        return study

@@ -1,0 +1,173 @@
+"""Sends code with the values of its script to a library. `ScriptSource` holds it in Java."""
+
+import ast
+import dataclasses
+import os
+import pickle
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from mobula._libraries import preview
+from mobula._libraries.named_paths import named_paths
+from mobula._libraries.settings import StepStart, code_settings, refusals_of_globals
+from mobula._names import MAIN, has_name, target_of
+from mobula._protocol import packing
+from mobula._protocol.messages import Held
+from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
+from mobula._remote.expected import checksum_of_variable
+from mobula._remote.functions import RemoteFunction
+from mobula._remote.program import current
+from mobula._remote.refs import ObjectRef, get, put
+from mobula._settings import checksums, logs
+from mobula._settings.starter import is_setting
+from mobula._snapshot import VALUES_FILE, WORK, code_hash, environment, reader
+from mobula._snapshot.digest import digest
+from mobula._snapshot.writer import Arrays, Refused, Snapshot
+
+Code = Callable[..., object] | str
+
+
+def value_of(argument: object) -> object:
+    """An argument that is a ref stands for its value, as it does for a task."""
+    return get(argument) if isinstance(argument, ObjectRef) else argument
+
+
+@dataclasses.dataclass(frozen=True)
+class Needs:
+    """The needs of one kind of work."""
+
+    step: StepStart | None = None
+    preload: Sequence[str] = ()
+    own_variables: Iterable[str] = ()
+    """The variables that the work gets by its options."""
+    left_out: Sequence[str] = ()
+    """The absolute paths of files that travel in another way."""
+
+
+class Script:
+    """Collects the code of one start, with its arguments and the globals that it reads."""
+
+    def __init__(self, code: Code, *, outlives_program: bool) -> None:
+        settings = current().settings
+        self._folder = (settings.folder if settings else Path.cwd()).resolve()
+        self._outlives_program = outlives_program
+        self._texts: set[str] = set()
+        self._snapshot = Snapshot(self._folder, self._stand_in)
+        self._positional: list[str] = []
+        self._named: dict[str, str] = {}
+        self._uses: list[str] = []
+        self.target = self.add_code(code)
+
+    def add_code(self, code: Any) -> str:
+        """Returns the `module:name` under which a worker finds it."""
+        if isinstance(code, RemoteFunction | ActorClass):
+            raise TypeError(f"{code.__name__} is remote. Remove @mobula.remote, and give the options to this call")
+        if not (isinstance(code, str) or callable(code)):
+            raise TypeError(f"{code!r:.100} is no code. Give a function, a class, or its name as 'module:name'")
+        if isinstance(code, str):
+            target = code
+        else:
+            target = target_of(code) if has_name(code) and code.__module__ != MAIN else self._snapshot.add(code)
+        self._uses.append(target)
+        return target
+
+    def add_model(self, model: object) -> None:
+        """Adds the first argument of a constructor."""
+        self._positional = [self._add_value("the model", model)]
+
+    def add_arguments(self, arguments: Mapping[str, object] | None) -> None:
+        if not isinstance(arguments, Mapping | None):
+            raise TypeError(f"with_ is a {type(arguments).__name__}. Give a dict of arguments by their names")
+        for name, value in (arguments or {}).items():
+            if not isinstance(name, str) or not name.isidentifier():
+                raise TypeError(f"with_ has the key {name!r:.100}, which cannot be the name of an argument")
+            self._named[name] = self._add_value(f"the argument {name}", value)
+
+    def _add_value(self, entry: str, value: object) -> str:
+        self._uses.append(self._snapshot.add_value(entry, value))
+        return entry
+
+    def start(self, kind: str, needs: Needs, *arguments: object) -> Any:
+        """Asks `LibraryQuestions`, and waits for the answer. A task that waits here lends its CPUs."""
+        if isinstance(needs.preload, str):
+            raise TypeError(f"preload takes a list of modules. Write preload=[{needs.preload!r}]")
+        connection = current()
+        description, values = self._pack(needs)
+        source = connection.ask("script", description, values._held)
+        if not preview.is_on():
+            with connection.waiting():
+                return connection.ask("library", kind, source, *arguments)
+        lines = connection.ask("library", "preview", kind, source, *arguments)
+        preview.end(lines or ["Nothing would run."])
+
+    def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
+        work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
+        reads, setting_files = code_settings(work, self._folder, self._snapshot, needs.step)
+        if refusals := refusals_of_globals(reads):
+            raise ValueError(*refusals)
+        variables = sorted(filter(is_setting, reads.variables.intersection(os.environ) - {*needs.own_variables}))
+        versions = self._versions(work) | {f"the variable {name}": digest(os.environ[name]) for name in variables}
+        versions["the command line or a global of a module"] = digest(setting_files.get(checksums.FILE))
+
+        held: list[Held] = []
+        arrays: Arrays = []
+        with packing.holding(held):
+            files = self._snapshot.files(arrays)
+        sent = {  # runs and deployments store it, so its keys stay
+            "target": self.target,
+            "values": pickle.PickleBuffer(files.pop(VALUES_FILE)),
+            "arrays": arrays,
+            "held": [packing.Inside(one) for one in held],
+            "variables": {name: checksum_of_variable(name) for name in variables},
+            "log_level": logs.level(),
+        }
+        description: dict[str, object] = {
+            "folder": str(self._folder),
+            "files": environment.files() | setting_files | files,
+            "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
+            "preload": list(needs.preload),
+            "versions": versions,
+            "paths": named_paths(self._texts, self._folder) if needs.step else [],
+        }
+        return description, put(sent)
+
+    def _versions(self, work: str) -> dict[str, str]:
+        """Saved sweeps and training runs store the keys, so those never change."""
+        known, arguments = self._snapshot.versions, {*self._positional, *self._named.values()}
+        versions = {
+            name if name in arguments else f"the script's '{name}'": version.digest
+            for name, version in known.items()
+            if name != WORK
+        }
+        code_hash.forget_sources()
+        sources = defaultdict(set)
+        for target in reader.reached_by(work, known):
+            for module, statement in code_hash.statements_of(target, (self._folder, self._folder / "src")):
+                sources[module].add(ast.unparse(statement))
+                constants = (node.value for node in ast.walk(statement) if isinstance(node, ast.Constant))
+                self._texts.update(one for one in constants if isinstance(one, str))
+        return versions | {f"the module {module}": digest(texts) for module, texts in sources.items()}
+
+    def _stand_in(self, value: Any) -> object:
+        """A ref counts by its value, and an actor by its class, because both have other ids in each program."""
+        if isinstance(value, str | os.PathLike):
+            self._texts.add(os.fsdecode(value))
+        elif isinstance(value, ObjectRef):
+            return [get(value)]
+        elif isinstance(value, ActorHandle):
+            return self._actor_class(value._mobula.describe().name)
+        elif isinstance(value, ActorMethod):
+            return self._actor_class(value._actor.describe().name), value._name
+        elif isinstance(value, packing.Inside):
+            return "an object of the JVM"
+        return None
+
+    def _actor_class(self, name: str) -> str:
+        if self._outlives_program:
+            raise Refused(
+                f"it holds a handle of the actor {name}, and this work outlives the program. Use mobula.by_key,"
+                " or find a detached actor with mobula.get_actor inside the code"
+            )
+        return name

@@ -1,0 +1,54 @@
+"""Gives a worker the values of the script that has started its work. `mobula._libraries.script` is the other side."""
+
+import functools
+import io
+import sys
+from pathlib import Path
+from typing import Any
+
+from mobula._names import MAIN
+from mobula._protocol import connection, packing
+from mobula._protocol.caller import WorkerConnection
+from mobula._remote import expected
+from mobula._settings import logs
+from mobula._snapshot import VALUES_FILE, WORK, reader
+from mobula._worker import folders, libraries, targets
+
+
+def receive(program: str, namespace: str, named_variables: list[str], sent: dict[str, Any]) -> None:
+    """Loads none of the user's code yet, so that its errors belong to the call that needs it."""
+    assert isinstance(connection.active, WorkerConnection)
+    connection.active.script = program, namespace
+    expected.named_variables.update(named_variables)
+    logs.set_level(sent["log_level"])
+    reader.offer(Path(str(folders.current)), functools.partial(_load, sent))
+    targets.prepared[sent["target"]] = functools.partial(_with_arguments, sent)
+
+
+def _load(sent: dict[str, Any]) -> Any:
+    from mobula._snapshot import by_value  # needs cloudpickle
+
+    with packing.holding(sent["held"]):
+        values = reader.read_values(io.BytesIO(sent["values"]), sent["arrays"])
+    for value in values.values():
+        if isinstance(value, type):
+            by_value.adopt(value)
+    return values
+
+
+def _with_arguments(sent: dict[str, Any], code: Any) -> Any:
+    with libraries.watching():
+        positional, named = getattr(sys.modules[MAIN], WORK)
+    targets.check_imports(f"{MAIN}:{WORK}", f"{folders.current}/{VALUES_FILE}")
+    if refusal := expected.refusal_of_variables(sent["variables"]):
+        raise ValueError(refusal)
+    if not (positional or named):
+        return code
+    return functools.partial(code, *map(_argument, positional), **{key: _argument(one) for key, one in named.items()})
+
+
+def _argument(entry: str) -> Any:
+    """A ref arrives as its value, as it does for a task."""
+    value = reader.main_globals()[entry]
+    refs = sys.modules.get("mobula._remote.refs")
+    return refs.get(value) if refs and isinstance(value, refs.ObjectRef) else value

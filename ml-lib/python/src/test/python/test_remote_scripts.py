@@ -1,0 +1,52 @@
+"""Whole scripts that use the libraries. Their functions and classes belong to `__main__`."""
+
+import pytest
+from scripts import lines
+
+pytestmark = pytest.mark.usefixtures("time_limit")
+
+
+def test_one_script_sweeps_with_tasks_and_serves_with_keys(start, pytestconfig, tmp_path):
+    script = (pytestconfig.rootpath / "examples/python/curve/curve.py").read_text()
+    assert script in (pytestconfig.rootpath / "docs/python-libraries.md").read_text()
+    output = lines(start(script))
+    assert "best: {'degree': 3}" in output
+    assert output[-3:] == [
+        "north {'y': 4.0, 'request': 1}",
+        "south {'y': 4.0, 'request': 1}",
+        "north {'y': 4.0, 'request': 2}",
+    ]
+    assert not (tmp_path / "token").exists()  # no cluster was started
+
+
+SWEEP = """
+    import dataclasses
+
+    @dataclasses.dataclass
+    class Model:
+        size: int
+
+    words = put({"manta", "ray", "skate"})
+
+    def fit(config):
+        note(PIDS)
+        return {"size": config["n"], "checkpoint": Model(config["n"] * len(get(words)))}
+
+    @mobula.workflow
+    def doubled(w, model):
+        size = w.task("note", lambda: note(PIDS) and model.size)
+        w.signal("go")
+        return Model(2 * size)
+
+    search = mobula.sweep("again", fit, space={"n": {"choice": CHOICES}}, search="grid", maximize="size", quiet=True)
+    search.to_dataframe().to_csv(Path(__file__).with_name("results.csv"))
+    print(search.id, search.best.checkpoint == Model(3 * CHOICES[-1]), len(noted(PIDS)))
+    run = mobula.start_once("only", doubled, put(Model(4)))
+    until(lambda: "go" in [step["path"] for step in run.steps()])
+"""
+
+
+def test_a_later_start_of_the_script_continues_its_sweep_and_its_run(start):
+    assert lines(start(SWEEP.replace("CHOICES", "[1, 2]"))) == ["sweep.again-1 True 2"]
+    ending = "    run.signal('go')\n    print(run.result() == Model(8), len(noted(PIDS)))"
+    assert lines(start(SWEEP.replace("CHOICES", "[1, 2, 3]") + ending)) == ["sweep.again-1 True 4", "True 4"]
