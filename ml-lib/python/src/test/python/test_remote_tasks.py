@@ -4,6 +4,7 @@ import functools
 import io
 import json
 import logging
+import multiprocessing
 import os
 import pickle
 import re
@@ -472,6 +473,22 @@ def test_a_worker_that_dies_within_a_batch_fails_only_its_own_task(tmp_path):
         get(refs.pop(100))
     assert get(refs) == [*range(100), *range(101, 200)]
     assert {len(noted(tmp_path / str(number))) for number in range(200)} == {1}
+
+
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_a_forked_process_keeps_an_array_that_its_parent_has_dropped():
+    def exit_with_maximum(array):
+        go.wait()
+        os._exit(int(array.max()))
+
+    forking = multiprocessing.get_context("fork")
+    go = forking.Event()
+    child = forking.Process(target=exit_with_maximum, args=[get(put(np.full(1 << 20, 7)))], daemon=True)
+    child.start()
+    others = [put(np.full(1 << 20, 9)) for _ in range(8)]
+    go.set()
+    child.join()
+    assert (child.exitcode, get(others[-1])[0]) == (7, 9)
 
 
 def test_a_slow_task_holds_up_none_of_the_fast_ones_around_it(tmp_path):

@@ -7,7 +7,7 @@ import os
 import threading
 from typing import Any
 
-from mobula._values import private_pages
+from mobula._values import forks, private_pages
 
 _MIN_MAPPED_BYTES = 1 << 18
 """A smaller place is copied faster than it is mapped."""
@@ -53,6 +53,7 @@ class Place:
 
     def _view(self, memory: Any) -> memoryview:
         memory.loan = self
+        forks.note_view(self)
         return memoryview(memory).cast("B")
 
 
