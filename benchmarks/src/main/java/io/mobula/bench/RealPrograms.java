@@ -33,7 +33,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
         PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
         if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu");
         copyScripts();
-        var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python(), section)));
+        var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python())));
         for (Peer peer : section.peers()) systems.add(peer(peer, ray));
         var printed = new PrintedResults();
         return systems.stream()
@@ -63,16 +63,14 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
                 "plain Java or Python", java.role(), WholeProgram.REAL, java.warmUp(), java.server(), launcher);
     }
 
-    private ProgramSystem mobula(Path python, Section section) throws IOException {
+    private ProgramSystem mobula(Path python) throws IOException {
         var nodeVariables = Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"));
         ProgramSystem java = ProgramSystem.mobula(folders, nodeVariables).getLast();
-        // The tuner needs the control API, which a node starts only at the first request.
-        WholeProgram warmUp = section.benchmarks().contains(XGBOOST_TUNER.benchmark()) ? XGBOOST_TUNER : java.warmUp();
         return new ProgramSystem(
                 "Mobula",
                 java.role(),
                 WholeProgram.REAL,
-                warmUp,
+                java.warmUp(),
                 java.server(),
                 withScript(java, python, "on_mobula.py"));
     }
