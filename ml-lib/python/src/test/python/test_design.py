@@ -1,11 +1,13 @@
 """The package's folders, and its agreement with Java."""
 
 import ast
+import pickle
 import re
 from pathlib import Path
 
 import mobula
-from mobula._protocol import messages
+from mobula._protocol import messages, packing, refusals
+from mobula._values import pickles, sharing
 
 PACKAGE = Path(mobula.__file__).parent
 LAYERS = [
@@ -59,3 +61,14 @@ def test_both_ends_have_the_same_messages(pytestconfig):
 
 def test_the_package_has_the_version_of_its_project(pytestconfig):
     assert f'version = "{mobula.__version__}"' in (pytestconfig.rootpath / "pyproject.toml").read_text()
+
+
+def test_pickles_keep_the_names_that_the_last_release_can_load():
+    moved = {
+        pickles.load_tensor: "mobula._worker.pickles\nload_tensor",
+        sharing.load_part: "mobula._worker.sharing\nload_part",
+        packing.held_at: "mobula._remote.values\n_held_at",
+        refusals.of_both_classes: "mobula._remote.failures\n_of_both_classes",
+    }
+    for function, name in moved.items():
+        assert name.encode() in pickle.dumps(function, 0)

@@ -6,12 +6,14 @@ import os
 import shutil
 import threading
 from pathlib import Path
+from urllib.error import HTTPError
+from urllib.request import urlopen
 
 import numpy as np
 import optuna
 import pytest
 import remote_tools
-from remote_tools import CLUSTER, Keeper, echo, note, noted
+from remote_tools import CLUSTER, Keeper, echo, note, noted, until
 
 import mobula
 from mobula import get, put
@@ -69,6 +71,14 @@ def test_a_sweep_adds_trials_and_repeats_the_failed_ones(tmp_path):
     assert (last.id, [one.value for one in last.trials]) == (first.id, [1 / 3, 1, 1 / 2])
 
 
+def test_a_sweep_whose_first_trials_fail_alike_gives_up(capsys):
+    tries = mobula.by_key("tries").define(remote_tools.Account).of("all")
+    with pytest.raises(mobula.MobulaError, match=r"(?s)AttributeError.*SWEEP_FAILED"):
+        sweep("alike", lambda _: get(tries.add.remote(1)).typo, trials=50, concurrency=1, give_up_after=2)
+    assert 2 <= get(tries.add.remote(0)) <= 3
+    assert ".typo" in capsys.readouterr().err
+
+
 def test_a_change_of_what_the_trials_reach_stops_the_sweep(folder):
     files = {"rate.txt": "2", "part_1.dat": "3", "bonus.py": "def of(): return 4"}
     for name, text in files.items():
@@ -114,6 +124,7 @@ def test_the_results_are_those_of_optuna_itself():
         search = sweep("study", objective, sampler=optuna.samplers.RandomSampler(3), trials=3, concurrency=1)
         assert facts(search.to_optuna()) == facts(reference)
     assert list(search.to_dataframe()["config.n"]) == list(reference.trials_dataframe()["params_n"])
+    assert list(search.to_dataframe()["config.kind"]) == [trial.params["kind"] for trial in reference.trials]
     assert search.best.config == reference.best_params
 
 
@@ -203,6 +214,28 @@ def test_a_deployment_keeps_the_values_of_refs_and_answers_other_work(tmp_path):
     service.wait()
 
 
+def test_a_route_that_asks_its_own_address_times_out_and_the_service_goes_on():
+    class Mirror:
+        def answer(self, depth: int = 0):
+            return int(urlopen(f"{mobula.get_service('mirror').url()}/mirror").read()) if depth else 7
+
+    service = deploy("mirror", Mirror, get={"/mirror": "answer"}, timeout="3s")
+    try:
+        assert status_of(f"{service.url()}/mirror?depth=1") == 504
+        until(lambda: status_of(f"{service.url()}/mirror") == 200)
+    finally:
+        service.remove()
+
+
+def status_of(url):
+    try:
+        answer = urlopen(url)
+    except HTTPError as error:
+        answer = error
+    with answer:
+        return answer.status
+
+
 def test_a_run_waits_fails_and_continues_with_new_code():
     def started(divisor):
         @mobula.workflow
@@ -220,5 +253,6 @@ def test_a_run_waits_fails_and_continues_with_new_code():
         run.result()
     assert failure.value.step == "divide"
     again = started(2)
+    put(np.zeros(1 << 18))  # first tells the JVM of all dropped refs
     again.retry()
     assert (again.id, again.result(), again.state()) == (run.id, 3, "succeeded")

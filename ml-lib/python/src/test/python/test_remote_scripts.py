@@ -32,9 +32,15 @@ SWEEP = """
         note(PIDS)
         return {"size": config["n"], "checkpoint": Model(config["n"] * len(get(words)))}
 
+    def size_of(model):
+        note(PIDS)
+        return model.size + len(get(words)) + int(sys.argv[1])
+
+    sys.argv.append("10")
+
     @mobula.workflow
     def doubled(w, model):
-        size = w.task("note", lambda: note(PIDS) and model.size)
+        size = w.task("note", size_of, model)
         w.signal("go")
         return Model(2 * size)
 
@@ -48,5 +54,5 @@ SWEEP = """
 
 def test_a_later_start_of_the_script_continues_its_sweep_and_its_run(start):
     assert lines(start(SWEEP.replace("CHOICES", "[1, 2]"))) == ["sweep.again-1 True 2"]
-    ending = "    run.signal('go')\n    print(run.result() == Model(8), len(noted(PIDS)))"
+    ending = "    run.signal('go')\n    print(run.result() == Model(34), len(noted(PIDS)))"
     assert lines(start(SWEEP.replace("CHOICES", "[1, 2, 3]") + ending)) == ["sweep.again-1 True 4", "True 4"]

@@ -3,9 +3,12 @@
 import importlib
 import inspect
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from types import ModuleType
-from typing import Any
+from typing import Any, TypeVar
+
+F = TypeVar("F", bound=Callable[..., Any])
 
 MAIN = "__main__"
 """The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the upload."""
@@ -47,6 +50,22 @@ def target_of(code: Any) -> str:
     if not has_name(code):
         raise TypeError(f"A worker cannot find {code!r:.100} by its name. Define it at the top level of a module")
     return f"{import_name(sys.modules[code.__module__])}:{code.__qualname__}"
+
+
+def released_as(target: str) -> Callable[[F], F]:
+    """Keeps the `module:name` that a moved function has in pickles, so that the last release can load new ones."""
+
+    def rename(function: F) -> F:
+        function.__module__, function.__qualname__ = target.split(":")
+        return function
+
+    return rename
+
+
+def findable(function: F) -> F:
+    """Imports the module of a function that is `released_as` another. Cloudpickle would otherwise copy its code."""
+    importlib.import_module(function.__module__)
+    return function
 
 
 def label_of(code: object) -> str:

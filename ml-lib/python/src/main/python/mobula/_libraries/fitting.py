@@ -7,7 +7,7 @@ from typing import Any
 from mobula._flow import inputs
 from mobula._libraries.results import SweepResults
 from mobula._libraries.script import Code, Needs, Script
-from mobula._libraries.settings import StepStart
+from mobula._libraries.settings import StepStart, note
 from mobula._remote.options import text as checked_text
 
 
@@ -39,7 +39,8 @@ def sweep(
 ) -> SweepResults:
     """Runs a sweep, and returns its results. It is saved under its name, so the same call continues it later.
 
-    The options are the keys of the step `sweep`, with `_` for `-`.
+    The options are the keys of the step `sweep`, with `_` for `-`. After an edit, `if_changed` says what becomes
+    of the saved trials. `retry_failed=True` runs the failed ones again.
 
     Args:
         function: `train(config, trial)`, or Optuna's `objective(trial)`. It sees the values of its script.
@@ -56,7 +57,11 @@ def sweep(
     script.add_arguments(with_)
     own = {"isDetached": bool(detached), "isQuiet": bool(quiet), "keptCheckpoints": min(keep_checkpoints, 1 << 30)}
     needs = Needs(StepStart(is_sweep=True, retried=None), preload, options.get("secrets") or ())
-    answer = script.start("sweep", needs, _entry("sweep", name, script, options) | own)
+    try:
+        answer = script.start("sweep", needs, _entry("sweep", name, script, options) | own)
+    except KeyboardInterrupt:
+        note(f"The reports of {name} so far are saved. Repeat the call to get the rest")
+        raise
     maximizes = options.get("maximize") is not None
     return SweepResults(answer, maximizes, options["maximize" if maximizes else "minimize"])
 

@@ -1,6 +1,7 @@
 """The results of a sweep, and their forms for pandas and Optuna."""
 
 import functools
+import math
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
@@ -78,7 +79,11 @@ class SweepResults:
             | {"iterations": len(one.reports), "seconds": one.seconds, "cause": one.cause}
             for one in self.trials
         ]
-        return pandas.DataFrame(rows, index=pandas.Index([one.id for one in self.trials], name="trial"))
+        frame = pandas.DataFrame(rows, index=pandas.Index([one.id for one in self.trials], name="trial"))
+        for name in {name for one in self.trials for name, value in one.config.items() if value is None}:
+            values = [one.config.get(name, math.nan) for one in self.trials]  # pandas would turn [3, None] into floats
+            frame[f"config.{name}"] = pandas.Series(values, frame.index, dtype=object)
+        return frame
 
     def to_optuna(self) -> "optuna.Study":
         """A study in memory, for Optuna's plots. Its steps are the numbers of the reports, from 0."""

@@ -1,17 +1,15 @@
 """Sends code with the values of its script to a library. `ScriptSource` holds it in Java."""
 
-import ast
 import dataclasses
 import os
 import pickle
-from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from mobula._libraries import preview
-from mobula._libraries.named_paths import named_paths
 from mobula._libraries.settings import StepStart, code_settings, refusals_of_globals
+from mobula._libraries.surroundings import own_roots, surroundings
 from mobula._names import MAIN, has_name, target_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
@@ -22,11 +20,13 @@ from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
 from mobula._settings import checksums, logs
 from mobula._settings.starter import is_setting
-from mobula._snapshot import VALUES_FILE, WORK, code_hash, environment, reader
+from mobula._snapshot import VALUES_FILE, WORK, environment
 from mobula._snapshot.digest import digest
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
 Code = Callable[..., object] | str
+
+_OF_OTHER_WORK = StepStart(is_sweep=False, retried=None, sends_unread_arguments=False)
 
 
 def value_of(argument: object) -> object:
@@ -39,6 +39,7 @@ class Needs:
     """The needs of one kind of work."""
 
     step: StepStart | None = None
+    """Present for a sweep and for a training run."""
     preload: Sequence[str] = ()
     own_variables: Iterable[str] = ()
     """The variables that the work gets by its options."""
@@ -47,14 +48,17 @@ class Needs:
 
 
 class Script:
-    """Collects the code of one start, with its arguments and the globals that it reads."""
+    """Collects the code of one start, with its arguments and the globals that it reads.
+
+    Java can read those values only as long as this object exists, unless it has saved them.
+    """
 
     def __init__(self, code: Code, *, outlives_program: bool) -> None:
         settings = current().settings
         self._folder = (settings.folder if settings else Path.cwd()).resolve()
         self._outlives_program = outlives_program
         self._texts: set[str] = set()
-        self._snapshot = Snapshot(self._folder, self._stand_in)
+        self._snapshot = Snapshot(self._folder, self._stand_in, own_roots())
         self._positional: list[str] = []
         self._named: dict[str, str] = {}
         self._uses: list[str] = []
@@ -94,8 +98,8 @@ class Script:
         if isinstance(needs.preload, str):
             raise TypeError(f"preload takes a list of modules. Write preload=[{needs.preload!r}]")
         connection = current()
-        description, values = self._pack(needs)
-        source = connection.ask("script", description, values._held)
+        description, self._values = self._pack(needs)
+        source = connection.ask("script", description, self._values._held)
         if not preview.is_on():
             with connection.waiting():
                 return connection.ask("library", kind, source, *arguments)
@@ -104,11 +108,12 @@ class Script:
 
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
-        reads, setting_files = code_settings(work, self._folder, self._snapshot, needs.step)
+        reads, setting_files = code_settings(work, self._folder, self._snapshot, needs.step or _OF_OTHER_WORK)
         if refusals := refusals_of_globals(reads):
             raise ValueError(*refusals)
         variables = sorted(filter(is_setting, reads.variables.intersection(os.environ) - {*needs.own_variables}))
-        versions = self._versions(work) | {f"the variable {name}": digest(os.environ[name]) for name in variables}
+        outside = surroundings(self._snapshot, self._texts)
+        versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
         versions["the command line or a global of a module"] = digest(setting_files.get(checksums.FILE))
 
         held: list[Held] = []
@@ -129,26 +134,17 @@ class Script:
             "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
             "preload": list(needs.preload),
             "versions": versions,
-            "paths": named_paths(self._texts, self._folder) if needs.step else [],
+            "paths": outside.paths() if needs.step else [],
         }
         return description, put(sent)
 
-    def _versions(self, work: str) -> dict[str, str]:
-        """Saved sweeps and training runs store the keys, so those never change."""
-        known, arguments = self._snapshot.versions, {*self._positional, *self._named.values()}
-        versions = {
+    def _versions(self) -> dict[str, str]:
+        arguments = {*self._positional, *self._named.values()}
+        return {
             name if name in arguments else f"the script's '{name}'": version.digest
-            for name, version in known.items()
+            for name, version in self._snapshot.versions.items()
             if name != WORK
         }
-        code_hash.forget_sources()
-        sources = defaultdict(set)
-        for target in reader.reached_by(work, known):
-            for module, statement in code_hash.statements_of(target, (self._folder, self._folder / "src")):
-                sources[module].add(ast.unparse(statement))
-                constants = (node.value for node in ast.walk(statement) if isinstance(node, ast.Constant))
-                self._texts.update(one for one in constants if isinstance(one, str))
-        return versions | {f"the module {module}": digest(texts) for module, texts in sources.items()}
 
     def _stand_in(self, value: Any) -> object:
         """A ref counts by its value, and an actor by its class, because both have other ids in each program."""
@@ -160,8 +156,6 @@ class Script:
             return self._actor_class(value._mobula.describe().name)
         elif isinstance(value, ActorMethod):
             return self._actor_class(value._actor.describe().name), value._name
-        elif isinstance(value, packing.Inside):
-            return "an object of the JVM"
         return None
 
     def _actor_class(self, name: str) -> str:

@@ -19,11 +19,13 @@ _MAX_NAMED = 20
 
 
 class StepStart(NamedTuple):
-    """The start of a sweep or a training run, whose workers get the program's command line."""
+    """The start of work whose workers get the program's command line."""
 
     is_sweep: bool
     retried: str | None
     """The id of the run that it continues."""
+    sends_unread_arguments: bool = True
+    """False if the command line should travel only with code that reads it, because it is a part of cache keys."""
 
 
 class CodeSettings(NamedTuple):
@@ -43,7 +45,8 @@ def code_settings(
     of_start: dict[str, object] = {}
     if step is not None and comparison is not None:
         is_parsed_by_value = snapshot is not None and not snapshot.words.isdisjoint(ARGUMENT_READERS)
-        arguments = _arguments(comparison)
+        is_sent = step.sends_unread_arguments or is_parsed_by_value or comparison.reads_arguments
+        arguments = _arguments(comparison) if is_sent else []
         of_start = _start_facts(arguments, comparison, step)
         if arguments:
             covered = comparison.from_arguments()

@@ -1,13 +1,15 @@
 """`start` and `start_once`, and their runs."""
 
 from collections.abc import Mapping
-from typing import Any, Generic, ParamSpec, TypeVar
+from typing import Generic, ParamSpec, TypeVar
 
 from mobula._errors import RunFailed
 from mobula._flow.workflow import Workflow, require_workflow
 from mobula._libraries.runs import RunCalls
 from mobula._libraries.script import Needs, Script, value_of
 from mobula._names import MAIN
+from mobula._protocol.messages import Held
+from mobula._protocol.refusals import in_python_words
 from mobula._remote.options import text
 from mobula._remote.program import current
 from mobula._remote.refs import nanoseconds
@@ -21,6 +23,10 @@ R = TypeVar("R")
 class WorkflowRun(RunCalls, Generic[R]):
     """A run from `start`. A cluster goes on with it when this program ends. An embedded run waits for `start_once`."""
 
+    def __init__(self, id: str, run: Held, script: Script) -> None:
+        super().__init__(lambda question, _id, *more: run.connection.ask("library", "run", question, run, *more), id)
+        self._script = script  # a retry saves its values
+
     def result(self, timeout: float | None = None) -> R:
         """Waits for the end. Raises RunFailed, or TimeoutError after this many seconds; the run then continues."""
         with current().waiting():
@@ -28,7 +34,7 @@ class WorkflowRun(RunCalls, Generic[R]):
         if end.get("code") == "RUN_NOT_ENDED":
             raise TimeoutError(end["why"])
         if "value" not in end:
-            raise RunFailed(end["code"], end["why"], end["step"] or None)
+            raise RunFailed(end["code"], in_python_words(end["why"]), end["step"] or None)
         result: R = end["value"]
         return result
 
@@ -59,8 +65,4 @@ def _start(workflow: Workflow[..., R], given: Mapping[str, object], settings: di
         pickles.Pickle(input)  # finds the script's classes and functions in it
     with pickles.naming_main(lambda code: f"{MAIN}:{code.__qualname__}"):
         id, run = script.start("workflow", Needs(), settings | {"target": script.target}, for_python(input))
-
-    def ask(question: str, _id: str, *arguments: object) -> Any:
-        return run.connection.ask("library", "run", question, run, *arguments)
-
-    return WorkflowRun(ask, id)
+    return WorkflowRun(id, run, script)

@@ -6,6 +6,7 @@ import pickle
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
+from mobula._names import released_as
 from mobula._protocol.messages import Ask, Blob, Held, Loan, Value
 from mobula._values import memory, pickles, values
 from mobula._values.values import TAG
@@ -19,6 +20,8 @@ _inside: contextvars.ContextVar[list[Held]] = contextvars.ContextVar("inside")
 
 class Inside:
     """Stands for a held object in the result of `__reduce__`. A pickle names it by its position in the message."""
+
+    in_digest = "an object of the JVM"
 
     def __init__(self, held: Held) -> None:
         self._held = held
@@ -34,6 +37,7 @@ class Inside:
         return held_at, (len(inside) - 1,)
 
 
+@released_as("mobula._remote.values:_held_at")
 def held_at(position: int) -> Held:
     """Stored pickles name this function."""
     return _inside.get()[position]

@@ -4,6 +4,7 @@ import pickle
 
 from mobula import _raised, exceptions
 from mobula._errors import MobulaError
+from mobula._names import findable, released_as
 from mobula._protocol.messages import Refusal
 from mobula.exceptions import RayTaskError
 
@@ -33,6 +34,8 @@ _PYTHON_WORDS = {
     "ifChanged(IfChanged.REPEAT)": 'if_changed="repeat"',
     "ifChanged(IfChanged.KEEP)": 'if_changed="keep"',
     "Read it with find(…), wait for its end,": "Wait for its end,",
+    "Test the trainable with a single configuration, or set retry(…)": "Fix the function, or set retry",
+    "Run.retryFrom(path)": "retry(from_step=path)",
     "maxRetries(0)": "max_retries=0",
     "Raise maxRetries": "Raise max_retries",
     "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",
@@ -50,14 +53,14 @@ def exception(refusal: Refusal) -> BaseException:
         return task_error(*pickle.loads(raised))
     if code == "IllegalArgumentException":
         return ValueError(refusal.message)
-    error = _CLASSES.get(code, MobulaError)(code, _in_python_words(refusal.message) + _REMEDIES.get(code, ""))
+    error = _CLASSES.get(code, MobulaError)(code, in_python_words(refusal.message) + _REMEDIES.get(code, ""))
     if code == "TASK_CANCELLED":  # Ray raises either class, depending on whether the task has begun
         return of_both_classes(error, "")
     error.__cause__ = None if raised is None else task_error(*pickle.loads(raised))
     return error
 
 
-def _in_python_words(text: str) -> str:
+def in_python_words(text: str) -> str:
     for java, python in _PYTHON_WORDS.items():
         text = text.replace(java, python)
     return text
@@ -71,6 +74,7 @@ def task_error(line: str, text: str, pickled: bytes) -> BaseException:
     return of_both_classes(cause, text)
 
 
+@released_as("mobula._remote.failures:_of_both_classes")
 def of_both_classes(cause: BaseException, text: str) -> BaseException:
     """Stored pickles name this function."""
     own = {"cause": cause, "traceback_str": text}
@@ -78,7 +82,7 @@ def of_both_classes(cause: BaseException, text: str) -> BaseException:
     if not _raised.keeps_its_class(cause):
         return plain
     code = {} if hasattr(cause, "code") else {"code": "TASK_FAILED"}
-    methods = {"__str__": RayTaskError.__str__, "__reduce__": lambda _: (of_both_classes, (cause, text))}
+    methods = {"__str__": RayTaskError.__str__, "__reduce__": lambda _: (findable(of_both_classes), (cause, text))}
     if (both := _raised.of_both_classes(cause, RayTaskError, code | own, methods)) is not None:
         return both
     cause.__cause__ = plain

@@ -15,7 +15,7 @@ _OWN_FOLDERS = tuple(
     os.path.join(os.path.dirname(os.path.dirname(__file__)), name, "") for name in ("_remote", "_worker", "_protocol")
 )
 _of_both_classes = refusals.of_both_classes
-"""Pickles of earlier releases name it here."""
+"""Pickles name it here."""
 _MAX_ITEM_CHARS = 80
 
 

@@ -7,7 +7,7 @@ from mobula._protocol.packing import Packed, held_at
 from mobula._snapshot.by_value import Pickler, serializers
 
 _held_at = held_at
-"""Pickles of earlier releases name it here."""
+"""Pickles name it here."""
 
 
 NUMBERS = frozenset((type(None), bool, int, float))

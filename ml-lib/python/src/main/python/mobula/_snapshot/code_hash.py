@@ -4,7 +4,7 @@ import ast
 import hashlib
 import sys
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from types import FunctionType
@@ -20,30 +20,33 @@ _ALL = "*"
 @cache
 def code_hash(target: str, roots: tuple[Path, ...]) -> str:
     """Comments, docstrings and layout do not count. Code outside the roots counts only by its name."""
-    if reader.global_of(target) is not None:
-        return _snapshot_hash(target, roots)
-    return _hash({target, *(f"{module} {ast.unparse(node)}" for module, node in statements_of(target, roots))})
-
-
-def statements_of(target: str, roots: tuple[Path, ...]) -> Iterator[tuple[str, ast.stmt]]:
-    """The statements in the project's files that `module:name` reaches, each with its module."""
     module, _, name = target.partition(":")
-    due = [(module, name.partition(".")[0])]
+    if module == MAIN:
+        return _snapshot_hash(target, roots)
+    texts, due = {target}, [(module, name.partition(".")[0])]
     seen = set(due)
     while due:
         module, name = due.pop()
         source = _read(module, roots)
         for node in source.defining(name) if source else ():
             assert source
-            yield module, node
+            texts.add(f"{module} {ast.unparse(node)}")
             new = set(source.used_by(node, name)) - seen
             seen |= new
             due += new
+    return _hash(texts)
 
 
-def forget_sources() -> None:
-    """The files of a worker never change, but those of a program may."""
-    _read.cache_clear()
+def whole_modules(names: Iterable[str], roots: tuple[Path, ...]) -> dict[str, tuple[Path, list[ast.stmt]]]:
+    """The files and the statements of these modules, and of all that they import from the roots, as they are now."""
+    found, due = {}, list(dict.fromkeys(names))
+    for module in due:
+        used = [module.rpartition(".")[0]]
+        if source := _read.__wrapped__(module, roots):
+            found[module] = source.file, source.statements
+            used += [other for statement in source.statements for other, _ in source.used_by(statement, _ALL)]
+        due += sorted({*used} - {*due, ""})
+    return found
 
 
 def hash_of(version: Version, roots: tuple[Path, ...]) -> str:
@@ -98,10 +101,10 @@ class _Source:
         for node in ast.walk(tree):
             if isinstance(node, (ast.Module, *_DEFINITIONS)) and ast.get_docstring(node) is not None:
                 node.body = node.body[1:] or [ast.Pass()]
-        for statement in tree.body:
-            for part in _parts(statement):
-                for name in set(_names_set_by(part)):
-                    self._by_name[name].append(part)
+        self.file, self.statements = file, [part for statement in tree.body for part in _parts(statement)]
+        for part in self.statements:
+            for name in set(_names_set_by(part)):
+                self._by_name[name].append(part)
 
     def defining(self, name: str) -> list[ast.stmt]:
         if name == _ALL:

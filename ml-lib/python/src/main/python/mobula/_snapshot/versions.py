@@ -95,6 +95,8 @@ class Describer:
             return value.__wrapped__
         if isinstance(value, functools.cached_property):
             return value.func
+        if text := vars(type(value)).get("in_digest"):  # a part of a ref or a handle, whose id counts
+            return text
         if isinstance(value, TypeVar):  # cloudpickle gives it a random id
             return value.__name__, value.__bound__, value.__constraints__
         return _REDUCERS[type(value)](value)[1] if type(value) in _REDUCERS else None

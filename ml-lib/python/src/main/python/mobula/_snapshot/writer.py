@@ -33,9 +33,10 @@ class Refused(Exception):
 class Snapshot:
     """Collects the globals of `__main__` that some code needs."""
 
-    def __init__(self, folder: Path, stand_in: StandIn | None = None) -> None:
+    def __init__(self, folder: Path, stand_in: StandIn | None = None, more_roots: Iterable[Path] = ()) -> None:
         self._stand_in = stand_in
-        self._roots = (folder, folder / "src")
+        self.roots = (folder, folder / "src", *more_roots)
+        """The folders whose modules are the user's own."""
         self._known = dict(vars(sys.modules[MAIN]))
         self.versions: dict[str, Version] = {}
         self.variables: set[str] = set()
@@ -83,7 +84,7 @@ class Snapshot:
         due = [first]
         for name in due:
             if name in self._known and name not in found and name not in self.versions:
-                describer = Describer(self._roots, self._stand_in)
+                describer = Describer(self.roots, self._stand_in)
                 try:
                     found[name] = describer.of_global(name, self._known[name])
                 except Exception as error:

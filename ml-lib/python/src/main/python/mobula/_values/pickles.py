@@ -16,7 +16,7 @@ import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from mobula._names import MAIN, has_name
+from mobula._names import MAIN, has_name, released_as
 
 _ALIGNMENT = 64
 _MAX_JOINED_BYTES = 1 << 14
@@ -143,6 +143,7 @@ def load(view: memoryview) -> Any:
         raise AttributeError(f"{missing}. {remedy}") from None
 
 
+@released_as("mobula._worker.pickles:load_tensor")
 def load_tensor(memory: memoryview, dtype: Any, shape: tuple[int, ...], requires_grad: bool) -> Any:
     """Stored pickles name this function."""
     torch = sys.modules["torch"]  # imported for the dtype

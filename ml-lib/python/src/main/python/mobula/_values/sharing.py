@@ -17,6 +17,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
+from mobula._names import findable, released_as
 from mobula._values.pickles import Pickle
 
 Path = tuple[Any, ...]
@@ -136,7 +137,7 @@ class _Call:
         self._arguments = arguments
 
     def __reduce__(self) -> tuple[object, ...]:
-        return load_part, self._arguments
+        return findable(load_part), self._arguments
 
 
 class _Layers(dict[int, list[Any]]):
@@ -214,6 +215,7 @@ def _replace(owner: Any, path: Path, held: Any) -> None:
 _current: contextvars.ContextVar[Message] = contextvars.ContextVar("message")
 
 
+@released_as("mobula._worker.sharing:load_part")
 def load_part(
     name: str,
     number: int,

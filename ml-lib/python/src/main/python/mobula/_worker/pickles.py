@@ -1,4 +1,4 @@
-"""Pickles of earlier releases name this module."""
+"""Pickles name this module."""
 
 from mobula._values.pickles import load_tensor
 

@@ -34,6 +34,10 @@ class PythonBatchesTest extends TableFixture {
                 rows = batch.to_pandas()
                 return rows[rows.id % 2 == 1].assign(text=lambda rows: "row " + rows.id.astype(str))
 
+            def by_task(batch):
+                import mobula
+                return {"id": mobula.get(mobula.remote(lambda ids: -ids).remote(batch["id"].to_numpy()))}
+
             def missing(batch):
                 return batch["age"]
 
@@ -70,6 +74,13 @@ class PythonBatchesTest extends TableFixture {
 
     private static Actors<PythonBatches> one(String function) {
         return Actors.of(project.batches("models:" + function)).count(1);
+    }
+
+    @Test
+    void aFunctionCanStartTasks() {
+        assertEquals(
+                query("SELECT -sum(range) FROM range(10000)"),
+                query("SELECT sum(id) " + written(ids().mapBatches(ID, one("by_task")))));
     }
 
     @Test

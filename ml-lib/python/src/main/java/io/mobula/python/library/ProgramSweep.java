@@ -1,6 +1,7 @@
 package io.mobula.python.library;
 
 import io.mobula.api.Mobula;
+import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.flow.FlowEntry;
 import io.mobula.python.tune.PlainParameters;
@@ -8,7 +9,9 @@ import io.mobula.python.values.Fields;
 import io.mobula.python.worker.FolderAddress;
 import io.mobula.tune.Display;
 import io.mobula.tune.Result;
+import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
+import io.mobula.tune.SweepException;
 import io.mobula.tune.exec.SweepClient;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.setup.Parameter;
@@ -34,7 +37,9 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
                 .find()
                 .orElseThrow()
                 .id();
-        var results = sweep.watch(display);
+        if (given.flag("isDetached") && display != Display.NONE && !sweep.isDone())
+            System.out.println(entry.name() + ": goes on without this program. To stop it: mobula runs cancel " + id);
+        var results = watch(sweep, display);
 
         var trials = new ArrayList<Map<String, Object>>();
         for (var result : results.all()) trials.add(trial(id, trials.size(), result, sweep.parameters(trials.size())));
@@ -42,6 +47,16 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
         tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
         List<String> best = results.best(1).stream().map(Result::id).toList();
         return Map.of("id", id, "space", space, "trials", trials, "best", best);
+    }
+
+    private static <C, M> Results<C, M> watch(SweepClient<C, M> sweep, Display display) {
+        try {
+            return sweep.watch(display);
+        } catch (SweepException failed) {
+            // Its own message has only the first line of the trial's exception.
+            failed.cause(PythonException.class).ifPresent(first -> System.err.println(first.getMessage()));
+            throw failed;
+        }
     }
 
     private static Map<String, Object> trial(

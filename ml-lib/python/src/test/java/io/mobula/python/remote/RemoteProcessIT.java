@@ -31,7 +31,8 @@ class RemoteProcessIT {
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "actors", "state", "code", "map", "java", "settings", "libraries", "scripts"})
+    @ValueSource(
+            strings = {"tasks", "actors", "state", "code", "map", "java", "settings", "util", "libraries", "scripts"})
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, "not " + SLOW);
     }

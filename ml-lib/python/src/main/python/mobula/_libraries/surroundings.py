@@ -1,0 +1,92 @@
+"""Finds the modules, variables and files that a snapshot names, so that saved work notices their changes (ADR 107)."""
+
+import ast
+import glob
+import os
+import re
+import sys
+import sysconfig
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from mobula._names import MAIN
+from mobula._settings.starter import is_setting
+from mobula._snapshot import reader
+from mobula._snapshot.code_hash import whole_modules
+from mobula._snapshot.digest import digest
+from mobula._snapshot.writer import Snapshot
+
+_MAX_PATH_CHARS = 300
+_SUFFIX = re.compile(r"\.[A-Za-z][A-Za-z0-9]{0,9}$")
+_PLACEHOLDER = re.compile(r"\{[^{}]*\}|%\d*[sd]")
+_OF_SYSTEM = re.compile(r"/(proc|sys|dev)(/.*)?")
+_MODULE_NAME = re.compile(r"\w{1,60}(\.\w{1,60}){0,9}")
+
+
+class Surroundings(NamedTuple):
+    versions: dict[str, str]
+    """A digest of each module and variable, by its name in messages."""
+    texts: set[str]
+    folder: Path
+    module_folders: set[Path]
+
+    def paths(self) -> list[str]:
+        """The absolute paths that the texts may stand for."""
+        folder, script = self.folder, _script()
+        bases = {folder, *self.module_folders, *(one for one in folder.parents[:-1] if str(one) in self.texts)}
+        if script in self.texts:  # as in Path(__file__).parent.parent / "data"
+            bases.update(folder.parents[:-1][:1])
+        usable = [text for text in self.texts if len(text) <= _MAX_PATH_CHARS and text.isprintable()]
+        found: set[str] = set()
+        for base in bases:
+            entries = {*glob.glob("*", root_dir=base), *glob.glob(".*", root_dir=base), os.curdir}
+            found.update(os.path.normpath(base / path) for text in usable for path in _meanings(text, base, entries))
+        no_data = {*map(str, (*bases, *folder.parents)), tempfile.gettempdir(), os.path.expanduser("~")}
+        no_data |= {script, os.path.realpath(script)}
+        return sorted(path for path in found - no_data if not _OF_SYSTEM.fullmatch(path))
+
+
+def surroundings(snapshot: Snapshot, texts: set[str]) -> Surroundings:
+    """Takes the texts in the snapshot. A module counts as a whole, because any of its lines may prepare a function."""
+    names = {used.partition(":")[0] for version in snapshot.versions.values() for used in version.uses} - {MAIN}
+    if "import_module" in snapshot.words:
+        names |= {*filter(_MODULE_NAME.fullmatch, texts)} - {Path(_script()).stem}
+    modules = whole_modules(names, snapshot.roots)
+    versions, texts = {}, set(texts)
+    for name, (_, statements) in modules.items():
+        versions[f"the module {name}"] = digest([ast.unparse(statement) for statement in statements])
+        nodes = (node for statement in statements for node in ast.walk(statement))
+        texts.update(node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str))
+    for name in filter(is_setting, texts.intersection(os.environ)):
+        versions[f"the variable {name}"] = digest(os.environ[name])
+        texts.add(os.environ[name])
+    return Surroundings(versions, texts, snapshot.roots[0], {file.parent for file, _ in modules.values()})
+
+
+def own_roots() -> list[Path]:
+    """The folders of the module path that hold neither Python's own modules nor installed ones."""
+    standard, of_mobula = Path(sysconfig.get_path("stdlib")).resolve(), Path(__file__).resolve().parents[2]
+    return [
+        root
+        for root in (Path(entry).resolve() for entry in sys.path)
+        if not (
+            root.is_relative_to(standard) or root == of_mobula or {"site-packages", "dist-packages"} & {*root.parts}
+        )
+    ]
+
+
+def _script() -> str:
+    return str(reader.main_globals().get("__file__") or os.devnull)
+
+
+def _meanings(text: str, folder: Path, entries: set[str]) -> Iterator[str]:
+    path = os.path.expanduser(text) if text.startswith("~/") else text
+    pattern = f"*{path}" if path[:1] in "._-" and "/" not in path else _PLACEHOLDER.sub("*", path)
+    if "*" in pattern and _SUFFIX.search(pattern):  # a pattern, a format, or the end of an f-string
+        yield from glob.glob(pattern, root_dir=folder)
+    if os.path.isabs(path) or path.partition("/")[0] in entries:
+        # A file that is missing now is an output. Any other text may be the beginning of a path.
+        is_whole = os.path.exists(folder / path) or ("*" not in pattern and _SUFFIX.search(path))
+        yield path if is_whole else os.path.dirname(pattern.partition("*")[0])
