@@ -480,3 +480,38 @@ def test_exit_actor_ends_a_coroutine_that_would_never_return(tmp_path):
     with pytest.raises(exceptions.ActorDiedError):
         get(endless)
     until(lambda: has_ended(pid))
+
+
+@pytest.mark.parametrize("count", ["dynamic", "streaming", None])
+def test_one_loop_reads_each_kind_of_generator(count):
+    assert [get(ref) for ref in get(Keeper.remote(1, 2).each.options(num_returns=count).remote())] == [1, 2]
+    each = Gate.remote().each.options(num_returns=count)
+    assert [get(ref) for ref in get(each.remote([put(1), put(2)]))] == [1, 2]
+    with pytest.raises(KeyError):
+        get(list(get(each.remote([put(1), call.remote(fail, KeyError())]))))
+
+
+def test_a_finished_generator_has_no_next_ref():
+    refs = Keeper.remote(1).each.remote()
+    until(refs.next_ready)
+    assert get(list(refs)) == [1]
+    assert not refs.next_ready()
+
+
+def test_an_invocation_decorator_runs_in_the_caller():
+    def caller(*_, pid):
+        return pid
+
+    caller.__ray_invocation_decorator__ = lambda submit: lambda args, _: [submit(args, {"pid": os.getpid()})]
+    kind = remote(type("Traced", (), {"caller": caller}))
+    for callee in remote(caller), kind.remote().caller, kind.options(max_pending_calls=1).remote().caller:
+        assert get(callee.remote()) == [os.getpid()]
+
+
+def test_a_wait_for_a_group_that_fits_no_node_returns_false():
+    group = placement_group([{"CPU": 10_000}])
+    with pytest.raises(exceptions.TaskUnschedulableError):
+        group.wait(None)
+    with pytest.warns(UserWarning, match="cannot be reserved"):
+        assert not group.wait(0.1)
+    remove_placement_group(group)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import pickle
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from mobula._protocol.messages import Call, Held
@@ -124,7 +124,8 @@ class ActorClass(Constant):
             common["waits_aside"] = True
         methods: dict[str, Given] = {
             name: {**common, "parameters": calls.parameters_of_method(kind, name)}
-            | ({"num_returns": "streaming"} if calls.is_generator(one) else {})
+            | ({"num_returns": "streaming", "yields": True} if calls.is_generator(one) else {})
+            | ({"decorator": found} if (found := getattr(one, calls.INVOCATION_DECORATOR, None)) else {})
             | options_of(one)
             for name, one in calls.methods(kind).items()
         }
@@ -213,12 +214,18 @@ class ActorMethod(Constant):
         self._actor = actor
         self._name = name
         self._given = given
-        self._results = options.results(given, False)
+        self._results = options.results(given, "yields" in given)
+        self._puts_each = given.get("num_returns") == "dynamic"
         self._options: Held | None = None
         self._checked: tuple[Any, ...] | None = None
 
     def remote(self, /, *args: Any, **kwargs: Any) -> Any:
         """Calls the method, and returns its ref at once. The calls of one process start in their order."""
+        if decorator := self._given.get("decorator"):
+            return decorator(self._submit)(args, kwargs)
+        return self._submit(args, kwargs)
+
+    def _submit(self, args: Sequence[Any], kwargs: dict[str, Any]) -> Any:
         if (shape := (len(args), *kwargs)) != self._checked:
             calls.check_arguments(self._given.get("parameters"), self._name, args, kwargs)
             self._checked = shape
@@ -229,9 +236,10 @@ class ActorMethod(Constant):
             self._options = options.send(connection, self._own_options(description))
         dependencies: list[Held] = []
         if description.is_java:
-            arguments = java.arguments(self._name, args, kwargs)
+            arguments = java.arguments(self._name, tuple(args), kwargs)
         else:
-            packed, dependencies = calls.Arguments(list(args), kwargs, retried).pack(self._name)
+            unpacked = calls.Arguments(list(args), dict(kwargs), retried, None, self._puts_each)
+            packed, dependencies = unpacked.pack(self._name)
             arguments = packed.value(connection)
         made = connection.new_objects(self._results + 1 if self._results > 1 else 1)
         connection.send(Call(made, self._options, self._actor.held, arguments, dependencies))
@@ -267,7 +275,7 @@ class ActorMethod(Constant):
 class _LimitedMethod(ActorMethod):
     """A method of an actor with `max_pending_calls`."""
 
-    def remote(self, /, *args: Any, **kwargs: Any) -> Any:
+    def _submit(self, args: Sequence[Any], kwargs: dict[str, Any]) -> Any:
         pending, limit = self._actor.pending, self._given["max_pending_calls"]
         with self._actor.pending_lock:
             if len(known := list(pending.copy())) >= limit:  # the news of an end may still be under way
@@ -275,7 +283,7 @@ class _LimitedMethod(ActorMethod):
             if len(pending) >= limit:
                 message = f"This handle has {limit} unfinished calls. Wait for one, or raise max_pending_calls"
                 raise PendingCallsLimitExceeded("ACTOR_QUEUE_FULL", message)
-            result = super().remote(*args, **kwargs) if self._results else self._with_result().remote(*args, **kwargs)
+            result = super()._submit(args, kwargs) if self._results else self._with_result()._submit(args, kwargs)
             end = result.completed() if isinstance(result, ObjectRefGenerator) else result
             end = end[0] if isinstance(end, list) else end
             pending.add(end)

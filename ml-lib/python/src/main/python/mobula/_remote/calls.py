@@ -2,6 +2,7 @@
 
 import inspect
 import types
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from mobula._names import signature_of
@@ -10,6 +11,9 @@ from mobula._protocol.messages import Held, Value
 from mobula._remote import options, values
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.refs import ObjectRef
+
+INVOCATION_DECORATOR = "__ray_invocation_decorator__"
+"""The attribute of a function or method that wraps its `.remote` in the caller, as tracing libraries do."""
 
 Parameters = tuple[tuple[str, Any, bool], ...] | None
 """The name and the kind of each parameter, and whether it has a default."""
@@ -90,7 +94,7 @@ def parameters_of_method(kind: type, name: str) -> Parameters:
     return parameters(types.MethodType(member, kind)) if isinstance(member, types.FunctionType) else None
 
 
-def check_arguments(taken: Parameters, name: str, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
+def check_arguments(taken: Parameters, name: str, args: Sequence[Any], kwargs: dict[str, Any]) -> None:
     """Fails at the call, because nobody may ever read its result."""
     if taken is None:
         return

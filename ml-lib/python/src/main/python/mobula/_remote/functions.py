@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NoReturn, overload
 
 from mobula._protocol.connection import Connection
@@ -46,7 +46,7 @@ class RemoteFunction(Constant):
         self._code = code
         self._given = given
         self._puts_each = given.get("num_returns") == "dynamic"
-        self._results = 1 if self._puts_each else options.results(given, calls.is_generator(code.target))
+        self._results = options.results(given, calls.is_generator(code.target))
         self._shown = options.shown(given)
         self._options: Held | None = None
         self._checked: tuple[Any, ...] | None = None
@@ -56,13 +56,19 @@ class RemoteFunction(Constant):
 
     def remote(self, /, *args: Any, **kwargs: Any) -> Any:
         """Submits a task, and returns its ref at once. An argument that is a ref is replaced by its value."""
+        if decorator := getattr(self._code.target, calls.INVOCATION_DECORATOR, None):
+            return decorator(self._submit)(args, kwargs)
+        return self._submit(args, kwargs)
+
+    def _submit(self, args: Sequence[Any], kwargs: dict[str, Any]) -> Any:
         if (shape := (len(args), *kwargs)) != self._checked:
             calls.check_arguments(calls.parameters(self._code.target), self.__name__, args, kwargs)
             self._checked = shape
         connection = current()
         sent, code = self._sent_options(connection), self._code.held(connection)
         retried, shown = self._given.get("retry_exceptions"), options.for_worker(self._given, self._shown)
-        packed, dependencies = calls.Arguments(list(args), kwargs, retried, shown, self._puts_each).pack(self.__name__)
+        unpacked = calls.Arguments(list(args), dict(kwargs), retried, shown, self._puts_each)
+        packed, dependencies = unpacked.pack(self.__name__)
         arguments, made = packed.value(connection), connection.new_objects(max(1, self._results))
         connection.send(Submit(made, sent, code, arguments, dependencies))
         return calls.results(made, self._results)

@@ -10,7 +10,7 @@ from typing import Any
 
 from mobula._protocol.connection import Connection, Reply
 from mobula._protocol.messages import Held
-from mobula._remote.refs import ObjectRef, loop_callback
+from mobula._remote.refs import ObjectRef, RefStream, loop_callback
 from mobula._remote.values import pack
 from mobula.exceptions import TaskCancelledError
 
@@ -18,7 +18,7 @@ _Next = Callable[[], "tuple[ObjectRef[Any], bool] | None"]
 """Returns a ref, and whether it has the generator's failure. None is the end."""
 
 
-class ObjectRefGenerator:
+class ObjectRefGenerator(RefStream):
     """Gives a ref for each yielded value. If the generator fails, the last ref has its exception."""
 
     def __init__(self, held: Held) -> None:
@@ -31,8 +31,8 @@ class ObjectRefGenerator:
         self._completed: ObjectRef[None] | None = None
 
     def next_ready(self) -> bool:
-        """Whether `next` would return at once."""
-        return self._watch(None)
+        """Whether `next` would return at once. False after the generator was read to its end."""
+        return not self.is_finished() and self._watch(None)
 
     def is_finished(self) -> bool:
         """Whether the generator is known to have no further ref."""

@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import dataclasses
+import math
+import time
+import warnings
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -11,7 +14,7 @@ from mobula._remote import options
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get
 from mobula._remote.values import pack
-from mobula.exceptions import GetTimeoutError
+from mobula.exceptions import GetTimeoutError, TaskUnschedulableError
 
 _STRATEGIES = ("PACK", "SPREAD", "STRICT_PACK", "STRICT_SPREAD")
 _OWN_NAMES = {ray: own for own, ray in options.RAY_NAMES.items()}
@@ -40,10 +43,18 @@ class PlacementGroup:
         return self._ready
 
     def wait(self, timeout_seconds: float | None = 30) -> bool:
-        """Returns whether the bundles were reserved in time."""
+        """Returns whether the bundles were reserved in time. If they fit no node, only a wait without a limit fails."""
+        start = time.monotonic()
         try:
             self._is_reserved = self._is_reserved or get(self._ready, timeout=timeout_seconds)
         except GetTimeoutError:
+            return False
+        except TaskUnschedulableError as error:
+            if timeout_seconds is None or timeout_seconds == math.inf:
+                raise
+            warnings.warn(str(error), stacklevel=2)
+            with current().waiting():  # a loop around this call must not spin
+                time.sleep(max(0, start + timeout_seconds - time.monotonic()))
             return False
         return True
 

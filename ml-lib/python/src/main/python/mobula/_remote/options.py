@@ -185,7 +185,7 @@ def variables(given: Given) -> dict[str, str]:
 def results(given: Given, is_generator: bool) -> int:
     count = given.get("num_returns", "streaming" if is_generator else 1)
     if count == "dynamic":
-        raise ValueError('num_returns="dynamic" is only for functions. Use "streaming" for a method')
+        return 1
     return STREAM if count == "streaming" else int(count)
 
 

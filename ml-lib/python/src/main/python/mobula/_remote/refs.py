@@ -96,6 +96,13 @@ ObjectID = ObjectRef
 """Its name in older programs for Ray."""
 
 
+class RefStream:
+    """The base of `ObjectRefGenerator`, by which `get` knows one."""
+
+
+Stream = TypeVar("Stream", bound=RefStream)
+
+
 def put(value: T) -> ObjectRef[T]:
     """Stores a copy of the value, so that many tasks can read it."""
     if isinstance(value, ObjectRef):
@@ -107,12 +114,16 @@ def put(value: T) -> ObjectRef[T]:
 def get(object_refs: ObjectRef[T], *, timeout: float | None = None) -> T: ...
 @overload
 def get(object_refs: list[ObjectRef[T]], *, timeout: float | None = None) -> list[T]: ...
+@overload
+def get(object_refs: Stream, *, timeout: float | None = None) -> Stream: ...
 def get(object_refs: Any, *, timeout: float | None = None) -> Any:
     """Waits for the value of a ref, or for the values of a list of refs. Any failure ends the wait."""
     is_list = isinstance(object_refs, list)
     refs = object_refs if is_list else [object_refs]
     for ref in refs:
         if not isinstance(ref, ObjectRef):
+            if isinstance(object_refs, RefStream):  # so one loop reads both "dynamic" and "streaming" generators
+                return object_refs
             raise ValueError(
                 f"get() takes a ref or a list of refs, but got a value of type {type(ref).__name__}."
                 " A ref that is an argument of a task arrives as its value"

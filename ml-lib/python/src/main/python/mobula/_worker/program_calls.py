@@ -7,7 +7,7 @@ import os
 import sys
 import threading
 import types
-from collections.abc import Callable
+from collections.abc import AsyncIterable, Callable
 from typing import Any
 
 from mobula._protocol.messages import Ask, Code, End, Exited, Raised, Returned, Value
@@ -144,6 +144,8 @@ class ProgramCalls:
         context.running.set((call.number, call.name or name_of(function)))
         call.values = []
         result = function(*positional, **named)
+        if puts_each and isinstance(result, AsyncIterable):
+            return _put_each(result)
         return [put(value) for value in result] if puts_each else result
 
     def _method(self, call: Call, name: str) -> Any:
@@ -222,6 +224,10 @@ class ProgramCalls:
         if call.name is None:
             self._files.flush()
         call.end(end)
+
+
+async def _put_each(values: AsyncIterable[Any]) -> list[Any]:
+    return [put(value) async for value in values]
 
 
 def _group_of(call: Call) -> str:
