@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn, overload
 
@@ -37,9 +38,6 @@ def remote(target: Any = None, /, **given: Any) -> Any:
 class RemoteFunction(Constant):
     """A function whose calls run as tasks."""
 
-    _shown: Given | None = None
-    """Pickles of earlier releases lack it."""
-
     def __init__(self, code: Code, given: Given) -> None:
         self.__name__ = code.name
         self.__doc__ = code.target.__doc__
@@ -47,12 +45,18 @@ class RemoteFunction(Constant):
         self._given = given
         self._puts_each = given.get("num_returns") == "dynamic"
         self._results = options.results(given, calls.is_generator(code.target))
-        self._shown = options.shown(given)
         self._options: Held | None = None
         self._checked: tuple[Any, ...] | None = None
 
     def __getstate__(self) -> dict[str, Any]:
-        return vars(self) | {"_options": None, "_checked": None}
+        """The hashes of stored steps cover this state, so its keys stay."""
+        state = vars(self) | {"_options": None, "_checked": None}
+        state.pop("_shown", None)
+        return state
+
+    @functools.cached_property
+    def _shown(self) -> Given | None:
+        return options.shown(self._given)
 
     def remote(self, /, *args: Any, **kwargs: Any) -> Any:
         """Submits a task, and returns its ref at once. An argument that is a ref is replaced by its value."""
