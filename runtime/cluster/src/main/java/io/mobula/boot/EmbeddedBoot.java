@@ -16,6 +16,7 @@ import io.mobula.core.message.Selector;
 import io.mobula.gpu.MachineGpus;
 import io.mobula.reuse.JvmState;
 import io.mobula.runstorage.EmbeddedRunStorage;
+import io.mobula.session.Demands;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.EmbeddedNode;
 import io.mobula.store.ObjectStore;
@@ -44,12 +45,7 @@ final class EmbeddedBoot {
     static Mobula openWithStore(Resources given, Bytes storeSize, JobShare jobShare, Path folder) {
         var amounts = new ArrayList<>(capacity(ProgramStore.taskMemoryBytes()).amounts());
         amounts.removeIf(amount -> given.amounts().containsKey(amount.resource()));
-        var capacity = new Demand(amounts);
-        for (var amount : given.amounts().entrySet()) {
-            long units = Math.round(amount.getValue() * Demand.UNIT);
-            if (units > 0)
-                capacity = Amounts.sum(capacity, new Demand(List.of(new Demand.Amount(amount.getKey(), units))));
-        }
+        Demand capacity = Amounts.sum(new Demand(amounts), Demands.of(given));
         ObjectStore store = ProgramStore.open(storeSize, folder);
         return withServices(
                 EmbeddedNode.openWithStore(

@@ -46,9 +46,9 @@ record Options(
     }
 
     static Resources resources(Map<String, Double> amounts) {
-        Resources all = Resources.none();
-        for (var amount : amounts.entrySet()) all = all.and(amount.getKey(), amount.getValue());
-        return all;
+        var all = new Resources(amounts);
+        // Only this method refuses 1.5 GPUs.
+        return amounts.containsKey(Resources.GPU) ? all.gpus(all.amount(Resources.GPU)) : all;
     }
 
     Optional<String> text(String name) {

@@ -67,9 +67,7 @@ final class ResourceAmounts {
     }
 
     private int number(String resource) {
-        for (int i = 0; i < free.length; i++)
-            if (capacity.amounts().get(i).resource().equals(resource)) return i;
-        return -1;
+        return capacity.indexOf(resource);
     }
 
     boolean fits(Claim claim) {

@@ -30,8 +30,20 @@ public record Demand(List<Amount> amounts) {
     }
 
     public long units(String resource) {
-        for (Amount amount : amounts) if (amount.resource().equals(resource)) return amount.units();
-        return Selector.units(resource, this);
+        int index = indexOf(resource);
+        return index < 0 ? Selector.units(resource, this) : amounts.get(index).units();
+    }
+
+    /** The position of the resource among the amounts, or -1. A node may have thousands of them. */
+    public int indexOf(String resource) {
+        for (int low = 0, high = amounts.size(); low < high; ) {
+            int middle = (low + high) >>> 1;
+            int order = amounts.get(middle).resource().compareTo(resource);
+            if (order == 0) return middle;
+            if (order < 0) low = middle + 1;
+            else high = middle;
+        }
+        return -1;
     }
 
     public boolean fitsIn(Demand capacity) {
