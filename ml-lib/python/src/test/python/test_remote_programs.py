@@ -231,3 +231,16 @@ def test_an_embedded_node_serves_the_dashboard_if_asked(start):
             print(browser.makefile().read(4))
     """)
     assert lines(program)[-1] == "HTTP"
+
+
+def test_the_default_lifetime_reaches_the_actors_of_actors(start):
+    program = start("""
+        mobula.init(job_config=mobula.job_config.JobConfig(default_actor_lifetime="detached"))
+        parent = Keeper.options(lifetime="non_detached").remote()
+        get(parent.call.remote(lambda: get(Keeper.remote().add.remote(7))))
+        mobula.kill(parent)
+        (name,) = mobula.util.list_named_actors()
+        print(get(mobula.get_actor(name).add.remote()))
+        mobula.kill(mobula.get_actor(name))
+    """)
+    assert lines(program) == ["[7]"]

@@ -13,6 +13,7 @@ import socket
 import subprocess
 import sys
 import threading
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -489,6 +490,17 @@ def test_a_forked_process_keeps_an_array_that_its_parent_has_dropped():
     go.set()
     child.join()
     assert (child.exitcode, get(others[-1])[0]) == (7, 9)
+
+
+def test_a_task_lends_its_cpu_to_the_ref_of_another_process(tmp_path):
+    keeper, cpus = Keeper.remote(), int(mobula.cluster_resources()["CPU"])
+    late = echo.remote(keeper.call.remote(until, lambda: len(noted(tmp_path / "began")) == cpus))
+    assert get([call.remote(lambda: note(tmp_path / "began") and get(late)) for _ in range(cpus)]) == [True] * cpus
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
+def test_a_worker_is_the_first_process_to_die_without_memory():
+    assert get(call.remote(lambda: Path("/proc/self/oom_score_adj").read_text())) == "1000\n"
 
 
 def test_a_slow_task_holds_up_none_of_the_fast_ones_around_it(tmp_path):

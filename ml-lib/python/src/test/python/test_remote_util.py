@@ -122,6 +122,8 @@ def test_a_queue_keeps_its_order_and_its_bound(actors):
     actors[0].call.remote(queue.put, 2)
     assert [*queue.get_nowait_batch(2), queue.get()] == [None, 1, 2]
     queue.shutdown()
+    queue.shutdown()
+    assert queue.actor is None
     with pytest.raises(RayActorError):
         queue.get()
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import os
 import pickle
 import threading
 from collections.abc import Callable, Sequence
@@ -14,11 +15,12 @@ from mobula._remote import calls, java, options, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
-from mobula._remote.program import current, shares_jvm
+from mobula._remote.program import current, shares_jvm, variable
 from mobula._remote.refs import ObjectRef
 from mobula._remote.waiting import wait, when_ready
 from mobula._snapshot import by_value
 from mobula.exceptions import ActorClassInheritanceException, PendingCallsLimitExceeded
+from mobula.job_config import _LIFETIME_VARIABLE
 
 F = TypeVar("F")
 _METHOD_OPTIONS = "_mobula_options"
@@ -77,11 +79,14 @@ class ActorClass(Constant):
         """Starts an actor. Its calls wait for the constructor."""
         given, kind = self._given, self._code.target
         calls.check_arguments(calls.parameters(kind), self.__name__, args, kwargs)
-        if "name" not in given and (given.get("get_if_exists") or given.get("lifetime") == "detached"):
-            raise ValueError('get_if_exists and lifetime="detached" need the option name')
+        if "name" not in given and given.get("get_if_exists"):
+            raise ValueError("get_if_exists needs the option name")
+        connection = current()
+        is_detached = given.get("lifetime", variable(_LIFETIME_VARIABLE)) == "detached"
+        if is_detached and "name" not in given:  # later programs can find and end it only by a name
+            given = {**given, "name": f"{self.__name__}-{os.urandom(6).hex()}"}
         concurrency = given.get("max_concurrency", _DEFAULT_COROUTINES if calls.is_async(kind) else 1)
         description = self._describe(concurrency)
-        connection = current()
         own = {
             **self._saving(description),
             "type": type_of(kind),
@@ -90,11 +95,11 @@ class ActorClass(Constant):
             "namespace": given.get("namespace", connection.namespace),
             "restarts": given.get("max_restarts", 0),
             "retries": description.retries,
-            "isDetached": given.get("lifetime") == "detached",
+            "isDetached": is_detached,
             "mayExist": given.get("get_if_exists", False),
         }
         sent = options.send_placed(connection, given, own, is_actor=True)
-        code = Code(kind, self.__name__, outlives_program=True) if own["isDetached"] else self._code
+        code = Code(kind, self.__name__, outlives_program=True) if is_detached else self._code
         shown = options.for_worker(given, options.shown(given))
         arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), shown)
         packed, dependencies = arguments.pack(self.__name__)

@@ -40,6 +40,7 @@ _MAX_OUTPUT_WAIT_SECONDS = 5
 _lock = threading.RLock()
 _cluster: str | None = None
 """The address to which this program has connected."""
+_variables: dict[str, str] = {}
 
 
 def current() -> Connection:
@@ -97,7 +98,7 @@ def _java_options(given: options.Given) -> list[str]:
 
 
 def _start(address: str | None, shows_output: bool, given: options.Given) -> Connection:
-    global _cluster
+    global _cluster, _variables
     refuse_misspelt(os.environ)
     opened = ProgramConnection(shows_output, _java_options(given))
     opened.program = os.urandom(8).hex()
@@ -111,7 +112,7 @@ def _start(address: str | None, shows_output: bool, given: options.Given) -> Con
     except BaseException:
         opened.close()
         raise
-    _cluster = settings.get("address")
+    _cluster, _variables = settings.get("address"), options.variables(given)
     if _cluster and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
         shell.events.register("post_run_cell", _await_output)
     return opened
@@ -224,6 +225,11 @@ def shutdown() -> None:
 
 def is_initialized() -> bool:
     return connection.active is not None and connection.active.program is not None
+
+
+def variable(name: str) -> str | None:
+    """One of the `env_vars` of `init`, in the program or in any of its workers."""
+    return (os.environ if isinstance(current(), WorkerConnection) else _variables).get(name)
 
 
 def shares_jvm() -> bool:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
 from mobula._protocol import caller, packing
 from mobula._protocol.connection import Connection, Reply
-from mobula._protocol.messages import Get, Held, Question
+from mobula._protocol.messages import Get, Held, Question, Refusal
 from mobula._protocol.packing import Inside
 from mobula._remote.code import Constant
 from mobula._remote.program import current
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 _MAX_SECONDS = 1e9
+_MAX_KEEP_NANOS = 50_000_000
 
 
 class ObjectRef(Constant, Generic[T]):
@@ -129,10 +130,22 @@ def get(object_refs: Any, *, timeout: float | None = None) -> Any:
                 " A ref that is an argument of a task arrives as its value"
             )
     connection = current()
-    question = Get(connection.next_number(), caller.key_turn(), nanoseconds(timeout), [ref._held for ref in refs])
-    with connection.waiting():
-        received = connection.values_in(connection.reply_to(question))
+    received = connection.values_in(_reply(connection, [ref._held for ref in refs], nanoseconds(timeout)))
     return [packing.load(value) for value in received] if is_list else packing.load(received[0])
+
+
+def _reply(connection: Connection, refs: list[Held], limit: int | None) -> Reply:
+    """A task keeps its CPUs for a moment if it has submitted none of the refs, because their values usually exist.
+
+    Otherwise each task that reads a shared ref would let one more worker start.
+    """
+    holds_cpus = isinstance(connection, caller.WorkerConnection) and connection.call is not None
+    if holds_cpus and limit is None and all(ref.number < 0 for ref in refs):
+        reply = connection.reply_to(Get(connection.next_number(), None, _MAX_KEEP_NANOS, refs))
+        if not (isinstance(reply, Refusal) and reply.code == "GET_TIMED_OUT"):
+            return reply
+    with connection.waiting():
+        return connection.reply_to(Get(connection.next_number(), caller.key_turn(), limit, refs))
 
 
 def nanoseconds(timeout: float | None) -> int | None:

@@ -175,6 +175,7 @@ def _work(messages: socket.socket, output: socket.socket, errors: socket.socket)
         errors.set_inheritable(False)
         _errors = errors
         _reseed()
+        _die_first_without_memory()
         calls = Calls(messages)
         calls.run()
         atexit._run_exitfuncs()
@@ -185,6 +186,12 @@ def _work(messages: socket.socket, output: socket.socket, errors: socket.socket)
     finally:
         _kill(os.getpid())
         os._exit(0)
+
+
+def _die_first_without_memory() -> None:
+    """Linux then kills a worker, whose task runs again, and not the program or the node."""
+    with contextlib.suppress(OSError), open("/proc/self/oom_score_adj", "w") as score:
+        score.write("1000")
 
 
 def _reseed() -> None:

@@ -7,6 +7,7 @@ from queue import Empty, Full
 from typing import Any
 
 import mobula
+from mobula.exceptions import ActorDiedError
 
 __all__ = ["Empty", "Full", "Queue"]
 
@@ -20,10 +21,17 @@ class Queue:
     def __init__(self, maxsize: int = 0, actor_options: Mapping[str, Any] | None = None) -> None:
         self.maxsize = maxsize
         kind = mobula.remote(_QueueActor, max_concurrency=_MAX_CALLS)
-        self.actor = kind.options(**(actor_options or {})).remote(maxsize)
+        self.actor: Any = kind.options(**(actor_options or {})).remote(maxsize)
+        """None after `shutdown`."""
+
+    @property
+    def _actor(self) -> Any:
+        if self.actor is None:
+            raise ActorDiedError("ACTOR_DIED", "This queue was shut down")
+        return self.actor
 
     def qsize(self) -> int:
-        return int(mobula.get(self.actor.size.remote()))
+        return int(mobula.get(self._actor.size.remote()))
 
     __len__ = size = qsize
 
@@ -35,11 +43,11 @@ class Queue:
 
     def put(self, item: Any, block: bool = True, timeout: float | None = None) -> None:
         """Raises Full if there is no room in time. An item that is a ref is replaced by its value."""
-        with _cancelling(self.actor.put.remote(item, _seconds(block, timeout))) as call:
+        with _cancelling(self._actor.put.remote(item, _seconds(block, timeout))) as call:
             _outcome(mobula.get(call), Full)
 
     async def put_async(self, item: Any, block: bool = True, timeout: float | None = None) -> None:
-        with _cancelling(self.actor.put.remote(item, _seconds(block, timeout))) as call:
+        with _cancelling(self._actor.put.remote(item, _seconds(block, timeout))) as call:
             _outcome(await call, Full)
 
     def put_nowait(self, item: Any) -> None:
@@ -47,15 +55,15 @@ class Queue:
 
     def put_nowait_batch(self, items: Iterable[Any]) -> None:
         """Adds all items, or adds none and raises Full."""
-        _outcome(mobula.get(self.actor.put_all.remote(list(items))), Full)
+        _outcome(mobula.get(self._actor.put_all.remote(list(items))), Full)
 
     def get(self, block: bool = True, timeout: float | None = None) -> Any:
         """Raises Empty if no item comes in time. A timeout never loses an item, but an interrupted call can."""
-        with _cancelling(self.actor.get.remote(_seconds(block, timeout))) as call:
+        with _cancelling(self._actor.get.remote(_seconds(block, timeout))) as call:
             return _outcome(mobula.get(call), Empty)
 
     async def get_async(self, block: bool = True, timeout: float | None = None) -> Any:
-        with _cancelling(self.actor.get.remote(_seconds(block, timeout))) as call:
+        with _cancelling(self._actor.get.remote(_seconds(block, timeout))) as call:
             return _outcome(await call, Empty)
 
     def get_nowait(self) -> Any:
@@ -67,13 +75,16 @@ class Queue:
             raise TypeError(f"num_items is {num_items!r}, but must be a whole number")
         if num_items < 0:
             raise ValueError(f"num_items is {num_items}, but must not be negative")
-        return list(_outcome(mobula.get(self.actor.get_all.remote(num_items)), Empty))
+        return list(_outcome(mobula.get(self._actor.get_all.remote(num_items)), Empty))
 
     def shutdown(self, force: bool = False, grace_period_s: float = 5) -> None:
         """Ends the actor. Without `force`, the calls that are waiting get the grace period to finish."""
+        if self.actor is None:
+            return
         if not force:
-            mobula.wait([self.actor.drain.remote()], timeout=grace_period_s)
-        mobula.kill(self.actor)
+            mobula.wait([self._actor.drain.remote()], timeout=grace_period_s)
+        mobula.kill(self._actor)
+        self.actor = None
 
 
 def _seconds(block: bool, timeout: float | None) -> float | None:
@@ -107,6 +118,10 @@ class _QueueActor:
 
     def size(self) -> int:
         return self._items.qsize()
+
+    def empty(self) -> bool:
+        """Programs for Ray call it through `Queue.actor`."""
+        return self._items.empty()
 
     async def put(self, item: Any, timeout: float | None) -> list[Any]:
         return self.put_all([item]) or await self._within(timeout, self._items.put(item))

@@ -1,4 +1,4 @@
-"""A backend for joblib 1.4 or newer, with which scikit-learn's `n_jobs` uses the cluster."""
+"""The class of the backend, in the module from which programs for Ray import it."""
 
 import threading
 from collections.abc import Callable, Mapping
@@ -6,22 +6,11 @@ from concurrent.futures import Future
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from joblib.parallel import AutoBatchingMixin, ParallelBackendBase, register_parallel_backend
+from joblib.parallel import AutoBatchingMixin, ParallelBackendBase
 
 import mobula
 from mobula.util._batches import BatchPacker, run_batch
 from mobula.util.executor import Executor
-
-__all__ = ["register_ray"]
-
-
-def register_ray() -> None:
-    """Registers the backend as "mobula" and as "ray". Select it by `with joblib.parallel_config("mobula"):`.
-
-    That call also takes the options of the tasks, as in `ray_remote_args={"num_gpus": 1}`.
-    """
-    for name in ("mobula", "ray"):
-        register_parallel_backend(name, MobulaBackend)
 
 
 class MobulaBackend(AutoBatchingMixin, ParallelBackendBase):  # type: ignore[misc]
@@ -88,3 +77,6 @@ class MobulaBackend(AutoBatchingMixin, ParallelBackendBase):  # type: ignore[mis
             if parallel not in self._executors:
                 self._executors[parallel] = Executor(self.effective_n_jobs(parallel.n_jobs), **self._options)
             return self._executors[parallel]
+
+
+RayBackend = MobulaBackend
