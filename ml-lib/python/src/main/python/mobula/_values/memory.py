@@ -84,25 +84,33 @@ def write(file: str, offset: int, pieces: list[memoryview], threads: int = 1) ->
     with _mapping:
         address = _start(file, mmap.PROT_READ | mmap.PROT_WRITE) + offset
         size = sum(piece.nbytes for piece in pieces)
-        _populate(address, size)
+        if threads == 1 or not any(map(_is_for_threads, pieces)):
+            _populate(address, size)
         place = memoryview((ctypes.c_char * size).from_address(address)).cast("B")
         for piece in pieces:
-            if threads > 1 and piece.nbytes >= _MIN_PARALLEL_BYTES and not piece.readonly:
+            if threads > 1 and _is_for_threads(piece):
                 _copy_in_threads(piece, place, threads)
             else:
                 place[: piece.nbytes] = piece
             place = place[piece.nbytes :]
 
 
+def _is_for_threads(piece: memoryview) -> bool:
+    """Only a writable view tells its address."""
+    return piece.nbytes >= _MIN_PARALLEL_BYTES and not piece.readonly
+
+
 def _copy_in_threads(source: memoryview, target: memoryview, threads: int) -> None:
-    """`memmove` lets other threads run. Only a writable view tells its address."""
+    """Each thread maps and fills its share. Both calls let other threads run."""
     from concurrent.futures import ThreadPoolExecutor  # slow to import
 
     to, start = (ctypes.addressof(ctypes.c_char.from_buffer(view)) for view in (target, source))
     share = -(-source.nbytes // threads)
 
     def copy(at: int) -> None:
-        ctypes.memmove(to + at, start + at, min(share, source.nbytes - at))
+        size = min(share, source.nbytes - at)
+        _populate(to + at, size)
+        ctypes.memmove(to + at, start + at, size)
 
     with ThreadPoolExecutor(threads - 1) as pool:  # after Ctrl-C, its end waits for the copies
         others = pool.map(copy, range(share, source.nbytes, share))

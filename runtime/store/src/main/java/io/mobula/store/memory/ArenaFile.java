@@ -141,7 +141,7 @@ final class ArenaFile {
     private boolean reserve(long length) {
         long from = backedBytes;
         if (Libc.fallocate(address.descriptor(), from, length) != 0) return false;
-        Libc.populate(map.asSlice(from, length));
+        ParallelCopy.populate(map.asSlice(from, length));
         backedBytes = from + length;
         return true;
     }
