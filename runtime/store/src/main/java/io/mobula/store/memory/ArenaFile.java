@@ -141,7 +141,8 @@ final class ArenaFile {
     private boolean reserve(long length) {
         long from = backedBytes;
         if (Libc.fallocate(address.descriptor(), from, length) != 0) return false;
-        ParallelCopy.populate(map.asSlice(from, length));
+        if (length < ParallelCopy.MIN_BYTES) Libc.populate(map.asSlice(from, length));
+        else ParallelCopy.populate(map.asSlice(from, length));
         backedBytes = from + length;
         return true;
     }
