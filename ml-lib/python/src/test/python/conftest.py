@@ -97,6 +97,12 @@ def shared_init(tmp_path_factory):
 
 
 @pytest.fixture
+def unnamed_cluster(monkeypatch):
+    """`remote_tools` reads this variable, so a saved sweep would take the cluster's changing folder for its data."""
+    monkeypatch.delenv("TESTS_CLUSTER_DIR", raising=False)
+
+
+@pytest.fixture
 def time_limit():
     before = signal.signal(signal.SIGALRM, lambda *_: pytest.fail("The test hangs"))
     signal.alarm(2 * LIMIT_SECONDS)

@@ -19,7 +19,7 @@ import mobula
 from mobula import get, put
 from mobula._libraries import preview
 
-pytestmark = pytest.mark.usefixtures("folder", "time_limit")
+pytestmark = pytest.mark.usefixtures("folder", "time_limit", "unnamed_cluster")
 
 sweep = functools.partial(mobula.sweep, maximize="score", quiet=True)
 once = functools.partial(sweep, space={"n": 1}, trials=1)

@@ -3,7 +3,7 @@
 import pytest
 from scripts import lines
 
-pytestmark = pytest.mark.usefixtures("time_limit")
+pytestmark = pytest.mark.usefixtures("time_limit", "unnamed_cluster")
 
 
 def test_one_script_sweeps_with_tasks_and_serves_with_keys(start, pytestconfig, tmp_path):
