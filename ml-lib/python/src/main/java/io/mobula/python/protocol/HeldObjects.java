@@ -33,7 +33,7 @@ public final class HeldObjects {
     private final Map<Long, Object> objects = new ConcurrentHashMap<>();
 
     /** The users of each given object: Python, and the results that are on their way. Guarded by itself. */
-    private final Map<Object, Integer> users = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> users = new IdentityHashMap<>();
 
     private final AtomicLong lastNumber = new AtomicLong();
     private volatile SharedMemory store = SharedMemory.NONE;
