@@ -16,6 +16,7 @@ _MODULES = (
     "util.joblib",
 )
 _CLASSES = {
+    "util.joblib.ray_backend": ("MobulaBackend",),
     "util.placement_group": ("PlacementGroup",),
     "experimental.tqdm_ray": ("tqdm",),
     "testing": ("TestKit", "TestRun"),
