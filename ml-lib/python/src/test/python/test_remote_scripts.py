@@ -56,3 +56,18 @@ def test_a_later_start_of_the_script_continues_its_sweep_and_its_run(start):
     assert lines(start(SWEEP.replace("CHOICES", "[1, 2]"))) == ["sweep.again-1 True 2"]
     ending = "    run.signal('go')\n    print(run.result() == Model(34), len(noted(PIDS)))"
     assert lines(start(SWEEP.replace("CHOICES", "[1, 2, 3]") + ending)) == ["sweep.again-1 True 4", "True 4"]
+
+
+def test_a_trial_starts_a_sweep_of_other_code(start):
+    script = """
+        ONE = {"space": {"n": {"choice": [3]}}, "search": "grid", "maximize": "score", "quiet": True}
+
+        def outer(given):
+            def inner(config):
+                return {"score": given["n"] * config["n"]}
+
+            return {"score": mobula.sweep("inner", inner, **ONE).best.metrics["score"] + 1}
+
+        print(int(mobula.sweep("outer", outer, **ONE).best.metrics["score"]))
+    """
+    assert lines(start(script)) == ["10"]

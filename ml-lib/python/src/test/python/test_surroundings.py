@@ -58,3 +58,14 @@ def test_paths_come_from_the_code_its_modules_and_its_variables(project, monkeyp
     found = around(fit, folder)
     assert found.paths() == sorted(os.path.normpath(folder / name.removesuffix("/1.png")) for name in named)
     assert "the variable DATA" in found.versions
+
+
+def test_a_named_folder_that_has_a_used_module_counts_with_its_other_files(project):
+    folder = project({"data/load.py": "", "data/unused.py": "", "data/day/1.csv": "1"})
+
+    def fit():
+        from data import load
+
+        return load, os.listdir("data")
+
+    assert around(fit, folder).paths() == [str(folder / "data/day/1.csv")]

@@ -16,6 +16,11 @@ MAIN = "__main__"
 _RANDOM_MODULES = {"Random": "random", "RandomState": "numpy.random"}
 
 
+def require_code(code: object) -> None:
+    if not callable(code):
+        raise TypeError(f"{code!r:.100} is no code. Give a function, a class, or its name as 'module:name'")
+
+
 def has_name(code: object) -> bool:
     """Whether its module has the code under the code's own name. That is never so for a lambda or a closure."""
     module, name = getattr(code, "__module__", None), getattr(code, "__qualname__", None)

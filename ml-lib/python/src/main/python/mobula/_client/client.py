@@ -18,6 +18,7 @@ from mobula._client.upload import Code, Upload
 from mobula._errors import DefinitionError, Mistake, MobulaError
 from mobula._flow.inputs import (
     INPUT_FILE,
+    deployment_file,
     json_file,
     key_of,
     options_file,
@@ -200,11 +201,9 @@ class Client:
         upload = Upload(cls, self._upload_folder)
         if "model" in options:
             options["model"] = _model_key(options["model"], upload)
-        keys = {key_of(option): to_json(value, option) for option, value in options.items()}
-        file: dict[str, object] = {"deployments": {name: {"python": upload.target, **keys}}}
         if listen is not None or not self._api.get("/serving")["listeners"]:
-            file["listen"] = to_json(listen or {"port": 8000}, "listen")
-        upload.files[own_file.NAME] = options_file(file, keys)
+            listen = listen or {"port": 8000}
+        upload.files[own_file.NAME] = deployment_file(name, upload.target, options, listen)
         self._upload("deploy", upload, own_file.NAME)
         return Deployment(self._api, name, allow_pickle=True, is_by_value=upload.is_by_value)
 

@@ -9,7 +9,7 @@ from mobula._client import jupyter
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
 from mobula._libraries import preview
-from mobula._libraries.handle import DeploymentHandle
+from mobula._libraries.handle import DeploymentHandle, newest_url
 from mobula._names import register_main, target_of
 from mobula._values import pickles
 
@@ -32,9 +32,7 @@ class Deployment:
 
     def url(self) -> str:
         """The address of the newest listener. Add the path of a route."""
-        for listener in reversed(self.status()["listeners"]):
-            return str(listener).rstrip("/")
-        raise MobulaError("NOT_FOUND", f"No listener serves {self.name}. Deploy it with `listen`")
+        return newest_url(self.name, self.status()["listeners"])
 
     def handle(self, *, key: str | None = None) -> DeploymentHandle:
         """Has the methods of the deployed class: `handle().predict(rows)`. The key chooses the replica or object."""

@@ -10,7 +10,7 @@ from typing import IO, TYPE_CHECKING, Any
 from mobula._client.archive import pack
 from mobula._client.program import Program
 from mobula._libraries.settings import StepStart
-from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, target_of
+from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, require_code, target_of
 from mobula._snapshot import environment, reader
 from mobula._values import pickles
 
@@ -59,8 +59,7 @@ class Upload:
         return pack(self.folder, files | self._snapshot.files(), [*_own_notebook(), "*.ipynb"])
 
     def _add(self, code: Any) -> str:
-        if not callable(code):
-            raise TypeError(f"{code!r:.100} is no code. Give a function, a class, or its name as 'module:name'")
+        require_code(code)
         if has_name(code) and not (self.is_by_value and code.__module__ == MAIN):
             return target_of(code)
         self._needs_snapshot = True

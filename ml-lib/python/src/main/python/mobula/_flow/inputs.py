@@ -51,6 +51,12 @@ def options_file(file: Mapping[str, object], keys: Mapping[str, Any]) -> bytes:
     raise DefinitionError("REQUEST_INVALID", message, [])
 
 
+def deployment_file(name: str, target: object, options: Mapping[str, object], listen: object) -> bytes:
+    keys = {key_of(option): to_json(value, option) for option, value in options.items()}
+    listener = {} if listen is None else {"listen": to_json(listen, "listen")}
+    return options_file({"deployments": {name: {"python": target, **keys}}, **listener}, keys)
+
+
 def python_input(
     arguments: Mapping[str, object], place: str, names: Mapping[str, str] | None = None
 ) -> dict[str, bytes]:
@@ -106,9 +112,13 @@ def key_of(option: str) -> str:
     return option.removesuffix("_").replace("_", "-")
 
 
-def _input_name(argument: object, index: int) -> str:
+def check_argument_name(argument: object) -> None:
     if not isinstance(argument, str) or not argument.isidentifier():
         raise TypeError(f"with_ has the key {argument!r:.100}, which cannot be the name of an argument")
+
+
+def _input_name(argument: str, index: int) -> str:
+    check_argument_name(argument)
     return argument if re.fullmatch("[A-Za-z][A-Za-z0-9_]{0,79}", argument) else f"argument-{index}"
 
 

@@ -7,10 +7,11 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from mobula._flow.inputs import check_argument_name
 from mobula._libraries import preview
 from mobula._libraries.settings import StepStart, code_settings, refusals_of_globals
 from mobula._libraries.surroundings import own_roots, surroundings
-from mobula._names import MAIN, has_name, target_of
+from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
 from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
@@ -68,11 +69,10 @@ class Script:
         """Returns the `module:name` under which a worker finds it."""
         if isinstance(code, RemoteFunction | ActorClass):
             raise TypeError(f"{code.__name__} is remote. Remove @mobula.remote, and give the options to this call")
-        if not (isinstance(code, str) or callable(code)):
-            raise TypeError(f"{code!r:.100} is no code. Give a function, a class, or its name as 'module:name'")
         if isinstance(code, str):
             target = code
         else:
+            require_code(code)
             target = target_of(code) if has_name(code) and code.__module__ != MAIN else self._snapshot.add(code)
         self._uses.append(target)
         return target
@@ -85,8 +85,7 @@ class Script:
         if not isinstance(arguments, Mapping | None):
             raise TypeError(f"with_ is a {type(arguments).__name__}. Give a dict of arguments by their names")
         for name, value in (arguments or {}).items():
-            if not isinstance(name, str) or not name.isidentifier():
-                raise TypeError(f"with_ has the key {name!r:.100}, which cannot be the name of an argument")
+            check_argument_name(name)
             self._named[name] = self._add_value(f"the argument {name}", value)
 
     def _add_value(self, entry: str, value: object) -> str:
@@ -104,7 +103,7 @@ class Script:
             with connection.waiting():
                 return connection.ask("library", kind, source, *arguments)
         lines = connection.ask("library", "preview", kind, source, *arguments)
-        preview.end(lines or ["Nothing would run."])
+        preview.end(lines or [f"This {kind} would run nothing. A preview ends at the first start of its program."])
 
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)

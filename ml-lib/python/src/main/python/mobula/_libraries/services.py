@@ -11,7 +11,7 @@ from mobula._errors import MobulaError
 from mobula._flow import inputs
 from mobula._libraries import preview
 from mobula._libraries.fitting import TrainResult
-from mobula._libraries.handle import DeploymentHandle
+from mobula._libraries.handle import DeploymentHandle, newest_url
 from mobula._libraries.results import SweepResults, TrialResult
 from mobula._libraries.script import Code, Needs, Script, value_of
 from mobula._protocol import caller
@@ -20,7 +20,6 @@ from mobula._remote.code import Constant
 from mobula._remote.options import text
 from mobula._remote.program import current
 from mobula._values import pickles
-from mobula._values.plain import to_json
 
 _POLL_SECONDS = 1
 
@@ -51,11 +50,9 @@ def deploy(
     if not isinstance(options.get("model", ""), str | os.PathLike):
         script.add_model(_model_object(name, options.pop("model")))
     paths = _make_paths_absolute(options)
-    keys = {inputs.key_of(option): to_json(value, option) for option, value in options.items()}
-    file = {"deployments": {text("The name", name): keys | {"python": script.target}}}
-    file |= {"listen": to_json(listen, "listen")} if listen is not None else {}
+    file = inputs.deployment_file(text("The name", name), script.target, options, listen)
     variables = [*(options.get("environment") or ()), *(options.get("environment_secrets") or ())]
-    entry = {"name": name, "text": inputs.options_file(file, keys).decode()}
+    entry = {"name": name, "text": file.decode()}
     script.start("deploy", Needs(None, preload, variables, paths), entry)
     return Service(name)
 
@@ -100,9 +97,7 @@ class Service(Constant):
 
     def url(self) -> str:
         """The address of the newest listener. Add the path of a route."""
-        for listener in reversed(_ask("listeners")):
-            return str(listener).rstrip("/")
-        raise MobulaError("NOT_FOUND", f"No listener serves {self.name}. Deploy it with `listen`")
+        return newest_url(self.name, _ask("listeners"))
 
     def handle(self, *, key: str | None = None) -> DeploymentHandle:
         """Has the methods of the deployed class: `handle().predict(rows)`. The key chooses the replica or object."""

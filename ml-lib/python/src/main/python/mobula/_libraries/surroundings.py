@@ -19,6 +19,7 @@ from mobula._snapshot.digest import digest
 from mobula._snapshot.writer import Snapshot
 
 _MAX_PATH_CHARS = 300
+_CODE = (".py", ".pyc")
 _SUFFIX = re.compile(r"\.[A-Za-z][A-Za-z0-9]{0,9}$")
 _PLACEHOLDER = re.compile(r"\{[^{}]*\}|%\d*[sd]")
 _OF_SYSTEM = re.compile(r"/(proc|sys|dev)(/.*)?")
@@ -42,7 +43,11 @@ class Surroundings(NamedTuple):
         found: set[str] = set()
         for base in bases:
             entries = {*glob.glob("*", root_dir=base), *glob.glob(".*", root_dir=base), os.curdir}
-            found.update(os.path.normpath(base / path) for text in usable for path in _meanings(text, base, entries))
+            named = {os.path.normpath(base / path) for text in usable for path in _meanings(text, base, entries)}
+            for mixed in self.module_folders - {base, *base.parents, folder, *folder.parents}:
+                if str(mixed) in named:  # its modules count only if they are used
+                    named.update(str(one) for one in mixed.rglob("*") if one.is_file() and one.suffix not in _CODE)
+            found |= named
         no_data = {*map(str, (*bases, *folder.parents)), tempfile.gettempdir(), os.path.expanduser("~")}
         no_data |= {script, os.path.realpath(script)}
         return sorted(path for path in found - no_data if not _OF_SYSTEM.fullmatch(path))

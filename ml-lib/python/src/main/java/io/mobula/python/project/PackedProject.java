@@ -88,7 +88,11 @@ public record PackedProject(String code, Environment environment, List<String> p
             Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty() ? around.requirements() : Optional.empty();
             if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), files, variables, System.err::println);
             Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
-            added.forEach((name, bytes) -> files.putIfAbsent(name, new Archive.File(bytes, false)));
+            added.forEach((name, bytes) -> {
+                // The user may choose the version. Any other of these files is left from the script of an outer start.
+                if (!name.equals(ProgramEnvironment.VERSION_FILE) || !files.containsKey(name))
+                    files.put(name, new Archive.File(bytes, false));
+            });
             if (wanted.isEmpty()) {
                 Archive archive = Archive.of(files);
                 Optional<String> named =
