@@ -179,8 +179,8 @@ def test_correct_code_runs(outcomes, case, result):
 
 
 @pytest.mark.parametrize("case", ["inherited", "overridden"])
-def test_only_an_embedded_worker_inherits_the_variables_of_its_program(outcomes, case):
-    assert ('"env_vars": {"EARLY_COLOUR"' if CLUSTER else "blue") in outcomes[case]
+def test_a_worker_on_the_same_machine_has_the_variables_of_its_program(outcomes, case):
+    assert outcomes[case] == "blue"
 
 
 def test_no_source_is_read_for_code_that_names_no_setting(outcomes):

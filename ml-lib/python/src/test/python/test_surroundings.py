@@ -5,7 +5,8 @@ import os
 
 import pytest
 
-from mobula._libraries.surroundings import own_roots, surroundings
+from mobula._libraries.surroundings import surroundings
+from mobula._snapshot.module_path import own_roots
 from mobula._snapshot.writer import Snapshot
 
 

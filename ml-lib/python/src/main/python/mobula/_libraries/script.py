@@ -10,7 +10,7 @@ from typing import Any
 from mobula._flow.inputs import check_argument_name
 from mobula._libraries import preview
 from mobula._libraries.settings import StepStart, code_settings, refusals_of_globals
-from mobula._libraries.surroundings import own_roots, surroundings
+from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
@@ -23,6 +23,7 @@ from mobula._settings import checksums, logs
 from mobula._settings.starter import is_setting
 from mobula._snapshot import VALUES_FILE, WORK, environment
 from mobula._snapshot.digest import digest
+from mobula._snapshot.module_path import own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
 Code = Callable[..., object] | str

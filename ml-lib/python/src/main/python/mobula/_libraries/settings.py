@@ -3,7 +3,6 @@
 import json
 import re
 import sys
-import sysconfig
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
@@ -11,6 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from mobula._names import MAIN, is_interactive
 from mobula._settings import checksums, start
 from mobula._settings.reads import ARGUMENT_READERS, Comparison, Reads, comparison_of
+from mobula._snapshot.module_path import is_installed
 
 if TYPE_CHECKING:
     from mobula._snapshot.writer import Snapshot
@@ -76,8 +76,7 @@ def _arguments(comparison: Comparison) -> list[str]:
     """Empty if the command line is that of a tool, such as Jupyter or pytest."""
     main = sys.modules[MAIN]
     file = Path(getattr(main, "__file__", None) or "")
-    is_installed = bool({"site-packages", "dist-packages"} & {*file.parts})
-    if not (is_interactive(main) or is_installed or file.is_relative_to(sysconfig.get_path("stdlib"))):
+    if not (is_interactive(main) or is_installed(file)):
         return sys.argv[1:]
     if comparison.reads_arguments and sys.argv[1:]:
         note("The code reads the command line, but gets only that of a script. Pass the values in with_")

@@ -4,8 +4,6 @@ import ast
 import glob
 import os
 import re
-import sys
-import sysconfig
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
@@ -68,18 +66,6 @@ def surroundings(snapshot: Snapshot, texts: set[str]) -> Surroundings:
         versions[f"the variable {name}"] = digest(os.environ[name])
         texts.add(os.environ[name])
     return Surroundings(versions, texts, snapshot.roots[0], {file.parent for file, _ in modules.values()})
-
-
-def own_roots() -> list[Path]:
-    """The folders of the module path that hold neither Python's own modules nor installed ones."""
-    standard, of_mobula = Path(sysconfig.get_path("stdlib")).resolve(), Path(__file__).resolve().parents[2]
-    return [
-        root
-        for root in (Path(entry).resolve() for entry in sys.path)
-        if not (
-            root.is_relative_to(standard) or root == of_mobula or {"site-packages", "dist-packages"} & {*root.parts}
-        )
-    ]
 
 
 def _script() -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from mobula._names import released_as
 from mobula._protocol.messages import Ask, Blob, Held, Loan, Value
-from mobula._values import memory, pickles, values
+from mobula._values import memory, moved_paths, pickles, values
 from mobula._values.values import TAG
 
 if TYPE_CHECKING:
@@ -70,7 +70,7 @@ class Packed:
         """Without a pickler, the value must be small, and have only Python's own types. That is much faster."""
         self.inside: list[Held] = []
         if pickler is None:
-            self.pieces = [pickles.of_stream(pickle.dumps(value, 5))]
+            self.pieces = [pickles.of_stream(moved_paths.leaving(pickle.dumps(value, 5)))]
             self.size = len(self.pieces[0])
             return
         token = _inside.set(self.inside)

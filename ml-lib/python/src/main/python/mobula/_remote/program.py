@@ -105,9 +105,7 @@ def _start(address: str | None, shows_output: bool, given: options.Given) -> Con
     opened.namespace = given.get("namespace", opened.program)
     try:
         settings = _settings(opened, _address(opened, address), given)
-        folder = Path(_project_folder(given))
-        is_installed_command = folder.name == "bin" and not Path(_script() or "").suffix  # such as pytest
-        opened.settings = ProgramSettings(Path(settings["folder"]) if is_installed_command else folder)
+        opened.settings = ProgramSettings(Path(_project_folder(given)))
         opened.ask("connect", settings)
     except BaseException:
         opened.close()
@@ -180,7 +178,10 @@ def _script() -> str | None:
 
 
 def _project_folder(given: options.Given) -> str:
-    return os.path.abspath(given.get("runtime_env", {}).get("working_dir") or Path(_script() or "cell").parent)
+    script = Path(_script() or "cell")
+    is_installed_command = script.parent.name == "bin" and not script.suffix  # such as pytest
+    named = given.get("runtime_env", {}).get("working_dir")
+    return os.path.abspath(named or (os.curdir if is_installed_command else script.parent))
 
 
 def _settings(opened: Connection, address: str | None, given: options.Given) -> dict[str, Any]:
@@ -188,7 +189,7 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
     if folder is not None and not os.path.isdir(folder):
         raise ValueError(f"working_dir is {folder!r}, but must be a folder of this machine")
     settings: dict[str, Any] = {
-        "id": opened.program,
+        "setup": {"id": opened.program, "arguments": "".join(f"{word}\0" for word in sys.argv[1:])},
         "namespace": opened.namespace,
         "interpreter": sys.executable,
         "python": PYTHON,
@@ -200,11 +201,19 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
                 f"{unused[0]} describes an embedded node, but this program connects to {address}."
                 ' Leave it out, or pass address="local"'
             )
-        from mobula._snapshot import environment  # slow to import, and an embedded start does not need it
+        from mobula._remote import offer  # slow to import, and an embedded start does not need it
 
-        settings["environment"] = environment.files()
-        settings["name"] = Path(_script() or "python").name
-        return settings | {"address": address, "folder": _project_folder(given)}
+        return settings | {
+            "address": address,
+            "name": Path(_script() or "python").name,
+            "script": _script(),
+            "folder": os.path.realpath(_project_folder(given)),
+            "namedFolder": folder and os.path.abspath(folder),
+            "workingFolder": os.path.abspath(folder or os.curdir),
+            "setup": settings["setup"] | offer.setup(),
+            "offeredVariables": offer.variables(),
+            "terminal": offer.terminal(),
+        }
     paths = [*filter(None, [settings["variables"].get("PYTHONPATH")]), *map(os.path.abspath, sys.path)]
     return settings | {
         "folder": os.path.abspath(folder or os.curdir),

@@ -6,7 +6,6 @@ import itertools
 import linecache
 import operator
 import os
-import re
 import sys
 import warnings
 from collections import defaultdict
@@ -21,10 +20,8 @@ from mobula._remote.expected import ExpectedSettings, checksum_of_variable
 from mobula._remote.settings import SentFunction, names_in
 from mobula._settings.checksums import REMEDY, checksum, name_of, part_of
 from mobula._settings.reads import Comparison, Global, Project, Walk
-from mobula._settings.starter import is_setting
+from mobula._settings.starter import travels
 
-_OF_NODE = re.compile(r"HOSTNAME|PYTHON.*|(LD|CONDA|SLURM|KUBERNETES)_.*|.*_NUM_THREADS")
-"""Each node, or Mobula, gives a worker its own values of these variables."""
 _MAX_WATCHED_PARTS = 64
 """Bounds the time that a call spends on one global."""
 _WITHOUT_PARTS = (NoneType, int, float, str, FunctionType, ModuleType)
@@ -95,7 +92,7 @@ class SourceReader:
             if function.module == MAIN or project.read(function.module):
                 for part in _body_of(function.code):
                     imported += walk.scan_copy(part, function.package, dict(function.modules))
-        walk.variables = {name for name in walk.variables if is_setting(name) and not _OF_NODE.fullmatch(name)}
+        walk.variables = set(filter(travels, walk.variables))
         if not walk.read and not walk.variables:
             return None
         imports = functools.partial(project.walk_imports, *{*imported, *(module for module, _ in walk.read)})

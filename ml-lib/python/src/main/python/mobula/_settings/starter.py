@@ -15,6 +15,13 @@ _OF_MACHINE = re.compile(
     r"|LS_COLORS|CUDA_VISIBLE_DEVICES|(?i:(https?|no|all)_proxy)|(TERM|ITERM|TMUX|VIRTUAL_ENV).*"
     r"|(MOBULA|UV|LC|XDG|SSH|DBUS|JAVA|JDK|SSL_CERT|GNOME|VSCODE|PYCHARM|PYTEST|KMP)_.*"
 )
+_OF_NODE = re.compile(r"HOSTNAME|PYTHON.*|(LD|CONDA|SLURM|KUBERNETES)_.*|.*_NUM_THREADS")
+"""Each node, or Mobula, gives a worker its own values of these variables."""
+
+
+def travels(name: str) -> bool:
+    """Whether the workers of a program should have its value of this variable."""
+    return is_setting(name) and not _OF_NODE.fullmatch(name)
 
 
 def is_setting(name: str) -> bool:

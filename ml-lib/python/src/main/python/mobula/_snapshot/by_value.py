@@ -4,6 +4,7 @@ import contextlib
 import contextvars
 import functools
 import io
+import pathlib
 import pickle
 import sys
 import types
@@ -75,6 +76,8 @@ class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
             return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
         if serializers and (serializer := serializers.get(type(part))):
             return serializer(part)
+        if type(part) is pathlib.PosixPath:  # as one text, which `moved_paths` recognizes
+            return type(part), (str(part),)
         if module := random_module_of(part):
             return generator_of, (module,)
         if type(part).__name__ == "State" and type(part).__module__ == "starlette.datastructures":

@@ -17,6 +17,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from mobula._names import MAIN, has_name, released_as
+from mobula._values import moved_paths
 
 _ALIGNMENT = 64
 _MAX_JOINED_BYTES = 1 << 14
@@ -69,7 +70,7 @@ class Pickle:
         if is_standard and "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
             pickler.dispatch_table = {**copyreg.dispatch_table, sys.modules["torch"].Tensor: self._reduce_tensor}
         pickler.dump(self.value)
-        self.stream = stream.getvalue()
+        self.stream = moved_paths.leaving(stream.getvalue())
         return pickler
 
     def _reduce_tensor(self, tensor: Any) -> Any:
@@ -129,13 +130,13 @@ def load(view: memoryview) -> Any:
     _, count, _ = _HEAD_OF_ONE_PART.unpack_from(view)
     try:
         if count == 1:
-            return pickle.loads(view[_ALIGNMENT:])
+            return pickle.loads(moved_paths.arriving(view[_ALIGNMENT:]))
         at, parts = 8 * (count + 2), []
         for size in struct.unpack_from(f"<{count}q", view, 16):
             at += -at % _ALIGNMENT
             parts.append(view[at : at + size])
             at += size
-        return pickle.loads(parts[0], buffers=parts[1:])
+        return pickle.loads(moved_paths.arriving(parts[0]), buffers=parts[1:])
     except AttributeError as missing:
         if MAIN not in str(missing):  # pickle names the module in no field
             raise

@@ -24,6 +24,8 @@ _absent: set[str] = set()
 _cleared: set[str] = set()
 """The folders that the code has removed, and so would be empty on the user's machine too."""
 
+_remedy: str | None = None
+
 
 class IgnoredFileError(RuntimeError):
     """Not an `OSError`, because `glob` and `os.walk` swallow those."""
@@ -36,6 +38,13 @@ def guard(folder: str) -> None:
             paths = os.fsdecode(file.read()).split("\0")
     except FileNotFoundError:
         return
+    guard_paths(folder, paths, None)
+
+
+def guard_paths(folder: str, paths: list[str], remedy: str | None) -> None:
+    """Without a remedy, the error names the line of `.mobulaignore` that sends a path."""
+    global _remedy
+    _remedy = remedy
     if not _paths:
         sys.addaudithook(_check)
     for spelling in (folder, os.path.realpath(folder)):
@@ -67,10 +76,14 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         is_missing = is_reached and not os.path.lexists(folder + path)  # the run may have made it anew
         searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
         if is_missing or (searches and _is_empty_stand_in(folder + path)):
-            raise IgnoredFileError(
-                f"The code looks for {path}, which was not sent because .gitignore names it. In .mobulaignore,"
-                f" the line !/{path} sends it, and the line /{path} lets the code run without it"
-            )
+            raise IgnoredFileError(f"The code looks for {path}, which was not sent{_advice(path)}")
+
+
+def _advice(path: str) -> str:
+    without = f"the line /{path} lets the code run without it"
+    if _remedy:
+        return f". {_remedy}. In .mobulaignore, {without}"
+    return f" because .gitignore names it. In .mobulaignore, the line !/{path} sends it, and {without}"
 
 
 def _is_empty_stand_in(folder: str) -> bool:

@@ -9,7 +9,8 @@ from mobula._errors import TargetError
 from mobula._protocol import connection
 from mobula._remote import expected
 from mobula._snapshot.reader import refuse_old_cloudpickle
-from mobula._worker import processes
+from mobula._values import moved_paths
+from mobula._worker import ignored, processes
 
 
 def join(python: str, program: str, namespace: str, named_variables: list[str]) -> None:
@@ -31,3 +32,13 @@ def join(python: str, program: str, namespace: str, named_variables: list[str]) 
     connection.active.program, connection.active.namespace = program, namespace
     processes.split_output()
     signal.signal(signal.SIGINT, signal.default_int_handler)
+
+
+def use_copy(original: str, copy: str, withheld: list[str], remedy: str) -> None:
+    moved_paths.use_copy(original, copy)
+    if withheld:
+        ignored.guard_paths(copy, withheld, remedy)
+
+
+def set_arguments(arguments: list[str]) -> None:
+    sys.argv[1:] = map(moved_paths.here, arguments)

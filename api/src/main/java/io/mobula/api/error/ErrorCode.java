@@ -310,6 +310,16 @@ public enum ErrorCode {
      */
     JOB_MAY_HAVE_STARTED(JobException.class),
     /**
+     * The program's folder could not be sent to a node, or a written file could not be returned. Remedy: Fix the cause
+     * that the message names. With {@code MOBULA_FILES=off}, the work uses a folder of its node.
+     */
+    FILES_NOT_SENT(JobException.class),
+    /**
+     * Work has changed a file that has another content in the program's folder. Both versions are kept. Remedy: Give
+     * each task a file of its own, or name scratch files in {@code .mobulaignore}.
+     */
+    FILE_CONFLICT(JobException.class),
+    /**
      * No secret has this name. A cluster and embedded programs have separate secrets. Remedy: Run
      * {@code mobula secret set NAME}.
      */

@@ -3,7 +3,7 @@ package io.mobula.api.error;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when a program cannot be submitted to a cluster, or a submitted program cannot be found. */
+/** Thrown when a program cannot be submitted to a cluster, a submitted program cannot be found, or a program's files cannot travel. */
 public final class JobException extends MobulaException {
     private static final long serialVersionUID = 1L;
 

@@ -144,8 +144,13 @@ public interface MobulaProvider {
     }
 
     /** Like {@link #connect}, but the program has a store as in {@link #embeddedWithStore}, of the default size. */
-    default Mobula connectWithStore(ConnectOptions options) {
-        return connectWithStore(options, Bytes.of(0));
+    default Mobula connectWithStore(ConnectOptions options, FileOffer files) {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** The files of the program whose work runs on this thread. Empty if it is embedded, offers none, or had ended before. */
+    default Optional<ProgramFiles> programFiles() {
+        return Optional.empty();
     }
 
     /** @param storeSize zero for the default size */

@@ -18,6 +18,9 @@ public final class ThisProgram {
     /** A system property: the name in listings, if this JVM works for a program in another language. */
     public static final String NAME = "io.mobula.program.name";
 
+    /** A system property: true if {@code mobula run} has started the program, whose files then travel. */
+    public static final String IS_LAUNCHED = "io.mobula.program.launched";
+
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
 
     private static volatile @Nullable WarmRun current;

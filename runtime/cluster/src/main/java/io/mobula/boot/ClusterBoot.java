@@ -6,6 +6,7 @@ import io.mobula.attach.message.Listening;
 import io.mobula.core.message.JobShare;
 import io.mobula.driver.ClusterDriver;
 import io.mobula.driver.ConnectTarget;
+import io.mobula.files.FileServer;
 import io.mobula.node.HostIdentity;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.store.ObjectStore;
@@ -21,7 +22,8 @@ final class ClusterBoot {
             JobShare jobShare,
             Optional<ProjectName> project,
             Listening.Mode output,
-            Supplier<ObjectStore> store) {
+            Supplier<ObjectStore> store,
+            Optional<FileServer.Settings> files) {
         return ClusterDriver.connect(
                 target,
                 new ClusterDriver.Settings(
@@ -33,6 +35,7 @@ final class ClusterBoot {
                         store,
                         new NodeSessions.Limits(Defaults.BACKLOG_BYTES, Defaults.INLINE_LIMIT_BYTES),
                         HostIdentity.here(),
-                        output));
+                        output,
+                        files));
     }
 }

@@ -10,11 +10,13 @@ import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.MapBatch;
 import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SharedMemory;
@@ -25,6 +27,7 @@ import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
+import io.mobula.driver.OfferedFiles;
 import io.mobula.session.ActorRef;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
@@ -55,16 +58,27 @@ import org.jspecify.annotations.Nullable;
 public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Mobula connect(ConnectOptions options) {
-        return connect(options, Optional.empty());
+        return connect(options, Optional.empty(), Optional.empty());
     }
 
     @Override
     public Mobula connectWithStore(ConnectOptions options, Bytes storeSize) {
-        return connect(options, Optional.of(storeSize));
+        return connect(options, Optional.of(storeSize), Optional.empty());
+    }
+
+    @Override
+    public Mobula connectWithStore(ConnectOptions options, FileOffer files) {
+        return connect(options, Optional.of(Bytes.of(0)), Optional.of(files));
+    }
+
+    @Override
+    public Optional<ProgramFiles> programFiles() {
+        RunningTask running = RunningTask.current();
+        return running == null ? Optional.empty() : running.runtime().files().forLibraries();
     }
 
     /** @param sharedStore the size of a store that other processes can map; empty for a program without one */
-    private static Mobula connect(ConnectOptions options, Optional<Bytes> sharedStore) {
+    private static Mobula connect(ConnectOptions options, Optional<Bytes> sharedStore, Optional<FileOffer> files) {
         if (Sessions.inTask()) return sessionOfTask(options);
         Map<String, String> environment = System.getenv();
         if (options.nodeAddress().isEmpty()) MisspeltVariables.refuseIn(environment);
@@ -87,7 +101,8 @@ public final class RuntimeProvider implements MobulaProvider {
                     TaskOutputSetting.of(options, environment),
                     () -> sharedStore.isPresent()
                             ? ProgramStore.open(sharedStore.get(), folder)
-                            : ObjectStore.ofProgram(Defaults.storeCapacity()));
+                            : ObjectStore.ofProgram(Defaults.storeCapacity()),
+                    OfferedFiles.settings(files, folder));
         JobShare inProject = jobShare.in(project.orElse(ProjectName.DEFAULT));
         Mobula embedded = sharedStore.isPresent() && options.mode() != ConnectOptions.Mode.STRICT
                 ? EmbeddedBoot.openWithStore(Resources.none(), sharedStore.get(), inProject, folder)

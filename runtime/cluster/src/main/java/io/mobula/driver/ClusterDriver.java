@@ -31,6 +31,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.ProcessValues;
+import io.mobula.files.FileServer;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.link.BulkLinks;
 import io.mobula.link.BulkNodes;
@@ -81,6 +82,7 @@ public final class ClusterDriver implements AutoCloseable {
      * @param lineageBytes the memory for tasks that may have to run again because their stored results were lost
      * @param store opens the store for values that this program puts or fetches
      * @param output whether the output of tasks and actors is shown here
+     * @param files empty if the program's files do not travel
      */
     public record Settings(
             Duration connectTimeout,
@@ -91,10 +93,20 @@ public final class ClusterDriver implements AutoCloseable {
             Supplier<ObjectStore> store,
             NodeSessions.Limits limits,
             String host,
-            Listening.Mode output) {
-        Settings in(ProjectName other) {
+            Listening.Mode output,
+            Optional<FileServer.Settings> files) {
+        Settings forSavedCode(ProjectName other) {
             return new Settings(
-                    connectTimeout, jobShare, Optional.of(other), shards, lineageBytes, store, limits, host, output);
+                    connectTimeout,
+                    jobShare,
+                    Optional.of(other),
+                    shards,
+                    lineageBytes,
+                    store,
+                    limits,
+                    host,
+                    output,
+                    Optional.empty());
         }
     }
 
@@ -107,6 +119,7 @@ public final class ClusterDriver implements AutoCloseable {
     private final ViewAddresses addresses;
     private final ClusterOutput output;
     private final DriverSession session;
+    private final Optional<FileServer> files;
 
     private ClusterDriver(ConnectTarget target, Settings settings, ShippedCode code, ClassLoader loader, String name) {
         Identity.Host host = Identity.Host.here(settings.host());
@@ -123,7 +136,8 @@ public final class ClusterDriver implements AutoCloseable {
                         settings.jobShare(),
                         host,
                         settings.project(),
-                        hasOwnToken()),
+                        hasOwnToken(),
+                        settings.files().isPresent()),
                 settings.connectTimeout()));
         ProcessId self = attachment.driver();
         var identity = new Identity(
@@ -167,13 +181,22 @@ public final class ClusterDriver implements AutoCloseable {
                 stored,
                 journal,
                 new ClusterSecrets(target.access(), journal, addresses),
-                (saved, project) -> new ClusterDriver(target, settings.in(project), saved, loader, nameOfSavedCode())
+                (saved, project) -> new ClusterDriver(
+                                target, settings.forSavedCode(project), saved, loader, nameOfSavedCode())
                         .session.mobula(),
                 Optional.of(attachment.driverGrace()));
         JobRuntime.of(session.mobula())
                 .setRunStorage((runtime, project) -> new ClusterRunStorage(
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
         JobRuntime.of(session.mobula()).setOutputWait(output::flush);
+        files = settings.files()
+                .map(offer -> new OfferedFiles(self, settings.host(), addresses::view, bulk)
+                        .serve(offer, links.fileVersions()));
+        if (files.isPresent()) {
+            served.setFiles(files.get());
+            served.setQuestions(files.get()::answer);
+            JobRuntime.of(session.mobula()).setFiles(files.get());
+        }
         links.serve(session.process());
         links.onNewHost(bulk::greet); // the host may fetch arguments and code from here
         var listened = attachment.listen(listening, new Relayed());
@@ -276,6 +299,7 @@ public final class ClusterDriver implements AutoCloseable {
                 links.died(died.process());
                 bulk.died(died.process());
                 store.freeAllOf(died.process());
+                files.ifPresent(server -> server.died(died.process()));
             }
             case ControlEvent.HeardUpTo _, ControlEvent.Settled _, ControlEvent.Directed _ -> {}
         }
@@ -325,6 +349,7 @@ public final class ClusterDriver implements AutoCloseable {
         output.close();
         links.close();
         bulk.close();
+        files.ifPresent(FileServer::close);
         store.close();
         session.process().disconnected();
         attachment.close(); // last, because the nodes then count this process as dead

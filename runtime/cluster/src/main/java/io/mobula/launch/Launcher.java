@@ -77,6 +77,7 @@ public final class Launcher {
         try {
             MainMethod main = prepare();
             path.publish();
+            ThisProgram.setProperty(ThisProgram.IS_LAUNCHED, "true");
             ThisProgram.setProperty("sun.java.command", (app + " " + String.join(" ", arguments)).strip());
             return () -> {
                 main.run(arguments.toArray(String[]::new));
@@ -176,6 +177,7 @@ public final class Launcher {
 
     private Exception plainJava(List<String> moreOptions, String target) throws Throwable {
         var command = new ArrayList<>(options);
+        command.add("-D" + ThisProgram.IS_LAUNCHED + "=true");
         command.addAll(moreOptions);
         command.add(target);
         command.addAll(arguments);

@@ -15,6 +15,7 @@ import io.mobula.control.JobSpec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Share;
+import io.mobula.files.JobFiles;
 import io.mobula.link.BulkLinks;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;
@@ -41,6 +42,7 @@ final class JobCode implements NodeSessions.Code {
 
     private final ControlClient control;
     private final JobLoaders loaders;
+    private final JobFolders folders;
     private final BulkLinks bulk;
     private final NodeRecords records;
     private final ClusterRunStorage.Services runs;
@@ -48,16 +50,16 @@ final class JobCode implements NodeSessions.Code {
     private final LazyMap<ProcessId, JobLoaders.Use> used = new LazyMap<>();
 
     JobCode(
-            ControlClient control,
+            TaskHosting.NodeParts node,
             JobLoaders loaders,
-            BulkLinks bulk,
-            NodeRecords records,
+            JobFolders folders,
             ClusterRunStorage.Services runs,
             BlobSource ownValues) {
-        this.control = control;
+        this.control = node.control();
         this.loaders = loaders;
-        this.bulk = bulk;
-        this.records = records;
+        this.folders = folders;
+        this.bulk = node.peers().bulk();
+        this.records = node.records();
         this.runs = runs;
         this.ownValues = ownValues;
     }
@@ -72,6 +74,11 @@ final class JobCode implements NodeSessions.Code {
     @Override
     public Share share(ProcessId job) {
         return new Share(job, lookup(job).jobShare());
+    }
+
+    @Override
+    public JobFiles files(ProcessId job) {
+        return folders.open(job, lookup(job));
     }
 
     private JobLoaders.Use open(ProcessId job) {
@@ -160,6 +167,7 @@ final class JobCode implements NodeSessions.Code {
     @Override
     public void end(ProcessId job) {
         loaders.end(job);
+        if (control.self().isNodeItself()) folders.end(job); // an executor keeps the folder, because its job may resume
         used.remove(job, JobLoaders.Use::close);
     }
 

@@ -85,6 +85,7 @@ final class TaskHosting implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(TaskHosting.class);
 
     private final JobLoaders loaders;
+    private final JobFolders folders;
     private final NodeSessions sessions;
     private final Optional<SpanExporter> spans;
     private volatile @Nullable Thread preparation;
@@ -101,7 +102,8 @@ final class TaskHosting implements AutoCloseable {
                 node.peers().secrets(),
                 ClusterRunStorage.JobStarter.NONE,
                 Optional.empty());
-        var code = new JobCode(node.control(), loaders, node.peers().bulk(), node.records(), runs, values);
+        folders = new JobFolders(node);
+        var code = new JobCode(node, loaders, folders, runs, values);
 
         sessions = new NodeSessions(
                 node.core(), node.peers().sessions(), stored, code, node.limits(), node.sight(), node::around);
@@ -187,5 +189,6 @@ final class TaskHosting implements AutoCloseable {
         process().close();
         if (spans.isPresent()) spans.get().close();
         loaders.close();
+        folders.close();
     }
 }

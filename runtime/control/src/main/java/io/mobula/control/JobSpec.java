@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param code hashes of the files in the job's class path
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
  * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
+ * @param offersFiles whether executors ask the driver for its files
  */
 public record JobSpec(
         String name,
@@ -21,18 +22,21 @@ public record JobSpec(
         Manifest code,
         JobShare jobShare,
         boolean knowsProjects,
-        Optional<String> tokenName) {
+        Optional<String> tokenName,
+        boolean offersFiles) {
     public static final int TOKEN_NAME_SINCE_PROTOCOL = 6;
+    public static final int FILES_SINCE_PROTOCOL = 7;
 
     public JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
-        this(name, home, code, jobShare, false, Optional.empty());
+        this(name, home, code, jobShare, false, Optional.empty(), false);
     }
 
     public static JobSpec of(Job job) {
         var code = new Manifest(job.code().stream()
                 .map(part -> new Manifest.Entry(part.name(), part.sha256(), part.sizeBytes()))
                 .toList());
-        return new JobSpec(job.name(), job.home(), code, job.jobShare(), job.knowsProjects(), job.tokenName());
+        return new JobSpec(
+                job.name(), job.home(), code, job.jobShare(), job.knowsProjects(), job.tokenName(), job.offersFiles());
     }
 
     public Job toLog() {
@@ -44,6 +48,7 @@ public record JobSpec(
                         .toList(),
                 jobShare,
                 knowsProjects,
-                tokenName);
+                tokenName,
+                offersFiles);
     }
 }

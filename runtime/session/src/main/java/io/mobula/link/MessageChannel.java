@@ -6,6 +6,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Message;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
+import io.mobula.wire.FileVersions;
 import io.mobula.wire.FrameReader;
 import io.mobula.wire.FrameWriter;
 import io.mobula.wire.UnknownFrame;
@@ -58,11 +59,11 @@ final class MessageChannel {
     private @Nullable ArrayDeque<Message> late;
 
     /** @param heard receives the peer's messages */
-    MessageChannel(ProcessId self, Session session, Consumer<? super Message> heard) {
+    MessageChannel(ProcessId self, Session session, FileVersions files, Consumer<? super Message> heard) {
         this.session = session;
         this.heard = heard;
-        this.writer = new FrameWriter(self, this::append);
-        this.reader = new FrameReader(session.peer());
+        this.writer = new FrameWriter(self, this::append, files);
+        this.reader = new FrameReader(session.peer(), files);
     }
 
     private void append(MessageLite frame) {

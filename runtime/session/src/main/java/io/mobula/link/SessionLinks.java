@@ -14,6 +14,7 @@ import io.mobula.core.owner.FailedFetch;
 import io.mobula.process.Links;
 import io.mobula.process.LocalProcess;
 import io.mobula.system.LazyLogger;
+import io.mobula.wire.FileVersions;
 import io.mobula.wire.UnknownFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -40,6 +41,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     private final ProcessId self;
     private final Sessions sessions;
+    private final FileVersions fileVersions = new FileVersions();
     private final ConcurrentHashMap<Session, MessageChannel> open = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, MessageChannel> dialed = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<ProcessId, MessageChannel> accepted = new ConcurrentHashMap<>();
@@ -81,6 +83,10 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     private LocalProcess process() {
         return Objects.requireNonNull(process, "a frame arrived before the process was set");
+    }
+
+    public FileVersions fileVersions() {
+        return fileVersions;
     }
 
     public Sessions sessions() {
@@ -130,7 +136,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     private MessageChannel dial(ProcessId peer) {
         if (!peer.isNode()) reachability.follow(peer);
         Session session = sessions.sessionTo(peer);
-        var channel = new MessageChannel(self, session, message -> heard(session.peer(), message));
+        var channel = new MessageChannel(self, session, fileVersions, message -> heard(session.peer(), message));
         open.put(session, channel);
         return channel;
     }
@@ -154,7 +160,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
 
     private MessageChannel accept(Session session) {
         reachability.follow(session.peer());
-        var channel = new MessageChannel(self, session, message -> heard(session.peer(), message));
+        var channel = new MessageChannel(self, session, fileVersions, message -> heard(session.peer(), message));
         open.put(session, channel);
         ArrayDeque<Message> queue = waiting.computeIfAbsent(session.peer(), _ -> new ArrayDeque<>());
         synchronized (queue) {

@@ -156,6 +156,7 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
     }
 
     private <R extends @Nullable Object> R reading(Outcome outcome, long deadlineNanos, Function<Outcome, R> how) {
+        session.runtime().files().awaitKnown();
         Outcome present = outcome;
         for (int misses = 0; ; misses++) {
             if (present instanceof Outcome.Failed(var failure)) throw session.exception(failure, cell);

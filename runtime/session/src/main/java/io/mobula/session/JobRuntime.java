@@ -15,6 +15,7 @@ import io.mobula.core.id.TaskId;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Share;
 import io.mobula.core.waiting.CapacityUse;
+import io.mobula.files.JobFiles;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.capacity.CapacityView;
@@ -52,6 +53,7 @@ public final class JobRuntime {
     /** Where tasks print; null if they print as the process does. */
     private volatile @Nullable TaskOutputs outputs;
 
+    private volatile JobFiles files = JobFiles.NONE;
     private volatile NodeSockets sockets = NodeSockets.PLAIN;
 
     private volatile @Nullable NodeQuestions questions;
@@ -123,6 +125,14 @@ public final class JobRuntime {
     @Nullable
     TaskOutputs outputs() {
         return outputs;
+    }
+
+    public void setFiles(JobFiles ofProgram) {
+        files = ofProgram;
+    }
+
+    public JobFiles files() {
+        return files;
     }
 
     public void setSockets(NodeSockets ofNode) {

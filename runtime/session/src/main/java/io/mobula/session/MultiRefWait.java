@@ -34,6 +34,7 @@ final class MultiRefWait<T> {
         var ready = new ArrayList<ObjectRef<T>>();
         var pending = new ArrayList<ObjectRef<T>>();
         for (CellRef<T> ref : refs) (ready.size() < count && ref.cell.isDone() ? ready : pending).add(ref);
+        if (!ready.isEmpty()) refs.getFirst().runtime().files().awaitKnown();
         return new Ready<>(List.copyOf(ready), List.copyOf(pending));
     }
 

@@ -6,6 +6,7 @@ import com.google.protobuf.MessageLite;
 import io.mobula.call.Session;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Message;
+import io.mobula.wire.FileVersions;
 import io.mobula.wire.proto.FrameProto;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -97,7 +98,7 @@ class MessageChannelTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void sendingToAStalledPeerDoesNotBlock() throws Exception {
         var session = new CongestedSession();
-        var channel = new MessageChannel(DRIVER, session, _ -> {});
+        var channel = new MessageChannel(DRIVER, session, new FileVersions(), _ -> {});
         for (int i = 1; i <= 1_000; i++) channel.send(new Message.Load(i));
         assertEquals(0, session.loads.size());
         session.room.countDown();
@@ -110,7 +111,7 @@ class MessageChannelTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aReaderNeverWaitsForABlockedWriter() throws Exception {
         var session = new BlockedSession();
-        var channel = new MessageChannel(DRIVER, session, _ -> {});
+        var channel = new MessageChannel(DRIVER, session, new FileVersions(), _ -> {});
         var writer = Thread.ofPlatform().start(() -> channel.send(new Message.Load(1)));
         session.blocked.await();
         channel.send(new Message.Load(2));

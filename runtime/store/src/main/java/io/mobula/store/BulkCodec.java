@@ -25,6 +25,7 @@ import io.mobula.store.proto.BulkOfferBlob;
 import io.mobula.store.proto.BulkReadBlob;
 import io.mobula.store.proto.BulkReadObject;
 import io.mobula.wire.CommonProtos;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -101,12 +102,23 @@ final class BulkCodec {
                         .setName(arena.name()));
             case BulkFrame.Lent lent ->
                 header.setLent(BulkLent.newBuilder().setOffset(lent.offset()).setSizeBytes(lent.sizeBytes()));
+            case BulkFrame.AskFiles ask ->
+                header.setFileQuestion(
+                        BulkData.newBuilder().setLength(ask.message().size()));
+            case BulkFrame.FilesAnswer answer ->
+                header.setFileReply(
+                        BulkData.newBuilder().setLength(answer.message().size()));
             case BulkFrame.Alive _ -> header.setDone(BulkDone.getDefaultInstance());
         }
         return header.build();
     }
 
-    static BulkFrame decode(ByteBuffer bytes) throws BulkProtocolException {
+    /** Reads the bytes that follow a header. */
+    interface Rest {
+        ByteString read(int length) throws IOException;
+    }
+
+    static BulkFrame decode(ByteBuffer bytes, Rest rest) throws IOException {
         BulkHeader header;
         try {
             header = BulkHeader.parseFrom(bytes);
@@ -164,9 +176,15 @@ final class BulkCodec {
                         id,
                         offset(header.getLent().getOffset()),
                         offset(header.getLent().getSizeBytes()));
+            case FILE_QUESTION -> new BulkFrame.AskFiles(id, message(header.getFileQuestion(), rest));
+            case FILE_REPLY -> new BulkFrame.FilesAnswer(id, message(header.getFileReply(), rest));
             case FRAME_NOT_SET ->
                 throw new BulkProtocolException("its header has a type that this version does not know");
         };
+    }
+
+    private static ByteString message(BulkData header, Rest rest) throws IOException {
+        return header.getLength() == 0 ? ByteString.EMPTY : rest.read(length(header.getLength()));
     }
 
     private static BulkOfferBlob value(DurableValue value) {

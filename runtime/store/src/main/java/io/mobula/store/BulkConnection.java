@@ -183,6 +183,7 @@ final class BulkConnection {
                 case BulkFrame.Done _,
                         BulkFrame.Elsewhere _,
                         BulkFrame.Saved _,
+                        BulkFrame.FilesAnswer _,
                         BulkFrame.MapFirst _,
                         BulkFrame.Lent _ -> {
                     if (ask.target().hasRemaining())
@@ -231,6 +232,8 @@ final class BulkConnection {
             case BulkFrame.OfferBlob offer -> later("bulk-offer", () -> server.take(offer, peer));
             case BulkFrame.AskValue ask -> later("bulk-value", () -> server.fulfil(ask, peer));
             case BulkFrame.SaveObject save -> later("bulk-value", () -> server.save(save));
+            case BulkFrame.AskFiles ask ->
+                Threads.daemon("bulk-files").start(() -> answer(server.answer(ask, peer.peer())));
             case BulkFrame.Borrow borrow -> answer(served.lender().lend(peer.peer(), borrow));
             case BulkFrame.GiveBack back -> {
                 served.lender().end(peer.peer(), back.loans());

@@ -1,5 +1,6 @@
 package io.mobula.store;
 
+import com.google.protobuf.ByteString;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
@@ -70,6 +71,11 @@ sealed interface BulkFrame {
 
     /** Ends loans; unknown ones are ignored. Answered with {@link Done}. */
     record GiveBack(int id, List<Long> loans) implements LoanRequest {}
+
+    /** Carries a message of {@code files.proto} to a program. It may be too long for a header, so it follows that. */
+    record AskFiles(int id, ByteString message) implements Request {}
+
+    record FilesAnswer(int id, ByteString message) implements Answer {}
 
     record MapFirst(int id, ArenaAddress arena) implements Answer {}
 

@@ -1,5 +1,6 @@
 package io.mobula.store;
 
+import com.google.protobuf.ByteString;
 import io.mobula.call.Conduit;
 import io.mobula.call.SilenceRule;
 import io.mobula.call.VersionRange;
@@ -156,6 +157,12 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     /** Sends a request about a durable value to the peer, a node. Completes when the node has fulfilled it. The node may read the value from this process. */
     public CompletableFuture<Void> askValue(ValueRequest request, DurableValue value) {
         return send(id -> new BulkFrame.AskValue(id, request, value)).thenAccept(_ -> {});
+    }
+
+    /** Asks a program that offers its files. The question may arrive twice. */
+    public CompletableFuture<ByteString> askAboutFiles(ByteString question) {
+        return send(id -> new BulkFrame.AskFiles(id, question))
+                .thenApply(answer -> ((BulkFrame.FilesAnswer) answer).message());
     }
 
     /** Asks the peer to save one of its objects as a durable value. */

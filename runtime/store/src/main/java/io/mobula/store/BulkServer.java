@@ -6,6 +6,7 @@ import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.CodeStore;
 import io.mobula.code.Manifest;
+import io.mobula.core.id.ProcessId;
 import io.mobula.durable.ValueRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,6 +72,13 @@ final class BulkServer {
             return;
         }
         channel.write(new BulkFrame.Data(read.id(), read.length()), payload.flip());
+    }
+
+    /** Blocks while files are read, hashed or fetched. */
+    BulkFrame.Answer answer(BulkFrame.AskFiles ask, ProcessId peer) {
+        return served.questions()
+                .<BulkFrame.Answer>map(files -> new BulkFrame.FilesAnswer(ask.id(), files.answer(peer, ask.message())))
+                .orElseGet(() -> new BulkFrame.Failed(ask.id(), "this process offers no files"));
     }
 
     /** Stores an offered blob. Blocks while it is read from the peer. */

@@ -1,5 +1,6 @@
 package io.mobula.store;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.mobula.call.Conduit;
 import io.mobula.store.proto.BulkHeader;
@@ -46,7 +47,13 @@ final class FrameChannel implements AutoCloseable {
         }
         in.clear().limit(length);
         fill(in);
-        return Optional.of(BulkCodec.decode(in.flip()));
+        return Optional.of(BulkCodec.decode(in.flip(), this::readMessage));
+    }
+
+    private ByteString readMessage(int length) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        fill(bytes);
+        return ByteString.copyFrom(bytes.flip());
     }
 
     void readPayload(ByteBuffer into) throws IOException {
@@ -54,7 +61,13 @@ final class FrameChannel implements AutoCloseable {
     }
 
     void write(BulkFrame frame) throws IOException {
-        write(frame, NOTHING);
+        write(
+                frame,
+                switch (frame) {
+                    case BulkFrame.AskFiles ask -> ask.message().asReadOnlyByteBuffer();
+                    case BulkFrame.FilesAnswer answer -> answer.message().asReadOnlyByteBuffer();
+                    default -> NOTHING;
+                });
     }
 
     void write(BulkFrame.Data frame, ByteBuffer payload) throws IOException {

@@ -1,15 +1,22 @@
 package io.mobula.store;
 
+import com.google.protobuf.ByteString;
 import io.mobula.api.resource.Bytes;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.code.CodeStore;
+import io.mobula.core.id.ProcessId;
 import io.mobula.durable.ProcessValues;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The objects, code and durable values that this process serves to its peers, and the turns of those that read large objects. */
 public final class ServedData {
+    /** Answers the questions about a program's files. */
+    public interface Questions {
+        ByteString answer(ProcessId peer, ByteString question);
+    }
+
     private final ObjectStore objects;
     private final BlobSource blobs;
     private final Optional<CodeStore> code;
@@ -17,6 +24,8 @@ public final class ServedData {
     private final Lender lender;
     private volatile Optional<ProcessValues> values = Optional.empty();
 
+    private volatile BlobSource files = _ -> Optional.empty();
+    private volatile Optional<Questions> questions = Optional.empty();
     private volatile boolean readOnly;
 
     /** Made at its first use. Guarded by this. */
@@ -36,6 +45,19 @@ public final class ServedData {
         values = Optional.of(durable);
     }
 
+    /** Serves the files of programs by their hashes, but not to readers. */
+    public void setFiles(BlobSource source) {
+        files = source;
+    }
+
+    public void setQuestions(Questions ofProgram) {
+        questions = Optional.of(ofProgram);
+    }
+
+    Optional<Questions> questions() {
+        return questions;
+    }
+
     /** The same code and durable values, without objects, and without a way to store anything. */
     public synchronized ServedData forReaders() {
         if (forReaders == null) {
@@ -50,9 +72,11 @@ public final class ServedData {
         return values;
     }
 
-    /** Finds a file of shipped code or a durable value by its hash. */
+    /** Finds a file of shipped code, a durable value or a program's file by its hash. */
     Optional<Blob> blob(String sha256) {
-        return blobs.find(sha256).or(() -> values.flatMap(durable -> durable.find(sha256)));
+        return blobs.find(sha256)
+                .or(() -> values.flatMap(durable -> durable.find(sha256)))
+                .or(() -> files.find(sha256));
     }
 
     boolean isReadOnly() {

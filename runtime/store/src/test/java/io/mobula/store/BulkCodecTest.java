@@ -4,6 +4,7 @@ import static io.mobula.store.Samples.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.ValueRequest;
@@ -70,7 +71,7 @@ class BulkCodecTest {
     @MethodSource("frames")
     void theBytesOfFramesNeverChange(BulkFrame frame, String bytes) throws Exception {
         assertEquals(bytes, HexFormat.of().formatHex(BulkCodec.encode(frame).toByteArray()));
-        assertEquals(frame, BulkCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes))));
+        assertEquals(frame, BulkCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(bytes)), _ -> ByteString.EMPTY));
     }
 
     @Test

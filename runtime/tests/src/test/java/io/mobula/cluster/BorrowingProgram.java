@@ -2,6 +2,7 @@ package io.mobula.cluster;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SharedMemory;
 import java.io.IOException;
@@ -20,7 +21,7 @@ final class BorrowingProgram {
     }
 
     public static void main(String[] arguments) throws IOException {
-        try (Mobula mobula = Providers.get().connectWithStore(ConnectOptions.to(arguments[0]))) {
+        try (Mobula mobula = Providers.get().connectWithStore(ConnectOptions.to(arguments[0]), Bytes.of(0))) {
             MemorySegment result = mobula.task()
                     .onNode("node-2")
                     .submit(() -> filled(BYTES, VALUE))

@@ -11,6 +11,7 @@ import io.mobula.attach.proto.ToNodeProto;
 import io.mobula.call.proto.HelloProto;
 import io.mobula.control.proto.ControlEntryProto;
 import io.mobula.entries.proto.EntryLogHeader;
+import io.mobula.files.proto.FileQuestion;
 import io.mobula.release.ThisRelease;
 import io.mobula.store.proto.BulkHeader;
 import io.mobula.wire.proto.FrameProto;
@@ -102,6 +103,7 @@ class ProtocolFieldsTest {
                 HelloProto.getDescriptor(),
                 FrameProto.getDescriptor(),
                 BulkHeader.getDescriptor(),
+                FileQuestion.getDescriptor(),
                 EntryLogHeader.getDescriptor(),
                 ControlEntryProto.getDescriptor(),
                 ToNodeProto.getDescriptor())) addWithImports(root.getFile(), files);

@@ -60,7 +60,7 @@ public final class Sha256 {
     /** The hash of all bytes of the blob. */
     public static String of(Blob blob) throws IOException {
         Digest digest = digest();
-        byte[] part = new byte[BUFFER_BYTES];
+        byte[] part = new byte[(int) Math.min(BUFFER_BYTES, blob.sizeBytes())];
         for (long at = 0; at < blob.sizeBytes(); at += part.length) {
             int length = (int) Math.min(part.length, blob.sizeBytes() - at);
             blob.read(at, ByteBuffer.wrap(part, 0, length));

@@ -15,4 +15,9 @@ public record ArrivedWork(
         Encoded captures,
         String name,
         long arrivedNanos,
-        @Nullable TaskTrace trace) implements EncodedWork {}
+        @Nullable TaskTrace trace,
+        long filesVersion) implements EncodedWork {
+    public ArrivedWork(BodyCode code, Encoded captures, String name, long arrivedNanos, @Nullable TaskTrace trace) {
+        this(code, captures, name, arrivedNanos, trace, 0);
+    }
+}

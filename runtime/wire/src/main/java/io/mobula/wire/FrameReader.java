@@ -47,12 +47,18 @@ public final class FrameReader {
     private static final int MAX_CODES = 1 << 20;
 
     private final ProcessId sender;
+    private final FileVersions files;
     private final Map<Integer, BodyCode> codes = new HashMap<>();
 
     /** Arrival time of the current batch. */
     private long batchNanos;
 
     public FrameReader(ProcessId sender) {
+        this(sender, new FileVersions());
+    }
+
+    public FrameReader(ProcessId sender, FileVersions files) {
+        this.files = files;
         this.sender = sender;
     }
 
@@ -78,6 +84,10 @@ public final class FrameReader {
 
     private Message checked(FrameProto frame) throws UnknownFrame {
         try {
+            for (int i = 0; i < frame.getFilesCount(); i++)
+                files.heard(
+                        CommonProtos.process(frame.getFiles(i).getJob()),
+                        frame.getFiles(i).getVersion());
             return message(frame);
         } catch (IllegalArgumentException refused) {
             throw new UnknownFrame("an invalid message: " + refused.getMessage(), refused);
@@ -259,7 +269,8 @@ public final class FrameReader {
                         new Encoded(push.getCaptures().toByteArray(), refs),
                         name,
                         batchNanos,
-                        push.hasTrace() ? trace(push.getTrace()) : null));
+                        push.hasTrace() ? trace(push.getTrace()) : null,
+                        push.getFilesVersion()));
     }
 
     private static TaskTrace trace(TraceProto trace) {

@@ -60,12 +60,19 @@ public final class FrameWriter {
     private final ProcessId self;
     private final Consumer<? super MessageLite> out;
     private final Map<BodyCode, Integer> codes = new HashMap<>();
+    private final FileVersions files;
+    private Map<ProcessId, Long> toldVersions = Map.of();
     private @Nullable BodyCode lastCode;
     private int lastNumber;
     private AcksProto.Builder acks = AcksProto.newBuilder();
 
     /** @param out takes each frame, in order */
     public FrameWriter(ProcessId self, Consumer<? super MessageLite> out) {
+        this(self, out, new FileVersions());
+    }
+
+    public FrameWriter(ProcessId self, Consumer<? super MessageLite> out, FileVersions files) {
+        this.files = files;
         this.self = self;
         this.out = out;
     }
@@ -86,8 +93,18 @@ public final class FrameWriter {
         acks = AcksProto.newBuilder();
     }
 
-    private FrameProto frame(Message message) {
+    private FrameProto.Builder withNewsOfFiles() {
         var frame = FrameProto.newBuilder();
+        Map<ProcessId, Long> versions = files.all();
+        if (!versions.equals(toldVersions))
+            versions.forEach((job, version) ->
+                    frame.addFilesBuilder().setJob(CommonProtos.process(job)).setVersion(version));
+        toldVersions = versions;
+        return frame;
+    }
+
+    private FrameProto frame(Message message) {
+        FrameProto.Builder frame = withNewsOfFiles();
         switch (message) {
             case Message.Push push -> frame.setPush(push(push));
             case Message.Result result -> frame.setResult(result(result));
@@ -223,6 +240,7 @@ public final class FrameWriter {
                 .setAttempt(push.attempt())
                 .setShape(push.shape())
                 .setCode(number(work.code()))
+                .setFilesVersion(work.filesVersion())
                 .setCaptures(OutcomeProtos.bytes(work.captures()));
         if (!push.job().equals(self)) proto.setJob(CommonProtos.process(push.job()));
         if (push.budgetNanos() != Long.MAX_VALUE) proto.setBudgetNanos(Math.max(1, push.budgetNanos()));

@@ -56,15 +56,19 @@ public record Environment(String python, Optional<String> lock) implements Seria
                             "There is no Python interpreter '%s' on %s. Install it on every node, or name another interpreter"
                                     .formatted(python, thisNode()),
                             null));
-        String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
+
         String key =
-                new HashInput().text(lock.get()).text(python).text(platform).sha256();
+                new HashInput().text(lock.get()).text(python).text(platform()).sha256();
         return cache.get("environment", key, "bin/python", folder -> {
             cache.progress()
                     .accept("Building the environment for Python " + python + " with uv in " + folder
                             + ". It downloads the packages that its cache lacks");
             build(folder, project, cache);
         });
+    }
+
+    static String platform() {
+        return System.getProperty("os.name") + " " + System.getProperty("os.arch");
     }
 
     private void build(Path folder, PackedProject project, NodeCache cache) throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -53,7 +54,8 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
      * for as long as this process lives.
      */
     Path get(String kind, String hash, String within, Builder builder) throws IOException, InterruptedException {
-        Path folder = Files.createDirectories(root).resolve(kind + "-" + hash.substring(0, KEY_CHARS));
+        Path folder = folderOf(kind, hash);
+        Files.createDirectories(root);
         boolean isNew;
         Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
         turn.acquire();
@@ -75,6 +77,18 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         }
         if (isNew) evict();
         return folder.resolve(within);
+    }
+
+    /** Like {@link #get}, but builds nothing. */
+    Optional<Path> find(String kind, String hash, String within) {
+        Path folder = folderOf(kind, hash);
+        if (!Files.exists(mark(folder)) || !Files.exists(folder.resolve(within))) return Optional.empty();
+        keep(folder);
+        return Optional.of(folder.resolve(within));
+    }
+
+    private Path folderOf(String kind, String hash) {
+        return root.resolve(kind + "-" + hash.substring(0, KEY_CHARS));
     }
 
     private static void keep(Path folder) {

@@ -155,6 +155,11 @@ public record PackedProject(String code, Environment environment, List<String> p
         return new PackedProject(code, environment, modules, archive);
     }
 
+    /** The same files, for this interpreter of a node. */
+    public PackedProject withInterpreter(Path python) {
+        return new PackedProject(code, new Environment(python.toString(), Optional.empty()), preload, archive);
+    }
+
     @Override
     public Map<String, byte[]> files() {
         try {

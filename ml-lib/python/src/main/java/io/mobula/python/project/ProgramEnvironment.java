@@ -15,6 +15,8 @@ public interface ProgramEnvironment {
     /** Only uv reads it. */
     String VERSION_FILE = ".python-version";
 
+    String CLOUDPICKLE_FILE = ".mobula-cloudpickle.zip";
+
     /** The files for a project with requirements. */
     Map<String, byte[]> files() throws IOException;
 

@@ -1,5 +1,6 @@
 package io.mobula.python.project;
 
+import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.python.PythonException;
 import java.io.IOException;
@@ -25,9 +26,6 @@ final class ProjectFiles {
     static final int MAX_FILES = 20_000;
     private static final int SHOWN = 5;
     private static final int MAX_NAMED = 20;
-
-    /** Files that mark their folder as an environment or a cache. */
-    private static final List<String> MARKS = List.of("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG");
 
     private final Path root;
     private final SortedMap<String, Path> files = new TreeMap<>();
@@ -93,7 +91,7 @@ final class ProjectFiles {
         IgnoreRules rules = outer.within(folder);
         for (Path entry : entries(folder)) {
             boolean isFolder = Files.isDirectory(entry);
-            if (isFolder ? neverTravels(entry) : !Files.isRegularFile(entry)) continue;
+            if (isFolder ? IgnoreRules.neverTravels(entry) : !Files.isRegularFile(entry)) continue;
             if (isFolder ? rules.ignoresFolder(entry) : rules.ignoresFile(entry)) {
                 if (rules.isIgnoredOnlyByGit(entry)) ignoredByGit.add(entry);
             } else if (isFolder) addFolder(entry, rules);
@@ -101,10 +99,6 @@ final class ProjectFiles {
             if (files.size() > MAX_FILES) throw tooMany();
         }
         openFolders.remove(real);
-    }
-
-    private static boolean neverTravels(Path folder) {
-        return MARKS.stream().map(folder::resolve).anyMatch(Files::exists) || IgnoreRules.isClusterFolder(folder);
     }
 
     private String ignoredNote() {

@@ -73,6 +73,11 @@ record Requirements(String name) {
         return scripts.values().stream().findFirst().map(Requirements::new);
     }
 
+    static boolean hasHeader(Path script) throws IOException {
+        return Files.isRegularFile(script)
+                && HEADER.matcher(new String(Files.readAllBytes(script), UTF_8)).find();
+    }
+
     /** The file that names packages in a folder which is not the project. */
     static Optional<Path> fileIn(Path folder) throws IOException {
         Path pyproject = folder.resolve(PYPROJECT);

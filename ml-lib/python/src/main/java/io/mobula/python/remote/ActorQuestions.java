@@ -36,7 +36,7 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
 
     private Map<String, ?> start(Options options, Code code, Inputs inputs) {
         var factory = new RemoteActor.Factory(
-                peer.program().with(options.variables()),
+                (options.flag("isDetached") ? peer.program().lasting() : peer.program()).with(options.variables()),
                 code,
                 options.text("type").orElseThrow(),
                 options.flag("isSaved"),

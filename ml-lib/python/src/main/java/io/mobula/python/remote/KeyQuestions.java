@@ -51,7 +51,7 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
         var factory = new KeyActor.Factory(
                 scope.session(),
                 UUID.randomUUID().toString(),
-                peer.program().with(options.variables()),
+                peer.program().lasting().with(options.variables()),
                 code,
                 options.fields().text("type"),
                 inputs);

@@ -95,8 +95,8 @@ public final class Peer implements Connection.Requests {
             case null, default ->
                 throw new IllegalStateException("This Python code has no project, from which its tasks could start");
         };
-        Map<String, String> inherited =
-                source instanceof ScriptSource script ? script.program().variables() : Map.of();
+        Optional<Program> outer =
+                source instanceof ScriptSource script ? Optional.of(script.program()) : Optional.empty();
         program = new Program(
                         given.text("id"),
                         given.text("namespace"),
@@ -104,7 +104,9 @@ public final class Peer implements Connection.Requests {
                         given.text("python"),
                         ".",
                         Optional.of(project),
-                        inherited)
+                        outer.map(Program::variables).orElse(Map.of()),
+                        false,
+                        outer.flatMap(Program::installation))
                 .with(variablesOfChildren);
     }
 

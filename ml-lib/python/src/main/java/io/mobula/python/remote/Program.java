@@ -1,8 +1,14 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.spi.AddedField;
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
+import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramInterpreter;
 import io.mobula.python.project.ProgramSettings;
+import io.mobula.python.project.ProgramSetup;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import java.io.IOException;
@@ -18,7 +24,9 @@ import java.util.Optional;
  *
  * @param id keeps the workers of two programs apart
  * @param python the program's minor version, such as 3.12. Pickled code runs in no other
- * @param project the files for a cluster; empty if the workers use the program's own folder and interpreter
+ * @param project a fixed copy of the folder, with its requirements
+ * @param followsFiles whether workers on a cluster use the program's present files. A project then gives only packages
+ * @param installation as in {@link ProgramSetup#installation}; empty if embedded, or if the requirements name other packages
  */
 public record Program(
         String id,
@@ -27,32 +35,67 @@ public record Program(
         String python,
         String folder,
         Optional<PackedProject> project,
-        Map<String, String> variables)
+        Map<String, String> variables,
+        @AddedField boolean followsFiles,
+        @AddedField Optional<String> installation)
         implements ProgramSource {
     Program with(Map<String, String> more) {
         if (more.isEmpty()) return this;
         var all = new HashMap<>(variables);
         all.putAll(more);
-        return new Program(id, namespace, interpreter, python, folder, project, all);
+        return new Program(id, namespace, interpreter, python, folder, project, all, followsFiles, installation);
     }
 
     Program with(PackedProject files) {
-        return new Program(id, namespace, interpreter, python, folder, Optional.of(files), variables);
+        return new Program(
+                id, namespace, interpreter, python, folder, Optional.of(files), variables, false, installation);
+    }
+
+    /** For work that outlasts the program. */
+    Program lasting() {
+        return followsFiles ? with(project.orElseGet(() -> live().packed(Path.of(folder)))) : this;
+    }
+
+    /** Whether a copy of the folder needs the packages of its requirements, because the program has others. */
+    boolean needsRequirements() {
+        return project.isPresent() && installation.isEmpty();
     }
 
     @Override
     public Object sharingKey() {
-        return List.of(variables, project.map(PackedProject::code));
+        return project.isEmpty() ? variables : List.of(variables, project.get().code(), followsFiles);
     }
 
-    /** The program's own folder, if the workers use that and no copy. */
-    public Optional<Path> folderInPlace() {
+    /** The program's working folder on this node. Empty if the workers use a fixed copy. */
+    public Optional<Path> workingFolder() {
+        if (followsFiles) return Optional.of(live().workingFolder());
         return project.isPresent() ? Optional.empty() : Optional.of(Path.of(folder));
+    }
+
+    private LiveProgram live() {
+        return LiveProgram.find(id)
+                .orElseThrow(() -> new PythonException(
+                        PythonException.Code.PYTHON_START_FAILED,
+                        "This node cannot get the program's files. The program has ended, or an upgrade of the cluster is not finished. With MOBULA_FILES=off, it sends a fixed copy",
+                        null));
     }
 
     @Override
     public void setUp(PythonWorker worker) throws InterruptedException {
         worker.call(Void.class, "mobula._worker.joining:join", python, id, namespace, List.copyOf(variables.keySet()));
+        Optional<LiveProgram> live = workingFolder().flatMap(_ -> LiveProgram.find(id));
+        if (live.isEmpty()) return;
+        if (live.get().copy().orElse(null)
+                instanceof ProgramFiles.Copy(var original, var here, var withheld, var remedy))
+            worker.call(
+                    Void.class,
+                    "mobula._worker.joining:use_copy",
+                    original.toString(),
+                    here.toString(),
+                    withheld,
+                    remedy);
+        List<String> arguments = live.get().setup().arguments();
+        if (!arguments.isEmpty()) worker.call(Void.class, "mobula._worker.joining:set_arguments", arguments);
     }
 
     @Override
@@ -60,15 +103,20 @@ public record Program(
         return this;
     }
 
-    /** A project without requirements runs in the program's interpreter on nodes that have it. */
     @Override
     public Launch prepare() throws IOException, InterruptedException {
         Path own = Path.of(interpreter);
-        if (project.isEmpty()) return new Launch(own, Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
-        Launch usual = project.get().prepare();
-        return project.get().environment().lock().isEmpty() && Files.isExecutable(own)
-                ? new Launch(own, usual.folder(), usual.preload(), usual.variables(), usual.program())
-                : usual;
+        Optional<Path> found = installation.isPresent()
+                ? new ProgramInterpreter(own, installation.get()).find(LiveProgram.find(id))
+                : Optional.empty();
+        // Without the program's packages, a node needs the requirements after all.
+        Optional<PackedProject> packed = found.isEmpty() ? lasting().project : project;
+        if (found.isEmpty() && packed.flatMap(one -> one.environment().lock()).isEmpty())
+            found = Optional.of(own).filter(Files::isExecutable);
+        Launch base = packed.isPresent()
+                ? found.map(packed.get()::withInterpreter).orElse(packed.get()).prepare()
+                : new Launch(found.orElse(own), Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
+        return followsFiles ? live().launch(own, base) : base;
     }
 
     @Override

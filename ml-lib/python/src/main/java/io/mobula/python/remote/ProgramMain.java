@@ -2,13 +2,7 @@ package io.mobula.python.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
-import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.Providers;
-import io.mobula.api.spi.ThisProgram;
-import io.mobula.python.project.PackedProject;
-import io.mobula.python.project.ProgramEnvironment;
 import io.mobula.python.protocol.Connection;
 import io.mobula.python.protocol.HeldObjects;
 import io.mobula.python.protocol.Message;
@@ -21,10 +15,8 @@ import java.io.PrintStream;
 import java.lang.foreign.MemorySegment;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -36,7 +28,7 @@ public final class ProgramMain implements Connection.Requests {
     private final Peer peer = new Peer(new HeldObjects(), _ -> {});
     private final Connection connection;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private volatile @Nullable Mobula session;
+    private volatile @Nullable ProgramStart start;
 
     private ProgramMain(MessageSocket socket) {
         connection = new Connection(socket, peer.held, this);
@@ -48,14 +40,15 @@ public final class ProgramMain implements Connection.Requests {
         System.exit(0);
     }
 
-    private void run() {
+    private void run() throws IOException {
         System.setOut(printingInPython(false));
         System.setErr(printingInPython(true));
         // The reader may be held up by too many open tasks, so the end of the input tells of the program's end too.
         endAfter(System.in::read);
         endAfter(Executors.callable(connection::read));
         ended.join();
-        Optional.ofNullable(session).ifPresent(Mobula::close);
+        ProgramStart opened = start;
+        if (opened != null) opened.close();
     }
 
     private void endAfter(Callable<?> work) {
@@ -79,34 +72,10 @@ public final class ProgramMain implements Connection.Requests {
     public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
         if (name.equals("address")) return Providers.get().runningCluster().orElse(null);
         if (!name.equals("connect")) return peer.answer(name, arguments);
-        connect(new Fields(arguments.getFirst()));
+        var opened = new ProgramStart(new Fields(arguments.getFirst()));
+        start = opened;
+        peer.workFor(new Peer.Scope(opened.session, Optional.empty(), Optional.empty()), opened.program);
         return null;
-    }
-
-    private void connect(Fields settings) {
-        Optional<String> address = settings.findText("address");
-        settings.findText("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name));
-        String folder = settings.text("folder");
-        var program = new Program(
-                settings.text("id"),
-                settings.text("namespace"),
-                settings.text("interpreter"),
-                settings.text("python"),
-                folder,
-                address.map(_ -> PackedProject.of(
-                        Path.of(folder),
-                        Optional.empty(),
-                        Set.of(),
-                        ProgramEnvironment.of(settings.mapOf("environment", byte[].class)))),
-                settings.mapOf("variables", String.class));
-        Mobula opened = address.isPresent()
-                ? Providers.get().connectWithStore(ConnectOptions.to(address.get()))
-                : Providers.get()
-                        .embeddedWithStore(
-                                Options.resources(settings.mapOf("resources", Double.class)),
-                                Bytes.of(settings.number("storeBytes")));
-        session = opened;
-        peer.workFor(new Peer.Scope(opened, Optional.empty(), Optional.empty()), program);
     }
 
     /** Python writes the lines to its own streams, which a notebook shows in the running cell. */

@@ -38,7 +38,7 @@ public record ScriptSource(
     static ScriptSource of(Program program, Fields given, ObjectRef<Pickled> values) {
         PackedProject project = PackedProject.of(
                         Path.of(given.text("folder")),
-                        program.folderInPlace().map(_ -> program.interpreter()),
+                        program.needsRequirements() ? Optional.empty() : Optional.of("python3"),
                         given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet()),
                         ProgramEnvironment.of(given.mapOf("files", byte[].class)))
                 .withPreload(given.texts("preload"));

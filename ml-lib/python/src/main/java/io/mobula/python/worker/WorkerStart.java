@@ -44,7 +44,7 @@ final class WorkerStart {
         var worker = new PythonWorker(process, source);
         try {
             Optional<Path> inPlace =
-                    source instanceof ProgramSource own ? own.program().folderInPlace() : Optional.empty();
+                    source instanceof ProgramSource own ? own.program().workingFolder() : Optional.empty();
             if (inPlace.isPresent()) use(worker, inPlace.get());
             else move.moveIn(worker);
             if (launch.program().logLevel() > 0)

@@ -32,7 +32,19 @@ class RemoteProcessIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"tasks", "actors", "state", "code", "map", "java", "settings", "util", "libraries", "scripts"})
+            strings = {
+                "tasks",
+                "actors",
+                "state",
+                "code",
+                "map",
+                "java",
+                "settings",
+                "util",
+                "libraries",
+                "scripts",
+                "files"
+            })
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, "not " + SLOW);
     }

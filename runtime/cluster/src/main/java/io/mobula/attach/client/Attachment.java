@@ -170,7 +170,13 @@ public final class Attachment implements AutoCloseable {
 
     private static ToDriver.Started startJob(Link link, JobRequest job, Duration timeout) {
         var start = new ToNode.StartJob(
-                job.name(), job.code(), job.newest(), job.jobShare(), job.project(), job.hasOwnToken());
+                job.name(),
+                job.code(),
+                job.newest(),
+                job.jobShare(),
+                job.project(),
+                job.hasOwnToken(),
+                job.offersFiles());
         ToDriver.Answer answer;
         try {
             answer = link.ask(start, timeout);

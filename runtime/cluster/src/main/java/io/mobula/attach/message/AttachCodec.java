@@ -154,6 +154,7 @@ public final class AttachCodec {
     private static ToNodeProto.StartJob startJob(ToNode.StartJob start) {
         var proto = ToNodeProto.StartJob.newBuilder().setName(start.name());
         if (start.hasOwnToken()) proto.setOwnToken(true);
+        proto.setOffersFiles(start.offersFiles());
         if (start.jobShare().weight() != Share.EQUAL)
             proto.setWeight(start.jobShare().weight());
         if (start.jobShare().isCapped()) proto.setQuota(start.jobShare().quota());
@@ -180,7 +181,8 @@ public final class AttachCodec {
                         : ClassVersion.NONE,
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota(), ""),
                 proto.getProject().isEmpty() ? Optional.empty() : Optional.of(new ProjectName(proto.getProject())),
-                proto.getOwnToken());
+                proto.getOwnToken(),
+                proto.getOffersFiles());
     }
 
     static List<CodePartProto> code(Manifest code) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param project empty if the node chooses it
  * @param hasOwnToken whether the driver's token is that of the job's user. A node lends its own to the drivers that it
  *     starts, whoever has asked for them
+ * @param offersFiles whether executors ask the driver for its files
  */
 public record JobRequest(
         String name,
@@ -25,11 +26,12 @@ public record JobRequest(
         JobShare jobShare,
         Identity.Host host,
         Optional<ProjectName> project,
-        boolean hasOwnToken) {
+        boolean hasOwnToken,
+        boolean offersFiles) {
     /** The name of the session of a control API's server. */
     public static final String CONTROL_API = "Mobula's control API";
 
     public JobRequest(String name, Manifest code, ClassVersion newest, Identity.Host host) {
-        this(name, code, newest, JobShare.USUAL, host, Optional.empty(), true);
+        this(name, code, newest, JobShare.USUAL, host, Optional.empty(), true, false);
     }
 }

@@ -37,10 +37,11 @@ public sealed interface ToNode {
             ClassVersion newest,
             JobShare jobShare,
             Optional<ProjectName> project,
-            boolean hasOwnToken)
+            boolean hasOwnToken,
+            boolean offersFiles)
             implements ToNode {
         public StartJob(String name, Manifest code, ClassVersion newest) {
-            this(name, code, newest, JobShare.USUAL, Optional.empty(), false);
+            this(name, code, newest, JobShare.USUAL, Optional.empty(), false, false);
         }
     }
 

@@ -288,9 +288,10 @@ final class ServedConnection {
                 peerProtocol >= Projects.PROTOCOL && services.control().hasProtocol(Projects.PROTOCOL);
         Optional<String> token = caller.uniqueName()
                 .filter(_ -> ask.hasOwnToken() && services.control().hasProtocol(JobSpec.TOKEN_NAME_SINCE_PROTOCOL));
+        boolean offersFiles = ask.offersFiles() && services.control().hasProtocol(JobSpec.FILES_SINCE_PROTOCOL);
         CompletableFuture<ProcessId> starting = services.control()
-                .startJob(
-                        new JobSpec(ask.name(), services.control().self(), ask.code(), jobShare, knowsProjects, token))
+                .startJob(new JobSpec(
+                        ask.name(), services.control().self(), ask.code(), jobShare, knowsProjects, token, offersFiles))
                 .toCompletableFuture();
         try {
             ProcessId driver = starting.get(START_LIMIT.toMillis(), TimeUnit.MILLISECONDS);

@@ -186,7 +186,7 @@ class AttachTest {
             home.largestQuota = JobShare.ALL / 2;
             for (int asked : new int[] {JobShare.ALL, JobShare.ALL / 4}) {
                 var job = new JobRequest(
-                        "job", CODE, NEWEST, new JobShare(2 * Share.EQUAL, asked), HERE, Optional.empty(), true);
+                        "job", CODE, NEWEST, new JobShare(2 * Share.EQUAL, asked), HERE, Optional.empty(), true, false);
                 try (Attachment driver = Attachment.open(List.of(home.address()), ACCESS, job, PATIENCE, PATIENT)) {
                     var given = new JobShare(2 * Share.EQUAL, Math.min(asked, JobShare.ALL / 2));
                     assertEquals(given, driver.jobShare());

@@ -127,6 +127,7 @@ public final class RecordCodec {
         if (job.jobShare().isCapped()) proto.setQuota(job.jobShare().quota());
         proto.setProject(job.jobShare().project().toField()).setKnowsProjects(job.knowsProjects());
         job.tokenName().ifPresent(proto::setTokenName);
+        proto.setOffersFiles(job.offersFiles());
         for (Job.CodePart part : job.code()) {
             proto.addCode(CodePartProto.newBuilder()
                     .setName(part.name())
@@ -145,7 +146,8 @@ public final class RecordCodec {
                         .toList(),
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota(), proto.getProject()),
                 proto.getKnowsProjects(),
-                Optional.of(proto.getTokenName()).filter(name -> !name.isEmpty()));
+                Optional.of(proto.getTokenName()).filter(name -> !name.isEmpty()),
+                proto.getOffersFiles());
     }
 
     public static DeathProto death(Died died) {

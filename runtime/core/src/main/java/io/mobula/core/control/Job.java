@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param home the node that checks whether the driver is alive
  * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
  * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
+ * @param offersFiles whether executors ask the driver for its files
  */
 public record Job(
         String name,
@@ -18,9 +19,10 @@ public record Job(
         List<CodePart> code,
         JobShare jobShare,
         boolean knowsProjects,
-        Optional<String> tokenName) {
+        Optional<String> tokenName,
+        boolean offersFiles) {
     public Job(String name, ProcessId home, List<CodePart> code, JobShare jobShare) {
-        this(name, home, code, jobShare, false, Optional.empty());
+        this(name, home, code, jobShare, false, Optional.empty(), false);
     }
 
     public Job(String name, ProcessId home, List<CodePart> code) {

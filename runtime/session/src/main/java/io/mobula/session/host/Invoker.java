@@ -1,5 +1,6 @@
 package io.mobula.session.host;
 
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
@@ -54,9 +55,19 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
                     runtime.process().core().host().accept(new HostEvent.ActorLost(task.actor, lost.get()));
                 return new Outcome.Failed(new Failure.MayHaveRun(runtime.self(), lost.get()));
             }
+            returnFiles(runtime, thrown);
             return encodeFailure(runtime, task, node, thrown);
         } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
             return encodeFailure(runtime, task, node, PrintableError.of(thrown));
+        }
+    }
+
+    /** The files of a failed task often tell why. Its own exception stays the outcome. */
+    private static void returnFiles(JobRuntime runtime, Throwable thrown) {
+        try {
+            var _ = runtime.files().publish();
+        } catch (MobulaException notReturned) {
+            thrown.addSuppressed(notReturned);
         }
     }
 

@@ -18,6 +18,7 @@ import io.mobula.core.process.ProcessCore;
 import io.mobula.core.waiting.CapacityUse;
 import io.mobula.core.waiting.Wait;
 import io.mobula.executor.BodyInvoker;
+import io.mobula.files.JobFiles;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.DirectoryClient;
 import io.mobula.process.Links;
@@ -55,6 +56,11 @@ public final class NodeSessions implements JobRuntimes {
 
         /** The job's weight and quota. May block and throw, like {@link #loader}. */
         Share share(ProcessId job);
+
+        /** The files of the job's program. May block and throw, like {@link #loader}. */
+        default JobFiles files(ProcessId job) {
+            return JobFiles.NONE;
+        }
 
         /** Called when nothing of the job runs here any longer. */
         void end(ProcessId job);
@@ -196,6 +202,7 @@ public final class NodeSessions implements JobRuntimes {
     private JobRuntime start(ProcessId job) {
         JobRuntime runtime = runtime(code.loader(job), job);
         runtime.setRunStorage(code::runStorage);
+        runtime.setFiles(code.files(job));
         return runtime;
     }
 
@@ -223,6 +230,7 @@ public final class NodeSessions implements JobRuntimes {
             var loader = new CallerLoader(code.loader(actorsJob), code.loader(caller));
             JobRuntime both = runtime(loader, actorsJob);
             both.setRunStorage((_, project) -> own.runStorage(project));
+            both.setFiles(own.files());
             return both;
         });
     }

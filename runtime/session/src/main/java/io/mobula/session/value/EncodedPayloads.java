@@ -16,9 +16,11 @@ import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Failure;
+import io.mobula.core.message.Message;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.durable.DurableValues;
+import io.mobula.files.JobFiles;
 import io.mobula.process.Cell;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
@@ -121,7 +123,13 @@ public final class EncodedPayloads implements Payloads {
         for (CellRef<?> dependency : dependencies) dependencyRefs.add(port.export(dependency));
         if (captures.sizeBytes() > inlineLimitBytes) return stored(body, captures, dependencyRefs, port, result);
         return prepared(
-                new SubmittedWork(body.code(), captures.encoded(), result, Optional.empty(), port.kept),
+                new SubmittedWork(
+                        body.code(),
+                        captures.encoded(),
+                        result,
+                        Optional.empty(),
+                        port.kept,
+                        runtime().files().publish()),
                 List.of(),
                 dependencyRefs,
                 captures.refs(),
@@ -162,7 +170,13 @@ public final class EncodedPayloads implements Payloads {
         port.kept.add(handle);
         dependencyRefs.add(cell.key());
         var none = new Encoded(new byte[0], List.of());
-        var work = new SubmittedWork(body.code(), none, result, Optional.of(handle), port.kept);
+        var work = new SubmittedWork(
+                body.code(),
+                none,
+                result,
+                Optional.of(handle),
+                port.kept,
+                runtime().files().publish());
         Prepared prepared = prepared(work, List.of(cell), dependencyRefs, captures.refs(), port);
         handle.release(); // the task and its lineage are the only users
         return prepared;
@@ -190,16 +204,19 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Creation creation(Body factory, String name) {
+        var _ = runtime().files().publish();
         return factories.creation(factory, name);
     }
 
     @Override
     public Creation durableCreation(Body factory, String name) {
+        var _ = runtime().files().publish();
         return factories.durableCreation(factory, name);
     }
 
     @Override
     public Object create(Opaque creation, RunningTask running) throws Throwable {
+        runtime().files().awaitNewest(); // a factory comes through the directory, which carries no version
         if (!code.codec.carriesSnippets()) return factories.create(creation, running);
         try (var _ = SnippetVariable.openScope()) {
             return factories.create(creation, running);
@@ -345,10 +362,24 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public @Nullable Object run(HostedTask task, RunningTask running, Object... arguments) throws Throwable {
-        if (!code.codec.carriesSnippets()) return decodeAndRun(task, running, arguments);
-        try (var _ = SnippetVariable.openScope()) {
-            return decodeAndRun(task, running, arguments);
+        JobFiles files = runtime().files();
+        awaitFilesOfCaller(task.push, files);
+        files.bodyBegins();
+        try {
+            if (!code.codec.carriesSnippets()) return decodeAndRun(task, running, arguments);
+            try (var _ = SnippetVariable.openScope()) {
+                return decodeAndRun(task, running, arguments);
+            }
+        } finally {
+            files.bodyEnded();
         }
+    }
+
+    /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
+    private void awaitFilesOfCaller(Message.Push push, JobFiles files) {
+        if (push.attempt() > 1) files.awaitNewest();
+        else if (!push.dependencies().isEmpty()) files.awaitKnown();
+        else if (push.job().equals(runtime().job())) files.await(((EncodedWork) push.work()).filesVersion());
     }
 
     private @Nullable Object decodeAndRun(HostedTask task, RunningTask running, Object[] arguments) throws Throwable {
@@ -370,6 +401,7 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Outcome answer(HostedTask task, @Nullable Object value) {
+        var _ = runtime().files().publish();
         var port = new RefPorts.Encoding(runtime());
         Layout layout = code.codec.layOut(value, port);
         if (!port.kept.isEmpty()) afterResult(task, port.beginUse(List.of())); // until the owner holds the refs itself
@@ -389,6 +421,7 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Element element(HostedTask task, long index, @Nullable Object value) {
+        var _ = runtime().files().publish();
         var port = new RefPorts.Encoding(runtime());
         Layout layout = code.codec.layOut(value, port);
         return new Element(sealed(layout, task, ObjectKind.ELEMENT, index), port.kept);

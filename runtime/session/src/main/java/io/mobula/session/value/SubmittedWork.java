@@ -17,7 +17,13 @@ import java.util.Optional;
  * @param large the object that holds the captures if they are too large for a message
  * @param kept refs and actor holds that must stay reachable while the task is owned
  */
-record SubmittedWork(BodyCode code, Encoded captures, Cell cell, Optional<CellRef<?>> large, List<CountedHandle> kept)
+record SubmittedWork(
+        BodyCode code,
+        Encoded captures,
+        Cell cell,
+        Optional<CellRef<?>> large,
+        List<CountedHandle> kept,
+        long filesVersion)
         implements LocalWork, EncodedWork {
     @Override
     public String name() {
@@ -47,7 +53,8 @@ record SubmittedWork(BodyCode code, Encoded captures, Cell cell, Optional<CellRe
                 captures,
                 cell,
                 large,
-                large.<List<CountedHandle>>map(List::of).orElse(List.of()));
+                large.<List<CountedHandle>>map(List::of).orElse(List.of()),
+                filesVersion);
     }
 
     @Override

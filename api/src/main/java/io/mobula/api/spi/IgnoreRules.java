@@ -1,4 +1,4 @@
-package io.mobula.python.project;
+package io.mobula.api.spi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,33 +7,49 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** The rules of {@code .gitignore} and {@code .mobulaignore} that apply within one folder. The last match decides. */
-final class IgnoreRules {
-    static final String OWN_FILE = ".mobulaignore";
+public final class IgnoreRules {
+    public static final String OWN_FILE = ".mobulaignore";
 
-    static final List<String> ALWAYS = List.of(
+    public static final List<String> ALWAYS = List.of(
             (".git .hg .svn .venv .env .mobula __pycache__ *.pyc .mypy_cache .pytest_cache .ruff_cache .tox .nox"
                             + " .ipynb_checkpoints node_modules .idea .vscode .DS_Store")
                     .split(" "));
 
     /** The keys and the data of a cluster whose folder is the project's folder. */
-    static final List<String> OF_CLUSTER = List.of(
+    public static final List<String> OF_CLUSTER = List.of(
             "/token /secrets.key /tls /nodes /logs /slurm /supervisor.json /supervisor.lock /hosts.json /hosts.address"
                     .split(" "));
+
+    private static final List<String> MARKS = List.of("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG");
 
     private static final Pattern RANGE = Pattern.compile("(?s)\\[(?:\\[:\\w+:]|.)(?:\\[:\\w+:]|[^]])*]");
     private static final Pattern CLASS_OR_BRACKET = Pattern.compile("\\[(?::(\\w+):])?");
 
     /**
      * @param base the folder of the rule's file
+     * @param test takes the path from there, or only the name if {@code isForNames}
      * @param isOfGit whether it comes from a {@code .gitignore}
      */
-    private record Rule(Path base, Pattern path, boolean onlyFolders, boolean includes, boolean isOfGit) {}
+    private record Rule(
+            Path base,
+            Predicate<String> test,
+            boolean isForNames,
+            boolean onlyFolders,
+            boolean includes,
+            boolean isOfGit) {
+        boolean matches(Path path, String name) {
+            return isForNames
+                    ? test.test(name) && path.startsWith(base)
+                    : path.startsWith(base) && test.test(base.relativize(path).toString());
+        }
+    }
 
     private final List<Rule> rules;
 
@@ -42,7 +58,7 @@ final class IgnoreRules {
     }
 
     /** The defaults, and the rules of the folders between a project and the top of its Git repository. */
-    static IgnoreRules above(Path project) throws IOException {
+    public static IgnoreRules above(Path project) throws IOException {
         IgnoreRules defaults = new IgnoreRules(List.of()).with(project, OWN_FILE, ALWAYS);
         if (isClusterFolder(project)) defaults = defaults.with(project, OWN_FILE, OF_CLUSTER);
         Path top = project;
@@ -56,12 +72,17 @@ final class IgnoreRules {
         return all;
     }
 
-    static boolean isClusterFolder(Path folder) {
+    /** Whether the folder is an environment, a cache or a cluster's own. No rule sends such a folder. */
+    public static boolean neverTravels(Path folder) {
+        return MARKS.stream().map(folder::resolve).anyMatch(Files::exists) || isClusterFolder(folder);
+    }
+
+    private static boolean isClusterFolder(Path folder) {
         return Files.exists(folder.resolve("cluster.conf")) && Files.exists(folder.resolve("token"));
     }
 
     /** These rules and those of the folder's own files. */
-    IgnoreRules within(Path folder) throws IOException {
+    public IgnoreRules within(Path folder) throws IOException {
         IgnoreRules all = this;
         for (String name : List.of(".gitignore", OWN_FILE))
             if (Files.isRegularFile(folder.resolve(name))) {
@@ -71,26 +92,36 @@ final class IgnoreRules {
         return all;
     }
 
-    boolean ignoresFolder(Path folder) {
+    public boolean ignoresFolder(Path folder) {
         return ignores(folder, true);
     }
 
-    boolean ignoresFile(Path file) {
+    public boolean ignoresFile(Path file) {
         return ignores(file, false);
     }
 
     /** Whether only a {@code .gitignore} leaves it out, whose author may not have thought of the nodes. */
-    boolean isIgnoredOnlyByGit(Path path) {
+    public boolean isIgnoredOnlyByGit(Path path) {
         boolean isFolder = Files.isDirectory(path);
-        return ignores(path, isFolder)
-                && !new IgnoreRules(rules.stream().filter(rule -> !rule.isOfGit).toList()).ignores(path, isFolder);
+        return ignores(path, isFolder) && !withoutGit().ignores(path, isFolder);
+    }
+
+    public IgnoreRules withoutGit() {
+        return new IgnoreRules(rules.stream().filter(rule -> !rule.isOfGit).toList());
+    }
+
+    /** These rules, with a default that counts as a line of {@code .gitignore}. */
+    public IgnoreRules leavingToGit(String name) {
+        var all = new ArrayList<>(rules);
+        int index = ALWAYS.indexOf(name);
+        all.set(index, new Rule(all.get(index).base, name::equals, true, false, false, true));
+        return new IgnoreRules(all);
     }
 
     private boolean ignores(Path path, boolean isFolder) {
+        String name = String.valueOf(path.getFileName());
         for (Rule rule : rules.reversed())
-            if ((isFolder || !rule.onlyFolders)
-                    && path.startsWith(rule.base)
-                    && rule.path.matcher(rule.base.relativize(path).toString()).matches()) return !rule.includes;
+            if ((isFolder || !rule.onlyFolders) && rule.matches(path, name)) return !rule.includes;
         return false;
     }
 
@@ -101,11 +132,12 @@ final class IgnoreRules {
             String glob = line.replaceFirst("(?<!\\\\) +$", "").replaceFirst("^!", "");
             boolean onlyFolders = glob.endsWith("/");
             glob = glob.replaceFirst("/$", "");
-            String regex = regex(glob.contains("/") ? glob.replaceFirst("^/", "") : "**/" + glob);
+
             try {
                 all.add(new Rule(
                         base,
-                        Pattern.compile(regex, Pattern.DOTALL),
+                        test(glob.replaceFirst("^/", "")),
+                        !glob.contains("/"),
                         onlyFolders,
                         line.startsWith("!"),
                         !file.equals(OWN_FILE)));
@@ -114,6 +146,15 @@ final class IgnoreRules {
             }
         }
         return new IgnoreRules(all);
+    }
+
+    /** Most rules are a name or a suffix. A regular expression would take ten times as long for each file. */
+    private static Predicate<String> test(String glob) {
+        if (glob.matches("[\\w./-]+")) return glob::equals;
+        if (!glob.matches("\\*[\\w.-]+"))
+            return Pattern.compile(regex(glob), Pattern.DOTALL).asMatchPredicate();
+        String suffix = glob.substring(1);
+        return text -> text.endsWith(suffix) && !text.contains("/");
     }
 
     private static String regex(String glob) {

@@ -1,0 +1,70 @@
+package io.mobula.api.spi;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/**
+ * The files and settings that a program offers to its work on a cluster. The work finds them in {@link ProgramFiles}.
+ *
+ * @param folder the top of the program's files, if the user has named it
+ * @param codeFolder the folder of the script, around which that top is searched otherwise
+ * @param otherFolders folders with code, which the work may copy
+ * @param installation makes a folder that the work may copy as a whole. It is called when a node first asks for it
+ * @param variables go to other machines only with the user's consent
+ * @param settings go to every node
+ * @param terminal the device at which the user can be asked for consent
+ */
+public record FileOffer(
+        Language language,
+        Optional<Path> folder,
+        Path codeFolder,
+        Path workingFolder,
+        List<Path> otherFolders,
+        Optional<Callable<Path>> installation,
+        Map<String, String> variables,
+        Map<String, String> settings,
+        Optional<Path> terminal) {
+    /** The work of a Java program runs in the executor's own JVM, which must therefore move to the working folder. */
+    public enum Language {
+        JAVA,
+        OTHER
+    }
+
+    /** The values of the variable {@code MOBULA_FILES}. */
+    public enum Mode {
+        ON,
+        OFF,
+        /** Even a node that sees the folder gets a copy, as if it were another machine. */
+        COPY;
+
+        /** Empty if the variable is not set. */
+        public static Optional<Mode> in(Map<String, String> variables) {
+            return switch (variables.getOrDefault("MOBULA_FILES", "")) {
+                case "" -> Optional.empty();
+                case "on" -> Optional.of(ON);
+                case "off" -> Optional.of(OFF);
+                case "copy" -> Optional.of(COPY);
+                case String other ->
+                    throw new IllegalArgumentException(
+                            "MOBULA_FILES is '" + PrintableText.of(other) + "'. Give on, off or copy");
+            };
+        }
+    }
+
+    /** The offer of a Java program that runs in this folder. */
+    public static FileOffer ofJava(Path workingFolder, Optional<Path> terminal) {
+        return new FileOffer(
+                Language.JAVA,
+                Optional.empty(),
+                workingFolder,
+                workingFolder,
+                List.of(),
+                Optional.empty(),
+                Map.of(),
+                Map.of(),
+                terminal);
+    }
+}

@@ -1,0 +1,104 @@
+package io.mobula.python.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.spi.ProgramFiles;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds an interpreter on this node that has the packages of a program, and else copies the program's own.
+ *
+ * @param own the path of the program's interpreter
+ * @param installation as in {@link ProgramSetup#installation}
+ */
+public record ProgramInterpreter(Path own, String installation) {
+    private static final String PYTHON = "bin/python";
+
+    /** Lists the package folders of the node's own interpreter. The copy searches them last. */
+    private static final String NODE_PACKAGES = "node-packages.txt";
+
+    private static final Map<ProgramInterpreter, Optional<Path>> FOUND = new ConcurrentHashMap<>();
+
+    private record Output(boolean hasSucceeded, List<String> lines) {}
+
+    /** On the program's machine, fills the folder that nodes copy. */
+    public static Path collect(ProgramSetup setup, Path folder) throws IOException, InterruptedException {
+        var command = new ArrayList<>(setup.collectingCommand());
+        command.add(folder.toString());
+        Output output = run(command);
+        if (!output.hasSucceeded) throw new IOException("the program's packages cannot be listed: " + output.lines);
+        return folder;
+    }
+
+    /** Empty if there is none, and no copy can be made or run. */
+    public Optional<Path> find(Optional<LiveProgram> program) throws IOException, InterruptedException {
+        if (program.isEmpty() || program.get().files().isEmpty()) return earlierCopy();
+        synchronized (FOUND) {
+            if (!FOUND.containsKey(this))
+                FOUND.put(
+                        this,
+                        search(program.get().setup(), program.get().files().get()));
+            return FOUND.get(this);
+        }
+    }
+
+    private Optional<Path> earlierCopy() throws IOException {
+        return NodeCache.ofUser().find("environment", installation, PYTHON);
+    }
+
+    private Optional<Path> search(ProgramSetup setup, ProgramFiles files) throws IOException, InterruptedException {
+        if (files.isInPlace() && Files.isExecutable(own)) return Optional.of(own);
+        Optional<Path> earlier = earlierCopy();
+        if (earlier.isPresent()) return earlier;
+        var nodePackages = new ArrayList<String>();
+        for (String name : List.of(own.toString(), "python3")) {
+            Optional<Path> candidate = Uv.onPath(name, System.getenv());
+            if (candidate.isEmpty()) continue;
+            List<String> lines = run(List.of(candidate.get().toString(), "-c", setup.describingCode())).lines;
+            if (Set.copyOf(lines).containsAll(setup.packages())) return candidate;
+            if (lines.contains(setup.packages().getFirst()))
+                lines.stream().filter(line -> line.startsWith("/")).forEach(nodePackages::add);
+        }
+        if (!setup.platform().equals(Environment.platform()))
+            return unfit("it is made for " + setup.platform() + ", and this is " + Environment.platform());
+        return copy(files, nodePackages);
+    }
+
+    private Optional<Path> copy(ProgramFiles files, List<String> nodePackages)
+            throws IOException, InterruptedException {
+        var failure = new ArrayList<String>();
+        Path python = NodeCache.ofUser().get("environment", installation, PYTHON, folder -> {
+            files.copyInstallation(folder);
+            Files.write(folder.resolve(NODE_PACKAGES), nodePackages);
+            Output trial = run(List.of(folder.resolve(PYTHON).toString(), "-c", "import ctypes, socket, zlib"));
+            failure.addAll(trial.lines);
+            if (!trial.hasSucceeded) Files.delete(folder.resolve(PYTHON));
+        });
+        return Files.exists(python) ? Optional.of(python) : unfit(String.join(" ", failure));
+    }
+
+    private static Optional<Path> unfit(String why) {
+        System.err.println(
+                "The program's Python cannot run on this node, so package versions may differ. Pin them in a requirements.txt. The cause: "
+                        + why);
+        return Optional.empty();
+    }
+
+    private static Output run(List<String> command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        try (BufferedReader printed = process.inputReader(UTF_8)) {
+            List<String> lines = printed.lines().toList();
+            return new Output(process.waitFor() == 0, lines);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.mobula.python.project;
+
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The facts that a running Python program tells its workers. {@code mobula._remote.offer} collects them. They are texts,
+ * because they travel as {@link ProgramFiles#settings}.
+ */
+public record ProgramSetup(Map<String, String> texts) {
+    private static final String FILE = "file ";
+
+    public String id() {
+        return text("id");
+    }
+
+    /** Differs whenever the interpreter or an installed package does. */
+    public String installation() {
+        return text("installation");
+    }
+
+    /** The command that fills a folder with links to the interpreter and its packages. It takes that folder last. */
+    List<String> collectingCommand() {
+        return list("collect");
+    }
+
+    /** The lines that {@link #describingCode} prints in the program's interpreter: its version and its packages. */
+    List<String> packages() {
+        return list("packages");
+    }
+
+    String describingCode() {
+        return text("describe");
+    }
+
+    /** The system and the processor. */
+    String platform() {
+        return text("platform");
+    }
+
+    /** The whole of {@code sys.path}. */
+    List<Path> modulePath() {
+        return list("path").stream().map(Path::of).toList();
+    }
+
+    /** The folders with the modules that are not installed, or only as editable packages. */
+    public List<Path> ownFolders() {
+        return list("own").stream().map(Path::of).toList();
+    }
+
+    public List<String> arguments() {
+        return list("arguments");
+    }
+
+    Optional<String> timeZone() {
+        return Optional.ofNullable(texts.get("zone"));
+    }
+
+    /** The files of a {@link ProgramEnvironment}. */
+    Map<String, byte[]> files() {
+        var files = new HashMap<String, byte[]>();
+        texts.forEach((key, text) -> {
+            if (key.startsWith(FILE))
+                files.put(key.substring(FILE.length()), Base64.getDecoder().decode(text));
+        });
+        return files;
+    }
+
+    /** Adds this JVM's platform. */
+    public static ProgramSetup ofThisMachine(Map<String, String> texts) {
+        var all = new HashMap<>(texts);
+        all.put("platform", Environment.platform());
+        return new ProgramSetup(all);
+    }
+
+    private String text(String name) {
+        return texts.getOrDefault(name, "");
+    }
+
+    /** A NUL character follows each item. */
+    private List<String> list(String name) {
+        List<String> parts = List.of(text(name).split("\0", -1));
+        return parts.subList(0, parts.size() - 1);
+    }
+}

@@ -1,0 +1,87 @@
+package io.mobula.python.remote;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.resource.Bytes;
+import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
+import io.mobula.python.project.LiveProgram;
+import io.mobula.python.project.ProgramInterpreter;
+import io.mobula.python.project.ProgramSetup;
+import io.mobula.python.project.RequirementsCheck;
+import io.mobula.python.values.Fields;
+import io.mobula.run.host.ProcessGroup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Opens the session of a Python program from the settings that {@code mobula.init()} has sent. */
+final class ProgramStart implements AutoCloseable {
+    final Program program;
+    final Mobula session;
+
+    private final Fields settings;
+    private final ProgramSetup setup;
+    private final Path folder;
+    private final List<ProcessGroup> scratch = new CopyOnWriteArrayList<>();
+
+    ProgramStart(Fields settings) throws IOException, InterruptedException {
+        this.settings = settings;
+        setup = ProgramSetup.ofThisMachine(settings.mapOf("setup", String.class));
+        folder = Path.of(settings.text("folder"));
+        LiveProgram live = LiveProgram.register(setup);
+        Optional<String> address = settings.findText("address");
+        boolean followsFiles =
+                address.isPresent() && !FileOffer.Mode.in(System.getenv()).equals(Optional.of(FileOffer.Mode.OFF));
+        boolean sendsPackages =
+                followsFiles && RequirementsCheck.isMet(folder, path("script"), settings.text("interpreter"));
+        program = new Program(
+                setup.id(),
+                settings.text("namespace"),
+                settings.text("interpreter"),
+                settings.text("python"),
+                folder.toString(),
+                address.isEmpty() || sendsPackages ? Optional.empty() : Optional.of(live.packed(folder)),
+                settings.mapOf("variables", String.class),
+                followsFiles,
+                sendsPackages ? Optional.of(setup.installation()) : Optional.empty());
+        settings.findText("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name));
+        session = address.isPresent()
+                ? Providers.get().connectWithStore(ConnectOptions.to(address.get()), offer())
+                : Providers.get()
+                        .embeddedWithStore(
+                                Options.resources(settings.mapOf("resources", Double.class)),
+                                Bytes.of(settings.number("storeBytes")));
+    }
+
+    private FileOffer offer() {
+        return new FileOffer(
+                FileOffer.Language.OTHER,
+                path("namedFolder"),
+                folder,
+                path("workingFolder").orElseThrow(),
+                setup.ownFolders(),
+                Optional.of(this::collectInstallation),
+                settings.mapOf("offeredVariables", String.class),
+                setup.texts(),
+                path("terminal"));
+    }
+
+    private Path collectInstallation() throws IOException, InterruptedException {
+        scratch.add(ProcessGroup.open());
+        return ProgramInterpreter.collect(setup, scratch.getLast().folder().resolve("installation"));
+    }
+
+    private Optional<Path> path(String name) {
+        return settings.findText(name).map(Path::of);
+    }
+
+    @Override
+    public void close() throws IOException {
+        session.close();
+        for (ProcessGroup group : scratch) group.close();
+    }
+}

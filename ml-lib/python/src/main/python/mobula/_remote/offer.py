@@ -1,0 +1,61 @@
+"""Describes this program for its workers on a cluster. `ProgramStart` and `ProgramSetup` read that in Java."""
+
+import base64
+import contextlib
+import hashlib
+import os
+import sys
+from collections.abc import Iterable
+from pathlib import Path
+
+from mobula._settings.starter import travels
+from mobula._snapshot import environment, module_path
+from mobula._snapshot.reader import PYTHON
+
+_OF_PACKAGE = (".dist-info", ".egg-info")
+_DESCRIBE = f"""import os, sys
+print("%d.%d" % sys.version_info[:2])
+for folder in sys.path:
+    if folder.endswith("-packages") and os.path.isdir(folder):
+        print(folder, *(name for name in os.listdir(folder) if name.endswith({_OF_PACKAGE})), sep="\\n")
+"""
+"""Prints the version, the package folders and the packages of a node's own interpreter."""
+_TOOLS = {"mobula", "uv", "pip", "cloudpickle"}
+"""A node does not need these packages in the program's versions."""
+
+
+def setup() -> dict[str, str]:
+    folders = module_path.package_folders()
+    packages = sorted(one for folder in folders for one in folder.iterdir() if one.name.endswith(_OF_PACKAGE))
+    state = [sys.executable, sys.version, *((str(one), one.lstat().st_mtime_ns) for one in [*folders, *packages])]
+    own = dict.fromkeys([*module_path.own_roots(), *module_path.editable_roots()])
+    return {
+        "installation": hashlib.sha256(ascii(state).encode()).hexdigest(),
+        "collect": _list([sys.executable, "-I", Path(module_path.__file__).with_name("installation.py"), *folders]),
+        "packages": _list([PYTHON, *(one.name for one in packages if one.name.partition("-")[0] not in _TOOLS)]),
+        "describe": _DESCRIBE,
+        "path": _list(map(os.path.abspath, sys.path)),
+        "own": _list(filter(Path.is_dir, own)),
+        **{f"file {name}": base64.b64encode(content).decode() for name, content in environment.files().items()},
+        **({"zone": zone} if (zone := _time_zone()) else {}),
+    }
+
+
+def variables() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if travels(name)}
+
+
+def terminal() -> str | None:
+    """The device at which the user can answer. A program in the background must not take the shell's input."""
+    with contextlib.suppress(OSError):
+        if os.isatty(2) and os.tcgetpgrp(0) == os.getpgrp():
+            return os.ttyname(0)
+    return None
+
+
+def _time_zone() -> str:
+    return os.environ.get("TZ") or os.path.realpath("/etc/localtime").partition("/zoneinfo/")[2]
+
+
+def _list(items: Iterable[object]) -> str:
+    return "".join(f"{item}\0" for item in items)

@@ -1,0 +1,73 @@
+"""Fills a folder with links to this interpreter and its packages, from which a node makes its copy.
+
+Java runs this file as a script, so it imports nothing of Mobula. It takes the package folders, then the target.
+"""
+
+import os
+import re
+import subprocess
+import sys
+import sysconfig
+from collections.abc import Iterable
+from pathlib import Path
+
+_NOT_OF_LIBRARY = re.compile(r"(site|dist)-packages|test|idlelib|ensurepip|config-\d.*|sitecustomize\.py")
+_NOT_FOR_WORKERS = re.compile(r"mobula(-.*\.dist-info)?")
+_OF_NODE = re.compile(r"lib(c|m|mvec|dl|rt|pthread|util|resolv|cuda|nvidia-.*)\.so.*|ld-.*")
+"""The C library must fit the node's loader, and a GPU's library its driver."""
+_FILES_PER_COMMAND = 200
+
+_LAUNCHER = """#!/bin/sh
+export LD_LIBRARY_PATH="${0%/bin/*}/lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" PYTHONNOUSERSITE=1
+exec "${0%/*}/python3" "$@"
+"""
+_SITE = """import os, site, sys
+sys.path[:] = [one for one in sys.path if not one.endswith(("site-packages", "dist-packages"))]
+for name in sorted(os.listdir(f"{sys.prefix}/packages")):
+    site.addsitedir(f"{sys.prefix}/packages/{name}/site-packages")
+with open(f"{sys.prefix}/node-packages.txt") as folders:
+    sys.path += folders.read().splitlines()
+"""
+
+
+def collect(package_folders: list[Path], target: Path) -> None:
+    standard = Path(sysconfig.get_path("stdlib"))
+    library = target / sys.platlibdir / standard.name
+    _link((one for one in standard.iterdir() if not _NOT_OF_LIBRARY.fullmatch(one.name)), library)
+    (library / "sitecustomize.py").write_text(_SITE)
+    for name in "bin", "packages":
+        (target / name).mkdir()
+    for number, folder in enumerate(package_folders):
+        wanted = (one for one in folder.iterdir() if not _NOT_FOR_WORKERS.fullmatch(one.name))
+        _link(wanted, target / f"packages/{number:02}/site-packages")
+    (target / "bin/python3").symlink_to(os.path.realpath(sys.executable))
+    (target / "bin/python").write_text(_LAUNCHER)
+    (target / "bin/python").chmod(0o755)
+    _link(_native_libraries([standard / "lib-dynload", *package_folders]), target / "lib")
+
+
+def _native_libraries(folders: list[Path]) -> Iterable[Path]:
+    """The libraries that the interpreter and the modules in these folders load from elsewhere."""
+    base = Path(sys.base_prefix)
+    if sys.platform != "linux":
+        return base.glob("lib/*.dylib")
+    modules = [one for folder in folders for one in folder.rglob("*.so") if not one.is_relative_to(folder / "mobula")]
+    users = [os.path.realpath(sys.executable), *map(str, modules)]
+    names: set[str] = set()
+    for start in range(0, len(users), _FILES_PER_COMMAND):
+        listing = subprocess.run(["ldd", *users[start : start + _FILES_PER_COMMAND]], capture_output=True, text=True)
+        names.update(re.findall(r"(?:=> |\t)(/.*) \(0x", listing.stdout))
+    found = [path for path in map(Path, sorted(names)) if not any(map(path.resolve().is_relative_to, folders))]
+    if (base / "conda-meta").exists():  # its packages load further libraries while they run
+        found += base.glob("lib/*.so.*")
+    return {path.name: path for path in found if not _OF_NODE.fullmatch(path.name)}.values()
+
+
+def _link(entries: Iterable[Path], folder: Path) -> None:
+    folder.mkdir(parents=True, exist_ok=True)
+    for entry in entries:
+        (folder / entry.name).symlink_to(entry)
+
+
+if __name__ == "__main__":
+    collect([Path(name).resolve() for name in sys.argv[1:-1]], Path(sys.argv[-1]))

@@ -1,0 +1,61 @@
+"""Lets an absolute path into the program's folder mean the same file in a worker that has a copy of that folder.
+
+All pickles between processes have the program's paths. Such a worker exchanges them when it loads or writes a pickle.
+It edits the opcodes, because `pickle` has no hook for a text.
+"""
+
+import pickle
+import re
+import struct
+from collections.abc import Callable
+
+_TEXTS = ("SHORT_BINUNICODE", "BINUNICODE", "BINUNICODE8")
+_folders: tuple[str, str] | None = None
+"""The program's folder and this worker's copy."""
+
+
+def use_copy(original: str, copy: str) -> None:
+    global _folders
+    _folders = (original, copy) if original != "/" else None
+
+
+def here(text: str) -> str:
+    """Only a text that begins with the folder is certainly a path."""
+    if _folders is None or not f"{text}/".startswith(f"{_folders[0]}/"):
+        return text
+    return _folders[1] + text[len(_folders[0]) :]
+
+
+def arriving(stream: memoryview) -> memoryview | bytes:
+    if _folders is None or not re.search(re.escape(_folders[0].encode()), stream):
+        return stream
+    return _with_texts(bytes(stream), here)
+
+
+def leaving(stream: bytes) -> bytes:
+    """The name of the copy is unique, so it counts anywhere in a text."""
+    if _folders is None or _folders[1].encode() not in stream:
+        return stream
+    original, copy = _folders
+    return _with_texts(stream, lambda text: text.replace(copy, original))
+
+
+def _with_texts(stream: bytes, change: Callable[[str], str]) -> bytes:
+    """Drops the frames, which are optional and hold lengths."""
+    import pickletools  # slow to import, and few workers need it
+
+    parts: list[bytes] = []
+    unchanged_from: int | None = 0
+    for opcode, argument, position in pickletools.genops(stream):
+        if unchanged_from is None:
+            unchanged_from = position
+        if opcode.name == "FRAME":
+            new = b""
+        elif opcode.name in _TEXTS and (text := change(str(argument))) != argument:
+            encoded = text.encode("utf-8", "surrogatepass")
+            new = pickle.BINUNICODE8 + struct.pack("<Q", len(encoded)) + encoded
+        else:
+            continue
+        parts += stream[unchanged_from:position], new
+        unchanged_from = None
+    return b"".join([*parts, stream[unchanged_from:]])

@@ -1,0 +1,91 @@
+package io.mobula.driver;
+
+import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ThisProgram;
+import io.mobula.code.BlobFetcher;
+import io.mobula.core.control.ClusterView;
+import io.mobula.core.id.ProcessId;
+import io.mobula.files.FileCache;
+import io.mobula.files.FileFailures;
+import io.mobula.files.FileServer;
+import io.mobula.files.OfferedFolder;
+import io.mobula.link.BulkLinks;
+import io.mobula.wire.FileVersions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Connects the {@link FileServer} of a driver with its cluster.
+ *
+ * @param host the identity of this machine
+ */
+public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> view, BulkLinks bulk)
+        implements FileServer.Executors {
+    /** An executor may ask before the driver has heard of it. */
+    private static final Duration NEWS_LIMIT = Duration.ofSeconds(30);
+
+    private static final Duration NEWS_POLL = Duration.ofMillis(5);
+
+    /**
+     * Empty if no files travel, as for an application that connects by itself.
+     *
+     * @param given the offer of a program in another language
+     */
+    public static Optional<FileServer.Settings> settings(Optional<FileOffer> given, Path mobulaFolder) {
+        boolean isLaunched = given.isPresent() || Boolean.getBoolean(ThisProgram.IS_LAUNCHED);
+        FileOffer.Mode mode =
+                FileOffer.Mode.in(System.getenv()).orElse(isLaunched ? FileOffer.Mode.ON : FileOffer.Mode.OFF);
+        if (mode == FileOffer.Mode.OFF) return Optional.empty();
+        FileOffer offer = given.orElseGet(() -> FileOffer.ofJava(Path.of("").toAbsolutePath(), ThisProgram.terminal()));
+        Path folder = mobulaFolder.toAbsolutePath();
+        try {
+            return Optional.of(new FileServer.Settings(
+                    offer,
+                    OfferedFolder.of(offer),
+                    FileCache.ofUser(folder),
+                    folder.resolve("kept-files")
+                            .resolve(Instant.now().toString().replace(':', '-')),
+                    mode == FileOffer.Mode.COPY,
+                    line -> System.err.println("mobula: " + PrintableText.of(line))));
+        } catch (IOException failure) {
+            throw FileFailures.notSent(failure);
+        }
+    }
+
+    FileServer serve(FileServer.Settings settings, FileVersions versions) {
+        boolean leavesMachine = settings.alwaysCopies()
+                || !view.get().nodes().stream().allMatch(node -> node.host().equals(host));
+        return new FileServer(leavesMachine ? settings.withConsent() : settings, self, this, versions);
+    }
+
+    @Override
+    public Optional<FileServer.Place> placeOf(ProcessId process) {
+        for (long start = System.nanoTime(); System.nanoTime() - start < NEWS_LIMIT.toNanos(); ) {
+            ClusterView now = view.get();
+            Optional<ClusterView.Node> found = Stream.concat(
+                            now.executors().stream()
+                                    .filter(one -> one.job().equals(self))
+                                    .map(ClusterView.Executor::host),
+                            now.nodes().stream().filter(node -> !node.keepsJobsApart()))
+                    .filter(one -> one.process().equals(process))
+                    .findAny();
+            if (found.isPresent())
+                return found.map(
+                        one -> new FileServer.Place(one.name(), one.host().equals(host)));
+            LockSupport.parkNanos(NEWS_POLL.toNanos());
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public BlobFetcher fetcherOf(ProcessId process) {
+        return bulk.peer(process);
+    }
+}

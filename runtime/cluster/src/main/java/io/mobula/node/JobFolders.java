@@ -1,0 +1,140 @@
+package io.mobula.node;
+
+import com.google.protobuf.ByteString;
+import io.mobula.code.BlobFetcher;
+import io.mobula.control.JobSpec;
+import io.mobula.core.host.CapacityMode;
+import io.mobula.core.id.ProcessId;
+import io.mobula.files.FileCache;
+import io.mobula.files.FileClient;
+import io.mobula.files.FileFailures;
+import io.mobula.files.JobFiles;
+import io.mobula.files.ProgramLink;
+import io.mobula.system.LazyLogger;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+
+/** Gives the jobs that run in this process the folders of their programs. Thread safety: any thread. */
+final class JobFolders implements AutoCloseable {
+    private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
+    private static final Logger LOG = LazyLogger.of(JobFolders.class);
+
+    private final TaskHosting.NodeParts node;
+    private final Path firstFolder = Path.of("").toAbsolutePath();
+    private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
+    private volatile boolean isClosed;
+
+    JobFolders(TaskHosting.NodeParts node) {
+        this.node = node;
+        node.peers()
+                .served()
+                .setFiles(sha256 -> clients.values().stream()
+                        .flatMap(client -> client.find(sha256).stream())
+                        .findFirst());
+    }
+
+    /** Blocks while the files are fetched. One thread at a time may call it for a job. */
+    JobFiles open(ProcessId job, JobSpec spec) {
+        FileClient resumed = clients.get(job);
+        if (resumed != null) return resumed;
+        var link = new Link(job);
+        if (!spec.offersFiles() || link.hasEnded()) return JobFiles.NONE;
+        try {
+            var client = new FileClient(
+                    link,
+                    node.peers().sessions().fileVersions(),
+                    FileCache.ofUser(node.setup().config().node().dataDir()),
+                    spec.jobShare().project().text());
+            clients.put(job, client);
+            enter(client, job);
+            return client;
+        } catch (IOException | UncheckedIOException | InvalidPathException failure) {
+            end(job);
+            if (link.hasEnded()) return JobFiles.NONE;
+            throw FileFailures.notSent(failure);
+        }
+    }
+
+    private void enter(FileClient client, ProcessId job) throws IOException {
+        boolean hasPrivateFolder = !node.role().isNode() && node.role().capacityMode() == CapacityMode.OWN;
+        if (hasPrivateFolder) return;
+        if (client.isOfJava() && node.role().isNode()) {
+            LOG.warn("The tasks of {} use this node's working folder, because executor.mode is not per-job", job);
+            return;
+        }
+        client.fetchFolder();
+        if (client.isOfJava()) moveTo(client.workingFolder());
+    }
+
+    private synchronized void moveTo(Path folder) throws IOException {
+        if (isClosed) throw new IOException("the executor has ended");
+        WorkingFolder.set(folder);
+    }
+
+    void end(ProcessId job) {
+        Optional.ofNullable(clients.remove(job)).ifPresent(FileClient::close);
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        clients.keySet().forEach(this::end);
+        try {
+            WorkingFolder.set(firstFolder);
+        } catch (IOException gone) {
+            LOG.debug("Could not return to {}: {}", firstFolder, gone.toString()); // the process is not kept then
+        }
+    }
+
+    private final class Link implements ProgramLink {
+        private final ProcessId program;
+
+        Link(ProcessId program) {
+            this.program = program;
+        }
+
+        @Override
+        public ProcessId program() {
+            return program;
+        }
+
+        @Override
+        public ByteString exchange(ByteString question) throws IOException {
+            try {
+                while (!hasEnded()) {
+                    try {
+                        return node.peers()
+                                .bulk()
+                                .peer(program)
+                                .askAboutFiles(question)
+                                .get();
+                    } catch (ExecutionException unreachable) {
+                        Thread.sleep(ASK_AGAIN_AFTER); // only the control log says that the program is gone
+                    }
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("the wait for the program was interrupted", e);
+            }
+            throw new IOException("the program has ended");
+        }
+
+        @Override
+        public BlobFetcher fetcherOf(ProcessId process) {
+            return node.peers().bulk().peer(process);
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return isClosed || node.control().published().deaths().contains(program);
+        }
+    }
+}

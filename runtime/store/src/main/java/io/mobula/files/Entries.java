@@ -1,0 +1,97 @@
+package io.mobula.files;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.files.proto.FileEntry;
+import io.mobula.files.proto.FileKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The rules about {@link FileEntry} that need no disk. */
+final class Entries {
+    private Entries() {}
+
+    static FileEntry of(String path, FileKind kind) {
+        return FileEntry.newBuilder().setPath(path).setKind(kind).build();
+    }
+
+    static FileEntry absent(String path) {
+        return of(path, FileKind.ABSENT);
+    }
+
+    static boolean isWithheld(FileEntry entry) {
+        return entry.getKind() == FileKind.WITHHELD_FILE || entry.getKind() == FileKind.WITHHELD_FOLDER;
+    }
+
+    /** Whether a copy of the folder has the path. */
+    static boolean travels(FileEntry entry) {
+        return entry.getKind() != FileKind.ABSENT && !isWithheld(entry);
+    }
+
+    /** The path, with a slash after a withheld folder. */
+    static String shown(FileEntry entry) {
+        return entry.getPath() + (entry.getKind() == FileKind.WITHHELD_FOLDER ? "/" : "");
+    }
+
+    static boolean haveSameContent(FileEntry one, FileEntry other) {
+        return one.getKind() == other.getKind()
+                && one.getSha256().equals(other.getSha256())
+                && one.getLinkTarget().equals(other.getLinkTarget());
+    }
+
+    /** The folder itself has the empty path. */
+    static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+    }
+
+    static String child(String folder, String name) {
+        return folder.isEmpty() || name.isEmpty() ? folder + name : folder + "/" + name;
+    }
+
+    static boolean hasAncestorIn(Set<String> folders, String path) {
+        for (String at = path; !at.isEmpty(); ) {
+            at = parent(at);
+            if (folders.contains(at)) return true;
+        }
+        return false;
+    }
+
+    static boolean staysInside(String link, Path target) {
+        return !target.isAbsolute()
+                && !Path.of(link).resolveSibling(target).normalize().startsWith("..");
+    }
+
+    /** Refuses an entry from another process that names a place outside the folder. */
+    static void check(FileEntry entry) throws IOException {
+        String path = entry.getPath();
+        boolean isPlain = Stream.of(path.split("/", -1)).noneMatch(Set.of("", ".", "..")::contains);
+        if (!isPlain || !staysInside(path, Path.of(entry.getLinkTarget())))
+            throw new IOException("the path " + PrintableText.of(path) + " leads out of the folder");
+    }
+
+    /**
+     * The order in which to apply changes. Deletions come last, so that a renamed file can be copied from its old place.
+     * Only a folder that a file replaces must be emptied first.
+     */
+    static List<FileEntry> inOrder(Collection<FileEntry> changes) {
+        List<FileEntry> sorted = changes.stream()
+                .sorted(Comparator.comparing(FileEntry::getPath))
+                .toList();
+        var ordered = new ArrayList<>(sorted.stream().filter(Entries::travels).toList());
+        Set<String> noFolders = ordered.stream()
+                .filter(entry -> entry.getKind() != FileKind.FOLDER)
+                .map(FileEntry::getPath)
+                .collect(Collectors.toSet());
+        var first = new ArrayList<FileEntry>();
+        for (FileEntry entry : sorted.reversed())
+            if (!travels(entry)) (hasAncestorIn(noFolders, entry.getPath()) ? first : ordered).add(entry);
+        ordered.addAll(0, first);
+        return ordered;
+    }
+}

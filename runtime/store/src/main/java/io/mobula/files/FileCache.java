@@ -1,0 +1,131 @@
+package io.mobula.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.UserCache;
+import io.mobula.code.Sha256;
+import io.mobula.probe.LocalProcesses;
+import io.mobula.system.FileTrees;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The copies of programs' folders that this user has on this machine. The next program brings an unused copy up to date, so
+ * the copies are the cache, and no file is stored twice. A lock marks a copy that is in use.
+ */
+public record FileCache(Path folder) {
+    private static final Duration MAX_UNUSED = Duration.ofDays(7);
+    private static final long MAX_UNUSED_BYTES = 50L << 30;
+    private static final int KEY_CHARS = 16;
+    private static final String INDEX = ".index";
+
+    /** Closing any channel of a file ends this process's lock on it, so no second one may be opened. */
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    /** Each host has its own folder, because locks may not work across a shared home. */
+    public static FileCache ofUser(Path otherwise) {
+        return new FileCache(
+                UserCache.folder().orElse(otherwise).resolve("files").resolve(LocalProcesses.hostName()));
+    }
+
+    /** A folder that this process has for itself. */
+    record Slot(Path folder, FileChannel lock) implements AutoCloseable {
+        Path index() {
+            return Path.of(folder + INDEX);
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (lock) {
+                var _ = folder.toFile().setLastModified(System.currentTimeMillis());
+            } finally {
+                LOCKED.remove(folder);
+            }
+        }
+    }
+
+    /** The file in which to save the index of the folder with this description. */
+    Path index(String description) throws IOException {
+        return Path.of(pathOf(description) + INDEX);
+    }
+
+    private Path pathOf(String description) throws IOException {
+        Files.createDirectories(
+                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return folder.toRealPath()
+                .resolve(Sha256.of(description.getBytes(UTF_8)).substring(0, KEY_CHARS));
+    }
+
+    /** Takes the first unused copy of the folder with this description, or else a new one. */
+    Slot take(String description) throws IOException {
+        for (int number = 1; ; number++) {
+            Optional<Slot> slot = tryLock(Path.of(pathOf(description) + "-" + number));
+            if (slot.isPresent()) return slot.get();
+        }
+    }
+
+    private static Optional<Slot> tryLock(Path copy) throws IOException {
+        if (!LOCKED.add(copy)) return Optional.empty();
+        var lock = FileChannel.open(Path.of(copy + ".lock"), CREATE, WRITE);
+        if (lock.tryLock() != null) return Optional.of(new Slot(copy, lock));
+        lock.close();
+        LOCKED.remove(copy);
+        return Optional.empty();
+    }
+
+    /** Deletes unused copies, the oldest first, until they are within their limits and the disk has this much room. */
+    void makeRoom(long neededBytes) throws IOException {
+        var used = new HashMap<Path, Long>();
+        try (Stream<Path> entries = Files.list(folder.toRealPath())) {
+            entries.filter(Files::isDirectory)
+                    .filter(copy -> !LOCKED.contains(copy))
+                    .forEach(copy -> used.put(copy, copy.toFile().lastModified()));
+        }
+        var sizes = new HashMap<Path, Long>();
+        used.keySet().forEach(copy -> sizes.put(copy, sizeOf(copy)));
+        long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+        for (Path copy :
+                used.keySet().stream().sorted(Comparator.comparing(used::get)).toList()) {
+            boolean isOld = used.get(copy) < System.currentTimeMillis() - MAX_UNUSED.toMillis();
+            if (isOld || totalBytes > MAX_UNUSED_BYTES || freeBytes() < neededBytes) deleteIfUnused(copy);
+            totalBytes -= sizes.get(copy);
+        }
+        if (freeBytes() < neededBytes)
+            throw new IOException(
+                    "they need %,d MiB in %s, where %,d MiB are free. Name large files in %s, or give the node another XDG_CACHE_HOME"
+                            .formatted(neededBytes >> 20, folder, freeBytes() >> 20, IgnoreRules.OWN_FILE));
+    }
+
+    private static long sizeOf(Path copy) {
+        FolderIndex index = FolderIndex.read(Path.of(copy + INDEX));
+        return index.below("").stream()
+                .mapToLong(path -> index.entry(path).getSizeBytes())
+                .sum();
+    }
+
+    private static void deleteIfUnused(Path copy) throws IOException {
+        Optional<Slot> unused = tryLock(copy);
+        if (unused.isEmpty()) return;
+        try (Slot slot = unused.get()) {
+            FileTrees.delete(copy);
+            Files.deleteIfExists(slot.index());
+        }
+    }
+
+    private long freeBytes() {
+        return folder.toFile().getUsableSpace();
+    }
+}

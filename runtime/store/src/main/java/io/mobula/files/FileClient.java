@@ -1,0 +1,169 @@
+package io.mobula.files;
+
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.code.Blob;
+import io.mobula.code.BlobSource;
+import io.mobula.files.proto.FileQuestion;
+import io.mobula.files.proto.FileReply;
+import io.mobula.files.proto.Welcome;
+import io.mobula.wire.FileVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** An executor's side of the files of one program. Thread safety: any thread. */
+public final class FileClient implements JobFiles, ProgramFiles, BlobSource, AutoCloseable {
+    private final ProgramLink link;
+    private final FileVersions versions;
+    private final FileCache cache;
+    private final Welcome welcome;
+    private final Path original;
+    private final String key;
+    private final boolean isInPlace;
+    private final List<FolderIndex> served = new CopyOnWriteArrayList<>();
+    private volatile Optional<FolderCopy> copy = Optional.empty();
+
+    /** @param owner keeps the copies of different teams apart */
+    public FileClient(ProgramLink link, FileVersions versions, FileCache cache, String owner) throws IOException {
+        this.link = link;
+        this.versions = versions;
+        this.cache = cache;
+        versions.follow(link.program());
+        welcome = link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
+        original = Path.of(welcome.getFolder());
+        key = String.join("\0", owner, welcome.getUser(), welcome.getFolder());
+        isInPlace = seesOriginal();
+    }
+
+    /** On another machine, only a new file proves it: machines from one image have equal paths and inodes. */
+    private boolean seesOriginal() throws IOException {
+        boolean looksSame = welcome.hasInode()
+                && welcome.getUser().equals(System.getProperty("user.name"))
+                && Files.isDirectory(original)
+                && FileStatus.of(original)
+                        .filter(status -> status.inode() == welcome.getInode())
+                        .isPresent();
+        if (!looksSame) return false;
+        boolean isSame = welcome.getIsSameMachine() || seesProbe();
+        versions.heard(
+                link.program(),
+                link.ask(FileQuestion.newBuilder().setWorksInPlace(isSame)).getVersion());
+        return isSame;
+    }
+
+    private boolean seesProbe() throws IOException {
+        FileReply reply = link.ask(FileQuestion.newBuilder().setMakeProbe(true));
+        return reply.hasProbe() && Files.exists(Path.of(reply.getProbe()));
+    }
+
+    /** Returns when the program's folder is here. */
+    public void fetchFolder() throws IOException {
+        if (isInPlace) return;
+        var opened = new FolderCopy(link, versions, cache, key);
+        copy = Optional.of(opened);
+        served.add(opened.index);
+        opened.fill();
+        Files.createDirectories(workingFolder());
+    }
+
+    public boolean isOfJava() {
+        return welcome.getIsJava();
+    }
+
+    @Override
+    public long publish() {
+        copy.ifPresent(FolderCopy::publish);
+        return versions.of(link.program());
+    }
+
+    @Override
+    public void await(long version) {
+        if (copy.isPresent()) copy.get().await(version);
+    }
+
+    @Override
+    public void awaitKnown() {
+        await(versions.of(link.program()));
+    }
+
+    @Override
+    public void awaitNewest() {
+        await(Long.MAX_VALUE);
+    }
+
+    @Override
+    public void bodyBegins() {
+        if (copy.isPresent()) copy.get().runningBodies.incrementAndGet();
+    }
+
+    @Override
+    public void bodyEnded() {
+        if (copy.isPresent()) copy.get().runningBodies.decrementAndGet();
+    }
+
+    @Override
+    public Optional<ProgramFiles> forLibraries() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public boolean isInPlace() {
+        return isInPlace;
+    }
+
+    @Override
+    public Optional<Copy> copy() {
+        return copy.map(own -> new Copy(original, own.index.root(), own.withheld(), welcome.getRemedy()));
+    }
+
+    @Override
+    public Path workingFolder() {
+        Path ofProgram = Path.of(welcome.getWorkingFolder());
+        return copy().map(own -> own.find(ofProgram).orElse(own.folder())).orElse(ofProgram);
+    }
+
+    @Override
+    public Map<String, String> variables() {
+        return welcome.getVariablesMap();
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return welcome.getSettingsMap();
+    }
+
+    @Override
+    public void copyFolder(Path folder, Path target) throws IOException {
+        copyOther(folder.toString(), target);
+    }
+
+    @Override
+    public void copyInstallation(Path target) throws IOException {
+        copyOther(FileServer.INSTALLATION, target);
+    }
+
+    private void copyOther(String name, Path target) throws IOException {
+        var index = new FolderIndex(Files.createDirectories(target));
+        Path saved = cache.index(key + "\0" + name);
+        served.add(index);
+        FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
+        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, FolderIndex.read(saved), cache))
+                .pull(_ -> true);
+        index.save(saved);
+    }
+
+    @Override
+    public Optional<Blob> find(String sha256) {
+        return served.stream().flatMap(index -> index.find(sha256).stream()).findFirst();
+    }
+
+    @Override
+    public void close() {
+        copy.ifPresent(FolderCopy::close);
+        versions.forget(link.program());
+    }
+}

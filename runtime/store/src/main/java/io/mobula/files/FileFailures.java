@@ -1,0 +1,27 @@
+package io.mobula.files;
+
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.JobException;
+import io.mobula.api.spi.PrintableText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+
+/** Words the failures of this package. */
+public final class FileFailures {
+    private FileFailures() {}
+
+    public static JobException notSent(Throwable failure) {
+        return new JobException(
+                ErrorCode.FILES_NOT_SENT, "The program's folder cannot travel: " + describe(failure), null);
+    }
+
+    /** A plain {@code IOException} has a message for users. Other classes tell the cause only by their names. */
+    static String describe(Throwable failure) {
+        if (failure instanceof ExecutionException || failure instanceof UncheckedIOException)
+            return describe(Objects.requireNonNull(failure.getCause()));
+        return PrintableText.of(
+                failure.getClass() == IOException.class ? String.valueOf(failure.getMessage()) : failure.toString());
+    }
+}

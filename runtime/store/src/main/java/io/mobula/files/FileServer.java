@@ -1,0 +1,269 @@
+package io.mobula.files;
+
+import com.google.protobuf.ByteString;
+import io.mobula.api.spi.FileOffer;
+import io.mobula.code.Blob;
+import io.mobula.code.BlobFetcher;
+import io.mobula.code.BlobSource;
+import io.mobula.core.id.ProcessId;
+import io.mobula.files.proto.Commit;
+import io.mobula.files.proto.CommitResult;
+import io.mobula.files.proto.FileQuestion;
+import io.mobula.files.proto.FileReply;
+import io.mobula.files.proto.ListPage;
+import io.mobula.files.proto.Welcome;
+import io.mobula.wire.FileVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Offers the files of this program to its executors. It reads no file until one needs a copy. Thread safety: any thread. */
+public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
+    /** The name under which executors ask for {@link FileOffer#installation}. */
+    static final String INSTALLATION = "the interpreter and its packages";
+
+    private static final int MAX_NOTED_PATHS = 8;
+
+    /** The program's view of the cluster. */
+    public interface Executors {
+        /** Empty if the process does not work for this program. May wait for news of it. */
+        Optional<Place> placeOf(ProcessId process);
+
+        BlobFetcher fetcherOf(ProcessId process);
+    }
+
+    public record Place(String node, boolean isSameMachine) {}
+
+    /**
+     * @param keptFiles a folder of this program for deleted files and for the losers of conflicts
+     * @param alwaysCopies whether even a node that sees the folder gets a copy
+     * @param notes takes lines for the user
+     */
+    public record Settings(
+            FileOffer offer,
+            OfferedFolder folder,
+            FileCache cache,
+            Path keptFiles,
+            boolean alwaysCopies,
+            Consumer<String> notes) {
+        /** For a cluster with other machines. Blocks while the user is asked. */
+        public Settings withConsent() {
+            OfferedFolder asked = folder.afterQuestion(offer.terminal());
+            if (asked.consent().isEmpty() && !offer.variables().isEmpty())
+                notes.accept("Other machines do not get your environment variables. " + asked.remedy());
+            return new Settings(offer, asked, cache, keptFiles, alwaysCopies, notes);
+        }
+    }
+
+    private record OwnFolder(ServedFolder served, ReturnedFiles returned) {}
+
+    private record LastCommit(long number, FutureTask<CommitResult> result) {}
+
+    private final Settings settings;
+    private final ProcessId self;
+    private final Executors executors;
+    private final FileVersions versions;
+    private final Path root;
+    private final String probe = ".mobula-probe-" + UUID.randomUUID() + "-";
+    private final Map<String, ServedFolder> others = new ConcurrentHashMap<>();
+    private final Map<ProcessId, LastCommit> commits = new ConcurrentHashMap<>();
+    private final Set<String> noted = ConcurrentHashMap.newKeySet();
+
+    private volatile Optional<OwnFolder> own = Optional.empty();
+    private volatile boolean hasOtherWriters;
+
+    public FileServer(Settings settings, ProcessId self, Executors executors, FileVersions versions) {
+        this.settings = settings;
+        this.self = self;
+        this.executors = executors;
+        this.versions = versions;
+        root = settings.folder.root();
+        versions.follow(self);
+    }
+
+    /** Only notes that something has changed. The files are read when an executor asks. */
+    @Override
+    public long publish() {
+        if (own.isEmpty()) return 0;
+        long version = own.get().served.watch.news();
+        if (version > versions.of(self)) versions.heard(self, version);
+        return version;
+    }
+
+    @Override
+    public Optional<Blob> find(String sha256) {
+        return folders().flatMap(folder -> folder.index.find(sha256).stream()).findFirst();
+    }
+
+    private Stream<ServedFolder> folders() {
+        return Stream.concat(own.map(OwnFolder::served).stream(), others.values().stream());
+    }
+
+    /** Blocks. A repeated question does no harm. */
+    public ByteString answer(ProcessId from, ByteString question) {
+        FileReply.Builder reply = FileReply.newBuilder();
+        try {
+            Place place = executors
+                    .placeOf(from)
+                    .orElseThrow(() -> new IOException(from + " does not work for this program"));
+            fill(
+                    reply,
+                    new ReturnedFiles.Sender(from, place.node, executors.fetcherOf(from)),
+                    place,
+                    FileQuestion.parseFrom(question));
+        } catch (Exception failure) {
+            reply.setFailure(FileFailures.describe(failure));
+        }
+        return reply.build().toByteString();
+    }
+
+    private void fill(FileReply.Builder reply, ReturnedFiles.Sender from, Place place, FileQuestion question)
+            throws Exception {
+        switch (question.getQuestionCase()) {
+            case HELLO -> reply.setWelcome(welcome(place));
+            case MAKE_PROBE -> {
+                if (Files.isWritable(root))
+                    reply.setProbe(
+                            Files.writeString(probeOf(from.process()), "").toString());
+            }
+            case WORKS_IN_PLACE -> {
+                if (Files.isWritable(root)) Files.deleteIfExists(probeOf(from.process()));
+                if (question.getWorksInPlace()) hasOtherWriters = true;
+                own.ifPresent(
+                        folder -> folder.served.watch.suspect(Consent.FILE)); // makes a version, so all copies ask
+                reply.setVersion(publish());
+            }
+            case LIST -> {
+                ServedFolder folder = folderOf(question);
+                reply.setVersion(publish()); // first, so that the page has all changes of this version
+                reply.setPage(folder.page(question.getList().getAfter()).setHasOtherWriters(hasOtherWriters));
+                if (!question.hasOtherFolder()) noteWithheld(reply.getPage());
+            }
+            case COMMIT ->
+                reply.setCommitted(commit(from, question.getCommit())).setVersion(publish());
+            case LOCATE -> reply.setLocations(folderOf(question).holders.locate(from.process(), question.getLocate()));
+            case PROGRESS ->
+                settings.notes.accept("Sending %s to %s: %,d of %,d MiB"
+                        .formatted(
+                                question.hasOtherFolder() ? question.getOtherFolder() : root,
+                                place.node,
+                                question.getProgress().getReceivedBytes() >> 20,
+                                question.getProgress().getTotalBytes() >> 20));
+            case QUESTION_NOT_SET -> throw new IOException("the program's Mobula is older than the node's");
+        }
+    }
+
+    private Path probeOf(ProcessId executor) {
+        return root.resolve(probe + Integer.toHexString(executor.toString().hashCode()));
+    }
+
+    private Welcome.Builder welcome(Place place) throws IOException {
+        FileOffer offer = settings.offer;
+        Welcome.Builder welcome = Welcome.newBuilder()
+                .setFolder(root.toString())
+                .setWorkingFolder(offer.workingFolder().toRealPath().toString())
+                .setUser(System.getProperty("user.name"))
+                .setIsSameMachine(place.isSameMachine)
+                .setIsJava(offer.language() == FileOffer.Language.JAVA)
+                .putAllSettings(offer.settings())
+                .setRemedy(settings.folder.remedy());
+        if (!settings.alwaysCopies) FileStatus.of(root).ifPresent(status -> welcome.setInode(status.inode()));
+        if ((place.isSameMachine && !settings.alwaysCopies) || settings.folder.sendsVariables())
+            welcome.putAllVariables(offer.variables());
+        return welcome;
+    }
+
+    private void noteWithheld(ListPage page) {
+        if (ProgramRoot.isShared(root) || noted.size() > MAX_NOTED_PATHS) return;
+        List<String> paths = page.getEntriesList().stream()
+                .filter(Entries::isWithheld)
+                .map(Entries::shown)
+                .sorted()
+                .filter(noted::add)
+                .toList();
+        if (paths.isEmpty()) return;
+        String more = paths.size() > MAX_NOTED_PATHS ? " and more" : "";
+        String names = paths.stream().limit(MAX_NOTED_PATHS).collect(Collectors.joining(", "));
+        settings.notes.accept("These paths stay on this machine: " + names + more + ". " + settings.folder.remedy());
+    }
+
+    private CommitResult commit(ReturnedFiles.Sender from, Commit commit) throws Exception {
+        OwnFolder folder = ownFolder();
+        var fresh = new LastCommit(commit.getNumber(), new FutureTask<>(() -> {
+            CommitResult result = folder.returned.apply(from, commit.getChangesList());
+            commit.getChangesList()
+                    .forEach(change ->
+                            folder.served.watch.suspect(change.getAfter().getPath()));
+            result.getConflictsList().forEach(settings.notes); // the task that fails need not be the writer
+            return result;
+        }));
+        FutureTask<CommitResult> once =
+                commits.merge(from.process(), fresh, (last, _) -> last.number < fresh.number ? fresh : last).result;
+        once.run();
+        return once.get();
+    }
+
+    private synchronized OwnFolder ownFolder() throws IOException {
+        if (own.isEmpty()) {
+            var served = new ServedFolder(byRules(root), FolderWatch.open(), self);
+            own = Optional.of(
+                    new OwnFolder(served, new ReturnedFiles(served, settings.keptFiles, settings.folder.remedy())));
+            Path working = settings.offer.workingFolder().toRealPath();
+            if (!working.startsWith(root))
+                settings.notes.accept(
+                        "On other machines, relative paths begin in " + root + ", because " + working + " is not sent");
+        }
+        return own.get();
+    }
+
+    private ServedFolder folderOf(FileQuestion question) throws Exception {
+        if (!question.hasOtherFolder()) return ownFolder().served;
+        String name = question.getOtherFolder();
+        synchronized (settings) {
+            if (!others.containsKey(name))
+                others.put(name, new ServedFolder(otherSource(name), FolderWatch.blind(), self));
+            return others.get(name);
+        }
+    }
+
+    private ServedFolder.Source otherSource(String name) throws Exception {
+        FileOffer offer = settings.offer;
+        if (offer.otherFolders().contains(Path.of(name)))
+            return byRules(Path.of(name).toRealPath());
+        if (!name.equals(INSTALLATION) || offer.installation().isEmpty())
+            throw new IOException("the program does not offer " + name);
+        return new ServedFolder.Source(
+                offer.installation().get().call(),
+                Selection.Everything::new,
+                FolderScan.Links.FOLLOW_ALL,
+                settings.cache.index(name + root));
+    }
+
+    private ServedFolder.Source byRules(Path folder) throws IOException {
+        return new ServedFolder.Source(
+                folder,
+                () -> settings.folder.selection(folder),
+                FolderScan.Links.FOLLOW_OUTWARD,
+                settings.cache.index(folder.toString()));
+    }
+
+    public void died(ProcessId executor) {
+        commits.remove(executor);
+        folders().forEach(folder -> folder.holders.died(executor));
+    }
+
+    @Override
+    public void close() {
+        folders().forEach(folder -> folder.watch.close());
+    }
+}

@@ -1,0 +1,258 @@
+package io.mobula.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.JobException;
+import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.files.proto.Change;
+import io.mobula.files.proto.Commit;
+import io.mobula.files.proto.FileEntry;
+import io.mobula.files.proto.FileKind;
+import io.mobula.files.proto.FileQuestion;
+import io.mobula.files.proto.FileReply;
+import io.mobula.files.proto.IndexedFile;
+import io.mobula.system.FileTrees;
+import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
+import io.mobula.wire.FileVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+
+/**
+ * An executor's copy of the program's folder.
+ *
+ * <p>Thread safety: any thread. One thread of its own does all work, so that a cancelled task leaves no half of a change.
+ */
+final class FolderCopy implements AutoCloseable {
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+    private static final Logger LOG = LazyLogger.of(FolderCopy.class);
+
+    final FolderIndex index;
+    final AtomicInteger runningBodies = new AtomicInteger();
+
+    private final ProgramLink link;
+    private final FileVersions versions;
+    private final FileCache.Slot slot;
+    private final Path sharedIndex;
+    private final FolderWatch watch = FolderWatch.open();
+    private final FolderPull changes;
+    private final ExecutorService worker =
+            Executors.newSingleThreadExecutor(Threads.daemon("mobula-files").factory());
+    private long commits;
+
+    /** The version of the program's folder that the copy has. */
+    private volatile long version;
+
+    /** The news of the watch up to which all closed files have been returned. */
+    private volatile long publishedNews;
+
+    private volatile boolean hasOpenFiles;
+
+    /** @param key names the program's folder among all that this machine may get */
+    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key) throws IOException {
+        this.link = link;
+        this.versions = versions;
+        sharedIndex = cache.index(key);
+        slot = cache.take(key);
+        try {
+            Path drafts = slot.folder().resolve("drafts");
+            FileTrees.delete(drafts);
+            if (!Files.exists(slot.folder())) cache.makeRoom(0);
+            index = new FolderIndex(Files.createDirectories(slot.folder().resolve("files")));
+            new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
+                    .differences(Set.of(""), FolderIndex.read(slot.index()))
+                    .forEach(index::put);
+            changes = new FolderPull(
+                    link,
+                    FileQuestion.getDefaultInstance(),
+                    new FolderPull.Target(index, drafts, FolderIndex.read(sharedIndex), cache));
+        } catch (IOException | RuntimeException failure) {
+            watch.close();
+            slot.close();
+            throw failure;
+        }
+    }
+
+    /** Makes the copy equal to the program's folder, whatever an earlier program has left in it. */
+    void fill() throws IOException {
+        reached(changes.pull(_ -> true));
+        index.save(slot.index());
+        index.save(sharedIndex);
+    }
+
+    private void reached(long pulled) {
+        versions.heard(link.program(), pulled);
+        version = pulled;
+    }
+
+    List<String> withheld() {
+        return changes.withheld();
+    }
+
+    void await(long wanted) {
+        if (!lacks(wanted)) return;
+        run(() -> {
+            if (!lacks(wanted)) return;
+            returnChanges();
+            reached(changes.pull(this::isUnchanged));
+        });
+    }
+
+    private boolean lacks(long wanted) {
+        return wanted > version || changes.hasOtherWriters();
+    }
+
+    private boolean isUnchanged(String path) throws IOException {
+        IndexedFile known = index.get(path);
+        Path place = index.root().resolve(path);
+        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
+        FileKind kind = status.map(FileStatus::kind).orElse(FileKind.ABSENT);
+        if (kind != known.getEntry().getKind()) return false;
+        return kind != FileKind.FILE
+                || status.get().isAsIn(known)
+                || (status.get().sizeBytes() == known.getEntry().getSizeBytes()
+                        && status.get().modifiedNanos() == known.getEntry().getModifiedNanos());
+    }
+
+    /** Returns when the program has the files that were closed so far (FILE-1). */
+    void publish() {
+        if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) run(this::returnChanges);
+    }
+
+    private void returnChanges() throws IOException {
+        // Somebody who empties the cache must not thereby delete the user's files.
+        if (!Files.exists(slot.index()))
+            throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
+        long news = watch.news();
+        boolean isIdle = runningBodies.get() == 0;
+        Set<String> suspects = watch.take(path -> isIdle || !watch.isOpen(path));
+        var conflicts = new ArrayList<String>();
+        try {
+            for (int round = 1; !suspects.isEmpty(); round++) {
+                if (round > FolderPull.MAX_ROUNDS)
+                    throw new IOException(suspects.iterator().next() + " changed whenever the program fetched it");
+                suspects = commit(changesAt(suspects), conflicts);
+                var _ = watch.news();
+                suspects.removeIf(watch::isOpen); // its new writer returns it
+            }
+        } finally {
+            suspects.forEach(watch::suspect);
+        }
+        hasOpenFiles = watch.hasSuspects();
+        publishedNews = news;
+        if (!conflicts.isEmpty()) throw new JobException(ErrorCode.FILE_CONFLICT, conflicts.getFirst(), null);
+    }
+
+    private Map<String, IndexedFile> changesAt(Set<String> suspects) throws IOException {
+        var changed = new HashMap<String, IndexedFile>();
+        var scan = new FolderScan(
+                index, Selection.byRules(index.root(), Selection.Choice.SEND), FolderScan.Links.SKIP_OUTWARD, watch);
+        for (IndexedFile file : scan.differences(suspects, index)) {
+            String path = file.getEntry().getPath();
+            if (file.getEntry().equals(index.entry(path))) index.put(file);
+            else changed.put(path, file);
+        }
+        return changed;
+    }
+
+    /** Returns the paths whose bytes the program could not read. */
+    private Set<String> commit(Map<String, IndexedFile> changed, List<String> conflicts) throws IOException {
+        var unread = new HashSet<String>();
+        List<FileEntry> ordered = Entries.inOrder(
+                changed.values().stream().map(IndexedFile::getEntry).toList());
+        for (List<FileEntry> batch :
+                ordered.stream().gather(Gatherers.windowFixed(Drafts.MAX_FILES)).toList()) {
+            Commit.Builder commit = Commit.newBuilder().setNumber(++commits);
+            var undo = new HashMap<String, IndexedFile>();
+            for (FileEntry after : batch) {
+                String path = after.getPath();
+                commit.addChanges(
+                        Change.newBuilder().setBefore(index.entry(path)).setAfter(after));
+                undo.put(path, index.get(path));
+                index.put(changed.get(path)); // the program fetches the bytes through the index
+            }
+            try {
+                FileReply reply = link.ask(FileQuestion.newBuilder().setCommit(commit));
+                versions.heard(link.program(), reply.getVersion());
+                conflicts.addAll(reply.getCommitted().getConflictsList());
+                unread.addAll(reply.getCommitted().getUnreadList());
+                undo.keySet().retainAll(unread);
+            } finally {
+                undo.values().forEach(index::put);
+            }
+        }
+        return unread;
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** Work that outlives its program goes on in the copy as it is. */
+    private void run(Work work) {
+        if (link.hasEnded()) return;
+        try {
+            worker.submit(() -> {
+                        work.run();
+                        return true;
+                    })
+                    .get();
+        } catch (ExecutionException | RejectedExecutionException failure) {
+            if (failure.getCause() instanceof JobException conflict) throw conflict;
+            if (!link.hasEnded()) throw FileFailures.notSent(failure);
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new WaitInterruptedException(
+                    ErrorCode.WAIT_INTERRUPTED, "The wait for the program's files was interrupted", cancelled);
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.execute(this::release);
+        worker.shutdown();
+        try {
+            var _ = worker.awaitTermination(CLOSE_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Moves aside the files that could not be returned, because the next program would delete them. */
+    private void release() {
+        try (slot;
+                watch) {
+            var _ = watch.news();
+            Path left = Path.of(slot.folder() + "-left-" + System.currentTimeMillis());
+            for (IndexedFile file : changesAt(watch.take(_ -> true)).values()) {
+                if (file.getEntry().getKind() != FileKind.FILE) continue;
+                Path kept = left.resolve(file.getEntry().getPath());
+                Files.createDirectories(kept.resolveSibling(""));
+                Files.move(index.root().resolve(file.getEntry().getPath()), kept);
+            }
+            if (Files.exists(left))
+                LOG.warn("Files that did not reach {} before its end are in {}", link.program(), left);
+            index.save(slot.index());
+        } catch (IOException failure) {
+            LOG.warn("Could not close the copy {}: {}", slot.folder(), failure.toString());
+        }
+    }
+}

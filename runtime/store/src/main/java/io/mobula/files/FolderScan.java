@@ -1,0 +1,227 @@
+package io.mobula.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.mobula.api.spi.IgnoreRules;
+import io.mobula.code.Blob;
+import io.mobula.code.Sha256;
+import io.mobula.files.proto.FileEntry;
+import io.mobula.files.proto.FileKind;
+import io.mobula.files.proto.IndexedFile;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One comparison of some paths of a folder with its index. */
+final class FolderScan {
+    static final int MAX_FILES = 250_000;
+
+    /** The handling of symbolic links. */
+    enum Links {
+        /** A link within the folder stays a link. The target of any other is sent, because nodes lack it. */
+        FOLLOW_OUTWARD,
+        /** A node's own files, to which a task has linked, stay there. */
+        SKIP_OUTWARD,
+        FOLLOW_ALL
+    }
+
+    private final FolderIndex index;
+    private final FolderWatch watch;
+    private final Links links;
+    private final Map<String, Selection> selections = new HashMap<>();
+    private final Map<String, IndexedFile> found = new HashMap<>();
+    private final Map<String, FileStatus> files = new HashMap<>();
+    private final Set<Path> openFolders = new HashSet<>();
+
+    FolderScan(FolderIndex index, Selection top, Links links, FolderWatch watch) {
+        this.index = index;
+        this.watch = watch;
+        this.links = links;
+        selections.put("", top);
+    }
+
+    /**
+     * Returns the present state of the paths that differ from the index, which it does not change. A folder stands for
+     * all that is in it.
+     *
+     * @param hashes an index whose hashes hold for the files that have not changed since
+     */
+    List<IndexedFile> differences(Set<String> suspects, FolderIndex hashes) throws IOException {
+        if (!Files.isDirectory(index.root())) throw new IOException("the folder " + index.root() + " is gone");
+        Set<String> tops = suspects.stream().map(this::withKnownParent).collect(Collectors.toSet());
+        for (String top : tops) {
+            if (Entries.hasAncestorIn(tops, top)) continue;
+            if (top.isEmpty()) visitFolder(top);
+            else visit(top);
+            for (String path : index.below(top)) if (!found.containsKey(path)) add(Entries.absent(path));
+        }
+        try {
+            files.entrySet().parallelStream()
+                    .map(file -> hashed(file.getKey(), file.getValue(), hashes.get(file.getKey())))
+                    .toList()
+                    .forEach(file -> found.put(file.getEntry().getPath(), file));
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
+        }
+        return found.values().stream()
+                .filter(file -> !file.equals(index.get(file.getEntry().getPath())))
+                .toList();
+    }
+
+    /** New rules may affect the whole folder. */
+    private String withKnownParent(String path) {
+        String parent = Entries.parent(path);
+        boolean hasRules = path.endsWith(".gitignore") || path.endsWith(IgnoreRules.OWN_FILE);
+        boolean isKnown = parent.isEmpty() || index.entry(parent).getKind() == FileKind.FOLDER;
+        return isKnown && !hasRules ? path : withKnownParent(parent);
+    }
+
+    /** The choice for a path and all folders above it. */
+    Selection.Choice choose(String path, FileKind kind) throws IOException {
+        String parent = Entries.parent(path);
+        if (!selections.containsKey(parent) && choose(parent, FileKind.FOLDER) == Selection.Choice.SKIP)
+            return Selection.Choice.SKIP;
+        return selectionIn(parent).choose(index.root().resolve(path), kind);
+    }
+
+    private Selection selectionIn(String folder) throws IOException {
+        if (!selections.containsKey(folder))
+            selections.put(
+                    folder,
+                    selectionIn(Entries.parent(folder)).within(index.root().resolve(folder)));
+        return selections.get(folder);
+    }
+
+    private void visit(String path) throws IOException {
+        Path place = index.root().resolve(path);
+        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
+        boolean leadsOut = status.isPresent() && status.get().kind() == FileKind.LINK && !staysLink(path);
+        if (leadsOut) status = links == Links.SKIP_OUTWARD ? Optional.empty() : FileStatus.of(place);
+        FileKind kind = kindThatTravels(path, status.map(FileStatus::kind).orElse(FileKind.ABSENT));
+        add(kind == FileKind.LINK ? linkAt(path) : Entries.of(path, kind));
+        if (found.size() > MAX_FILES) throw tooMany();
+        if (kind == FileKind.FOLDER) visitFolder(path);
+        if (kind != FileKind.FILE) return;
+        if (leadsOut) watch.add(path, place);
+        files.put(path, status.orElseThrow());
+    }
+
+    /** A path that has travelled goes on doing so, or a new rule would look like its deletion. */
+    private FileKind kindThatTravels(String path, FileKind kind) throws IOException {
+        if (kind == FileKind.ABSENT || Entries.travels(index.entry(path))) return kind;
+        Path place = index.root().resolve(path);
+        Selection.Choice choice = choose(path, kind);
+        if (choice == Selection.Choice.SKIP) return FileKind.ABSENT;
+        if (kind != FileKind.FOLDER) return choice == Selection.Choice.SEND ? kind : FileKind.WITHHELD_FILE;
+        return Files.isReadable(place) && (choice == Selection.Choice.SEND || isEmpty(place))
+                ? kind
+                : FileKind.WITHHELD_FOLDER;
+    }
+
+    private static boolean isEmpty(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.findAny().isEmpty();
+        }
+    }
+
+    private boolean staysLink(String path) throws IOException {
+        Path parent = index.root().resolve(Entries.parent(path));
+        return links != Links.FOLLOW_ALL
+                && Entries.staysInside(path, Path.of(linkAt(path).getLinkTarget()))
+                && parent.toRealPath().equals(parent);
+    }
+
+    /** An absolute target within the folder becomes relative, because each copy lies elsewhere. */
+    private FileEntry linkAt(String path) throws IOException {
+        Path place = index.root().resolve(path);
+        Path target = Files.readSymbolicLink(place);
+        String text =
+                (target.startsWith(index.root()) ? place.resolveSibling("").relativize(target) : target).toString();
+        return Entries.of(path, FileKind.LINK).toBuilder()
+                .setLinkTarget(text.isEmpty() ? "." : text)
+                .build();
+    }
+
+    private void visitFolder(String path) throws IOException {
+        Path place = index.root().resolve(path);
+        watch.add(path, place);
+        Path real;
+        List<Path> entries;
+        try (Stream<Path> listing = Files.list(place)) {
+            real = place.toRealPath();
+            entries = listing.limit(MAX_FILES + 1L).toList();
+        } catch (NoSuchFileException | NotDirectoryException removed) {
+            return; // the watch of its parent reports that
+        }
+        if (!openFolders.add(real) || (!path.isEmpty() && index.root().startsWith(real)))
+            throw new IOException(
+                    "the link " + path + " leads to a folder that contains it. Name it in " + IgnoreRules.OWN_FILE);
+        for (Path entry : entries) {
+            String name = String.valueOf(entry.getFileName());
+            if (name.indexOf('\uFFFD') < 0) visit(Entries.child(path, name));
+            else if (selectionIn(path).choose(entry, FileKind.FILE) == Selection.Choice.SEND)
+                throw new IOException("the name of " + entry + " is not valid UTF-8. Rename it");
+        }
+        openFolders.remove(real);
+    }
+
+    private void add(FileEntry entry) {
+        found.put(entry.getPath(), FolderIndex.plain(entry));
+    }
+
+    private IndexedFile hashed(String path, FileStatus status, IndexedFile known) {
+        if (status.isAsIn(known)) return known;
+        boolean isSameFile = known.getEntry().getKind() == FileKind.FILE && known.getInode() == status.inode();
+        IndexedFile.Builder file = IndexedFile.newBuilder().setInode(status.inode());
+        if (status.isSettled()) file.setChangedNanos(status.changedNanos());
+        try {
+            return file.setEntry(Entries.of(path, FileKind.FILE).toBuilder()
+                            .setSha256(Sha256.of(new Blob.InFile(index.root().resolve(path), status.sizeBytes())))
+                            .setSizeBytes(status.sizeBytes())
+                            .setPermissions(status.mode() & FileStatus.PERMISSIONS)
+                            .setModifiedNanos(status.modifiedNanos())
+                            .setIdentity(
+                                    isSameFile
+                                            ? known.getEntry().getIdentity()
+                                            : ThreadLocalRandom.current().nextLong()))
+                    .build();
+        } catch (NoSuchFileException | EOFException changing) {
+            watch.suspect(path);
+            return index.get(path);
+        } catch (AccessDeniedException unreadable) {
+            return FolderIndex.plain(Entries.of(path, FileKind.WITHHELD_FILE));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private IOException tooMany() {
+        Map<String, Long> counts = found.keySet().stream()
+                .collect(
+                        Collectors.groupingBy(path -> path.substring(0, path.indexOf('/') + 1), Collectors.counting()));
+        String fullest =
+                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return new IOException(String.format(
+                Locale.ROOT,
+                "it has more than %,d files, most of them in ./%s. Pack them into archives, or name them in %s",
+                MAX_FILES,
+                fullest,
+                IgnoreRules.OWN_FILE));
+    }
+}

@@ -1,0 +1,102 @@
+package io.mobula.files;
+
+import io.mobula.system.LazyLogger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/**
+ * Collects the paths of a folder that may have changed. Without the kernel's help, that is always the whole folder.
+ * Thread safety: any thread.
+ */
+final class FolderWatch implements AutoCloseable {
+    private static final int MAX_PATHS = 100_000;
+    private static final Logger LOG = LazyLogger.of(FolderWatch.class);
+
+    private Optional<Inotify> kernel;
+    private final Map<Integer, Set<String>> watched = new HashMap<>();
+    private final Set<String> suspects = new HashSet<>();
+
+    /** The suspects that were written, and not closed since. */
+    private final Set<String> open = new HashSet<>();
+
+    private long news;
+
+    private FolderWatch(Optional<Inotify> kernel) {
+        this.kernel = kernel;
+    }
+
+    static FolderWatch open() {
+        return System.getProperty("os.name").equals("Linux") ? new FolderWatch(Inotify.open()) : blind();
+    }
+
+    static FolderWatch blind() {
+        return new FolderWatch(Optional.empty());
+    }
+
+    /** Call it before the folder or file is read, so that no change falls between the two. */
+    synchronized void add(String path, Path place) {
+        if (kernel.isEmpty()) return;
+        OptionalInt watch = kernel.get().watch(place);
+        if (watch.isPresent())
+            watched.computeIfAbsent(watch.getAsInt(), _ -> new HashSet<>(1)).add(path);
+        else if (Files.isReadable(place)) {
+            LOG.warn("Calls will be slow, because {} cannot be watched. Raise fs.inotify.max_user_watches", place);
+            close();
+        }
+    }
+
+    /** A number that has grown if anything may have changed. */
+    synchronized long news() {
+        if (kernel.isPresent()) kernel.get().drain(this::note);
+        else suspect("");
+        return news;
+    }
+
+    private void note(Inotify.Event event) {
+        if (event.is(Inotify.OVERFLOW)) suspect("");
+        if (event.is(Inotify.WATCH_ENDED)) watched.remove(event.watch());
+        if (event.is(Inotify.OF_FOLDER) && event.is(Inotify.ATTRIBUTES)) return;
+        for (String folder : watched.getOrDefault(event.watch(), Set.of())) {
+            String path = Entries.child(folder, event.name());
+            suspect(path);
+            if (event.is(Inotify.MODIFIED)) open.add(path);
+            else if (!event.is(Inotify.ATTRIBUTES)) open.remove(path);
+        }
+    }
+
+    synchronized void suspect(String path) {
+        news++;
+        suspects.add(suspects.size() < MAX_PATHS ? path : "");
+    }
+
+    synchronized boolean isOpen(String path) {
+        return open.contains(path);
+    }
+
+    synchronized boolean hasSuspects() {
+        return !suspects.isEmpty();
+    }
+
+    /** Removes and returns the suspects that pass the test. */
+    synchronized Set<String> take(Predicate<String> test) {
+        Set<String> taken = suspects.stream().filter(test).collect(Collectors.toSet());
+        suspects.removeAll(taken);
+        open.removeAll(taken);
+        return taken;
+    }
+
+    @Override
+    public synchronized void close() {
+        kernel.ifPresent(Inotify::close);
+        kernel = Optional.empty();
+    }
+}

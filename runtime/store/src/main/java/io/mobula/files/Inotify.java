@@ -1,0 +1,113 @@
+package io.mobula.files;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/**
+ * A queue of Linux's events about files. Java's {@code WatchService} reads that queue on another thread, so it cannot say
+ * that nothing has happened so far. One thread at a time may use it.
+ */
+@SuppressWarnings("restricted") // allowed by --enable-native-access
+final class Inotify implements AutoCloseable {
+    static final int MODIFIED = 0x2;
+    static final int ATTRIBUTES = 0x4;
+    static final int OVERFLOW = 0x4000;
+    static final int WATCH_ENDED = 0x8000;
+    static final int OF_FOLDER = 0x4000_0000;
+
+    private static final int CLOSED = 0x8;
+    private static final int MOVED = 0xC0;
+    private static final int CREATED = 0x100;
+    private static final int DELETED = 0x200;
+    private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
+    private static final int HEAD_BYTES = 16;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private static final MethodHandle INIT = function("inotify_init1", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+    private static final MethodHandle ADD_WATCH =
+            function("inotify_add_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle READ =
+            function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG));
+
+    /** @param name empty if the event is about the watched path itself */
+    record Event(int watch, int mask, String name) {
+        boolean is(int kinds) {
+            return (mask & kinds) != 0;
+        }
+    }
+
+    private final int descriptor;
+    private final MemorySegment buffer = Arena.ofAuto().allocate(BUFFER_BYTES, HEAD_BYTES);
+
+    private Inotify(int descriptor) {
+        this.descriptor = descriptor;
+    }
+
+    private static MethodHandle function(String name, FunctionDescriptor type) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
+    }
+
+    /** Empty if the user has too many queues. */
+    static Optional<Inotify> open() {
+        try {
+            int descriptor = (int) INIT.invokeExact(NON_BLOCKING_AND_NOT_INHERITED);
+            return descriptor < 0 ? Optional.empty() : Optional.of(new Inotify(descriptor));
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Returns the number of the watch. Empty if the path is gone, or the user has too many watches. */
+    OptionalInt watch(Path path) {
+        buffer.setString(0, path.toString());
+        try {
+            int kinds = MODIFIED | ATTRIBUTES | CLOSED | MOVED | CREATED | DELETED;
+            int watch = (int) ADD_WATCH.invokeExact(descriptor, buffer.address(), kinds);
+            return watch < 0 ? OptionalInt.empty() : OptionalInt.of(watch);
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Passes on all events so far, and does not wait for more. */
+    void drain(Consumer<Event> listener) {
+        for (long length = BUFFER_BYTES; length > BUFFER_BYTES / 2; ) {
+            length = read();
+            for (long at = 0; at < length; ) {
+                int nameBytes = buffer.get(JAVA_INT, at + HEAD_BYTES - Integer.BYTES);
+                String name = nameBytes == 0 ? "" : buffer.getString(at + HEAD_BYTES);
+                listener.accept(new Event(buffer.get(JAVA_INT, at), buffer.get(JAVA_INT, at + Integer.BYTES), name));
+                at += HEAD_BYTES + nameBytes;
+            }
+        }
+    }
+
+    private long read() {
+        try {
+            return (long) READ.invokeExact(descriptor, buffer.address(), (long) BUFFER_BYTES);
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            var _ = (int) CLOSE.invokeExact(descriptor);
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}

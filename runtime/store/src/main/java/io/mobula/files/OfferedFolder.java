@@ -1,0 +1,49 @@
+package io.mobula.files;
+
+import io.mobula.api.spi.FileOffer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The top of a program's files, and the user's consent for them.
+ *
+ * @param consent empty if the user has not decided
+ */
+public record OfferedFolder(Path root, Optional<Consent> consent) {
+    public static OfferedFolder of(FileOffer offer) throws IOException {
+        Path root = ProgramRoot.of(offer);
+        return new OfferedFolder(root, ProgramRoot.isShared(root) ? Optional.of(Consent.NONE) : Consent.read(root));
+    }
+
+    /** Asks the user unless that has been done. Without an answer, nothing private is sent. */
+    public OfferedFolder afterQuestion(Optional<Path> terminal) {
+        if (consent.isPresent() || terminal.isEmpty() || !Files.isWritable(root)) return this;
+        try {
+            return new OfferedFolder(root, Consent.ask(root, terminal.get()));
+        } catch (IOException noTerminal) {
+            return this;
+        }
+    }
+
+    boolean sendsVariables() {
+        return consent.orElse(Consent.NONE).sendsVariables();
+    }
+
+    /** Says how to send the things that stay behind. */
+    String remedy() {
+        return ProgramRoot.isShared(root)
+                ? "Only code is sent from " + root + ", so give the program a folder of its own"
+                : "To send ignored files and variables, put the line '" + Consent.LINE + "' into "
+                        + root.resolve(Consent.FILE);
+    }
+
+    /** The present selection for the top, or for another folder from which the program imports. */
+    Selection selection(Path folder) throws IOException {
+        boolean sendsIgnored = consent.orElse(Consent.NONE).sendsIgnoredFiles();
+        Selection usual = Selection.byRules(folder, sendsIgnored ? Selection.Choice.SEND : Selection.Choice.WITHHOLD);
+        boolean holdsOtherThings = ProgramRoot.isShared(folder) || (root.startsWith(folder) && !root.equals(folder));
+        return holdsOtherThings ? new Selection.OnlyCode(usual) : usual;
+    }
+}

@@ -1,0 +1,93 @@
+package io.mobula.files;
+
+import io.mobula.core.id.ProcessId;
+import io.mobula.files.proto.FileEntry;
+import io.mobula.files.proto.IndexedFile;
+import io.mobula.files.proto.ListPage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A folder of the program, with the order of its changes. It is first read when an executor asks. Thread safety: any thread. */
+final class ServedFolder {
+    private static final int MAX_PAGE_BYTES = 1 << 20;
+
+    /** Reads the present rules of the folder. */
+    interface Rules {
+        Selection read() throws IOException;
+    }
+
+    /** @param savedIndex keeps the hashes for the next program */
+    record Source(Path root, Rules rules, FolderScan.Links links, Path savedIndex) {}
+
+    final FolderIndex index;
+    final FolderWatch watch;
+    final FileHolders holders;
+
+    private final Source source;
+
+    /** Each path that has ever had an entry, at the position of its last change. */
+    private final NavigableMap<Long, String> log = new TreeMap<>();
+
+    private final Map<String, Long> positions = new HashMap<>();
+    private long position;
+    private boolean isRead;
+
+    ServedFolder(Source source, FolderWatch watch, ProcessId program) {
+        this.source = source;
+        this.watch = watch;
+        index = new FolderIndex(source.root);
+        holders = new FileHolders(program);
+        watch.suspect("");
+    }
+
+    FolderScan scan() throws IOException {
+        return new FolderScan(index, source.rules.read(), source.links, watch);
+    }
+
+    /** Records the changes that the watch has noted so far. */
+    synchronized void refresh() throws IOException {
+        Set<String> suspects = watch.take(_ -> true);
+        if (suspects.isEmpty()) return;
+        try {
+            scan().differences(suspects, isRead ? index : FolderIndex.read(source.savedIndex))
+                    .forEach(this::record);
+        } catch (IOException | RuntimeException failure) {
+            suspects.forEach(watch::suspect);
+            throw failure;
+        }
+        if (!isRead) index.save(source.savedIndex);
+        isRead = true;
+    }
+
+    synchronized void record(IndexedFile file) {
+        FileEntry before = index.entry(file.getEntry().getPath());
+        index.put(file);
+        if (index.find(before.getSha256()).isEmpty()) holders.forget(before.getSha256());
+        if (!before.equals(file.getEntry())) announce(before.getPath());
+    }
+
+    /** Lists the path in the next page of each executor. */
+    synchronized void announce(String path) {
+        Optional.ofNullable(positions.put(path, ++position)).ifPresent(log::remove);
+        log.put(position, path);
+    }
+
+    synchronized ListPage.Builder page(long after) throws IOException {
+        refresh();
+        ListPage.Builder page = ListPage.newBuilder().setPosition(after);
+        int bytes = 0;
+        for (Map.Entry<Long, String> change : log.tailMap(after, false).entrySet()) {
+            if (bytes > MAX_PAGE_BYTES) return page.setHasMore(true);
+            FileEntry entry = index.entry(change.getValue());
+            page.addEntries(entry).setPosition(change.getKey());
+            bytes += entry.getSerializedSize();
+        }
+        return page;
+    }
+}

@@ -1,0 +1,144 @@
+package io.mobula.files;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.google.protobuf.ByteString;
+import io.mobula.api.spi.FileOffer;
+import io.mobula.code.BlobFetcher;
+import io.mobula.core.id.ProcessId;
+import io.mobula.files.proto.FileReply;
+import io.mobula.wire.FileVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** A program's {@link FileServer} and its clients, joined by calls. Each question arrives twice. */
+final class SmallCluster implements AutoCloseable, FileServer.Executors {
+    private static final ProcessId PROGRAM = ProcessId.driver(1);
+
+    final FileServer server;
+    final AtomicLong bytesFromProgram = new AtomicLong();
+    final AtomicLong questions = new AtomicLong();
+    final List<String> notes = new CopyOnWriteArrayList<>();
+    volatile Callable<?> beforeFetch = () -> true;
+    volatile boolean hasEnded;
+
+    private final Path base;
+    private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
+
+    /** The program runs in {@code base/project}. */
+    SmallCluster(Path base) throws IOException {
+        this.base = base;
+        Path folder = Files.createDirectories(base.resolve("project"));
+        var offer = new FileOffer(
+                FileOffer.Language.OTHER,
+                Optional.of(folder),
+                folder,
+                folder,
+                List.of(),
+                Optional.empty(),
+                Map.of("PASSWORD", "hunter2"),
+                Map.of(),
+                Optional.empty());
+        var settings = new FileServer.Settings(
+                offer,
+                OfferedFolder.of(offer),
+                new FileCache(base.resolve("laptop")),
+                base.resolve("kept/" + UUID.randomUUID()),
+                false,
+                notes::add);
+        server = new FileServer(settings, PROGRAM, this, new FileVersions());
+    }
+
+    /** A node that does not see the program's folder. */
+    FileClient node(int number) throws IOException {
+        return join(new Link(this, number, false));
+    }
+
+    FileClient nodeWithSharedDisk(int number) throws IOException {
+        return join(new Link(this, number, true));
+    }
+
+    private FileClient join(Link link) throws IOException {
+        var client =
+                new FileClient(link, new FileVersions(), new FileCache(base.resolve("node-" + link.number)), "team");
+        clients.put(link.self(), client);
+        client.fetchFolder();
+        return client;
+    }
+
+    record Link(SmallCluster cluster, int number, boolean sharesDisk) implements ProgramLink {
+        ProcessId self() {
+            return new ProcessId(ProcessId.Kind.NODE, number, 1, 1);
+        }
+
+        @Override
+        public ProcessId program() {
+            return PROGRAM;
+        }
+
+        @Override
+        public ByteString exchange(ByteString question) throws IOException {
+            cluster.questions.incrementAndGet();
+            var _ = cluster.server.answer(self(), question);
+            FileReply.Builder reply = FileReply.parseFrom(cluster.server.answer(self(), question)).toBuilder();
+            if (reply.hasWelcome() && !sharesDisk) reply.getWelcomeBuilder().clearInode();
+            return reply.build().toByteString();
+        }
+
+        @Override
+        public BlobFetcher fetcherOf(ProcessId process) {
+            return cluster.fetcherOf(process);
+        }
+
+        @Override
+        public boolean hasEnded() {
+            return cluster.hasEnded;
+        }
+    }
+
+    @Override
+    public Optional<FileServer.Place> placeOf(ProcessId process) {
+        return Optional.of(new FileServer.Place("node-" + process.number(), false));
+    }
+
+    @Override
+    public BlobFetcher fetcherOf(ProcessId process) {
+        return (blob, into) -> {
+            assertDoesNotThrow(beforeFetch::call);
+            if (process.equals(PROGRAM)) bytesFromProgram.addAndGet(blob.sizeBytes());
+            Drafts.from(process.equals(PROGRAM) ? server : clients.get(process)).fetch(blob, into);
+        };
+    }
+
+    /** Describes each path below the folder. */
+    static Map<String, String> contents(Path folder) throws IOException {
+        var found = new TreeMap<String, String>();
+        try (Stream<Path> paths = Files.walk(folder)) {
+            for (Path path : paths.skip(1).toList())
+                found.put(folder.relativize(path).toString(), describe(path));
+        }
+        return found;
+    }
+
+    private static String describe(Path path) throws IOException {
+        if (Files.isSymbolicLink(path)) return "-> " + Files.readSymbolicLink(path);
+        return Files.isDirectory(path) ? "/" : Files.readString(path) + (Files.isExecutable(path) ? "*" : "");
+    }
+
+    @Override
+    public void close() {
+        clients.values().forEach(FileClient::close);
+        server.close();
+    }
+}

@@ -1,0 +1,269 @@
+package io.mobula.files;
+
+import static io.mobula.files.SmallCluster.contents;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.JobException;
+import io.mobula.files.proto.Change;
+import io.mobula.files.proto.Commit;
+import io.mobula.files.proto.FileEntry;
+import io.mobula.files.proto.FileKind;
+import io.mobula.files.proto.FileQuestion;
+import io.mobula.system.FileTrees;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnabledOnOs(OS.LINUX)
+class TravellingFilesTest {
+    @TempDir
+    private Path base;
+
+    private Path project;
+
+    @AutoClose
+    private SmallCluster cluster;
+
+    @BeforeEach
+    void start() throws IOException {
+        if (cluster != null) cluster.close();
+        cluster = new SmallCluster(base);
+        project = base.resolve("project");
+    }
+
+    private static Path write(Path folder, String path, String text) throws IOException {
+        Files.createDirectories(folder.resolve(path).getParent());
+        return Files.writeString(folder.resolve(path), text);
+    }
+
+    private List<String> keptTexts() throws IOException {
+        return contents(base.resolve("kept")).values().stream()
+                .filter(text -> !text.equals("/"))
+                .toList();
+    }
+
+    private static void assertFails(ErrorCode code, String text, FileClient node) {
+        var failure = assertThrows(JobException.class, node::publish);
+        assertEquals(code, failure.code());
+        assertTrue(failure.getMessage().contains(text), failure.getMessage());
+    }
+
+    @Test
+    void dataLeavesTheProgramOnceAndLaterOnlyIfItHasChanged() throws Exception {
+        for (int i = 0; i < 4; i++)
+            write(project, "data/" + i, String.valueOf(i).repeat(1 << 20));
+        try (var threads = Executors.newCachedThreadPool()) {
+            List<Callable<FileClient>> joins =
+                    List.of(() -> cluster.node(1), () -> cluster.node(2), () -> cluster.node(3));
+            for (Future<FileClient> node : threads.invokeAll(joins))
+                assertEquals(contents(project), contents(node.get().workingFolder()));
+        }
+        assertEquals(4 << 20, cluster.bytesFromProgram.get());
+
+        start();
+        write(project, "data/0", "new");
+        Files.move(project.resolve("data/1"), project.resolve("renamed"));
+        assertEquals(contents(project), contents(cluster.node(1).workingFolder()));
+        assertEquals(3, cluster.bytesFromProgram.get());
+    }
+
+    @Test
+    void callsThatOnlyReadAskNothing() throws IOException {
+        write(project, "a", "1");
+        FileClient node = cluster.node(1);
+        long before = cluster.questions.get();
+        node.await(cluster.server.publish());
+        assertEquals("1", Files.readString(node.workingFolder().resolve("a")));
+        node.await(node.publish());
+        assertEquals(before, cluster.questions.get());
+    }
+
+    @Test
+    void aNodeThatSeesTheFolderCopiesNothingAndLeavesNoProbe() throws IOException {
+        write(project, "a", "1");
+        assertEquals(project, cluster.nodeWithSharedDisk(1).workingFolder());
+        assertEquals(Map.of("a", "1"), contents(project));
+        assertEquals(0, cluster.bytesFromProgram.get());
+    }
+
+    @Test
+    void ignoredFilesAndVariablesNeedConsentWhichWorkCannotGive() throws IOException {
+        write(project, ".gitignore", "data/");
+        for (String path : List.of("data/a", ".env", ".git/config", "venv/pyvenv.cfg")) write(project, path, "private");
+        FileClient node = cluster.node(1);
+        assertEquals(Set.of(".gitignore"), contents(node.workingFolder()).keySet());
+        assertEquals(List.of(".env", "data/"), node.copy().orElseThrow().withheld());
+        assertEquals(Map.of(), node.variables());
+        assertTrue(cluster.notes.getFirst().contains(Consent.LINE));
+
+        write(node.workingFolder(), Consent.FILE, Consent.LINE);
+        for (String path : List.of("data/a", "data/b", "venv/evil")) write(node.workingFolder(), path, "of work");
+        assertFails(ErrorCode.FILE_CONFLICT, Consent.LINE, node);
+        assertEquals(Map.of("a", "private", "b", "of work"), contents(project.resolve("data")));
+        assertFalse(Files.exists(project.resolve(Consent.FILE)) || Files.exists(project.resolve("venv/evil")));
+        node.awaitNewest();
+        assertFalse(contents(node.workingFolder()).containsValue("private"));
+
+        write(project, Consent.FILE, Consent.LINE);
+        start();
+        node = cluster.node(1);
+        assertEquals(
+                Set.of(".gitignore", Consent.FILE, ".env", "data", "data/a", "data/b"),
+                contents(node.workingFolder()).keySet());
+        assertEquals(Map.of("PASSWORD", "hunter2"), node.variables());
+    }
+
+    @Test
+    void aMisspeltConsentIsRefused() throws IOException {
+        write(project, Consent.FILE, "send = ignored");
+        assertTrue(assertThrows(IOException.class, () -> Consent.read(project))
+                .getMessage()
+                .contains(Consent.LINE));
+    }
+
+    @Test
+    void anEditOfTheUserStaysAndSoDoesTheVersionOfTheWork() throws IOException {
+        write(project, "a", "old");
+        FileClient node = cluster.node(1);
+        write(project, "a", "user");
+        write(node.workingFolder(), "a", "work");
+        assertFails(ErrorCode.FILE_CONFLICT, "Work on node-1 has changed a", node);
+        assertEquals(List.of("work"), keptTexts());
+        node.awaitKnown();
+        assertEquals(Map.of("a", "user"), contents(node.workingFolder()));
+        assertEquals(Map.of("a", "user"), contents(project));
+    }
+
+    @Test
+    void linesThatTwoNodesAppendAllArriveInAFileThatIsOpen() throws IOException {
+        Path log = write(project, "log", "start\n");
+        List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
+        try (Writer open = Files.newBufferedWriter(log, APPEND)) {
+            for (int call = 0; call < 4; call++) {
+                Files.writeString(nodes.get(call % 2).workingFolder().resolve("log"), "done\n", APPEND);
+                var _ = nodes.get(call % 2).publish();
+            }
+            open.write("end\n");
+        }
+        assertEquals("start\n" + "done\n".repeat(4) + "end\n", Files.readString(log));
+    }
+
+    @Test
+    void aHalfWrittenFileWaitsForItsTask() throws IOException {
+        FileClient node = cluster.node(1);
+        node.bodyBegins();
+        try (OutputStream open = Files.newOutputStream(node.workingFolder().resolve("slow"))) {
+            open.write('1');
+            write(node.workingFolder(), "fast", "2");
+            var _ = node.publish();
+            assertEquals(Map.of("fast", "2"), contents(project));
+            node.bodyEnded();
+            var _ = node.publish();
+            assertEquals(Map.of("fast", "2", "slow", "1"), contents(project));
+        }
+    }
+
+    @Test
+    void aFileThatChangesWhileItIsSentArrivesWholeOrNotAtAll() throws IOException {
+        write(project, "a", "old");
+        cluster.beforeFetch = () -> write(project, "a", "new");
+        assertEquals(Map.of("a", "new"), contents(cluster.node(1).workingFolder()));
+        var counter = new AtomicInteger(100);
+        cluster.beforeFetch = () -> write(project, "a", String.valueOf(counter.incrementAndGet()));
+        assertTrue(assertThrows(IOException.class, () -> cluster.node(2))
+                .getMessage()
+                .contains("changed meanwhile"));
+    }
+
+    @Test
+    void aLinkThatLeavesTheFolderIsReadButNotWritten() throws IOException {
+        Files.createSymbolicLink(
+                project.resolve("data"), write(base, "outside/a", "1").getParent());
+        FileClient node = cluster.node(1);
+        assertEquals(Map.of("data", "/", "data/a", "1"), contents(node.workingFolder()));
+        write(node.workingFolder(), "data/a", "2");
+        assertFails(ErrorCode.FILE_CONFLICT, "behind a link", node);
+        assertEquals(Map.of("a", "1"), contents(base.resolve("outside")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"../out,x", "a/../../out,x", "/out,x", "'',x", "link,../out", "link,/out"})
+    void aReturnedPathMustStayInside(String path, String target) throws IOException {
+        var change = Change.newBuilder()
+                .setAfter(FileEntry.newBuilder()
+                        .setPath(path)
+                        .setKind(FileKind.LINK)
+                        .setLinkTarget(target));
+        var question = FileQuestion.newBuilder().setCommit(Commit.newBuilder().addChanges(change));
+        var link = new SmallCluster.Link(cluster, 1, false);
+        assertTrue(assertThrows(IOException.class, () -> link.ask(question))
+                .getMessage()
+                .contains("leads out"));
+        assertEquals(Map.of(), contents(project));
+    }
+
+    @Test
+    void aDeletedFileOfTheUserIsKeptAndAnEmptiedCacheDeletesNothing() throws IOException {
+        write(project, "a", "1");
+        write(project, "b", "2");
+        FileClient node = cluster.node(1);
+        Files.delete(node.workingFolder().resolve("a"));
+        var _ = node.publish();
+        assertEquals(List.of("1"), keptTexts());
+        FileTrees.delete(base.resolve("node-1"));
+        assertFails(ErrorCode.FILES_NOT_SENT, "was deleted", node);
+        assertEquals(Map.of("b", "2"), contents(project));
+    }
+
+    @Test
+    void filesWrittenAfterTheProgramsEndStayOnTheNodeAndOutOfTheNextProgram() throws IOException {
+        FileClient node = cluster.node(1);
+        cluster.hasEnded = true;
+        write(node.workingFolder(), "late", "1");
+        var _ = node.publish();
+        start();
+        assertEquals(Map.of(), contents(cluster.node(1).workingFolder()));
+        try (Stream<Path> files = Files.walk(base.resolve("node-1"))) {
+            assertEquals(1, files.filter(file -> file.endsWith("late")).count());
+        }
+    }
+
+    @Test
+    void aFullDiskCostsOnlyUnusedCopies() throws IOException {
+        var cache = new FileCache(base.resolve("cache"));
+        try (var used = cache.take("one")) {
+            Path stays = write(used.folder(), "a", "");
+            Path goes;
+            try (var unused = cache.take("one")) {
+                goes = write(unused.folder(), "a", "");
+            }
+            assertTrue(assertThrows(IOException.class, () -> cache.makeRoom(Long.MAX_VALUE))
+                    .getMessage()
+                    .contains("MiB are free"));
+            assertEquals(List.of(true, false), List.of(Files.exists(stays), Files.exists(goes)));
+        }
+    }
+}
