@@ -81,7 +81,7 @@ def test_the_folder_is_in_home_unless_the_account_has_one(existing, home, expect
         monkeypatch.setattr("pwd.getpwuid", lambda _: SimpleNamespace(pw_dir=str(tmp_path / "account")))
     else:
         monkeypatch.setenv("JAVA_TOOL_OPTIONS", f"-Xmx1g -Duser.home={tmp_path}/account -ea")
-    assert cluster._folder() == tmp_path / expected / ".mobula"
+    assert cluster.mobula_folder() == tmp_path / expected / ".mobula"
 
 
 def test_a_tunnel_that_has_ended_is_opened_again(server, tmp_path, monkeypatch):

@@ -2,12 +2,11 @@
 
 import json
 import os
-import re
 import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
@@ -17,6 +16,7 @@ from mobula._errors import MobulaError
 from mobula._launcher import launcher
 from mobula._libraries import preview
 from mobula._settings import starter
+from mobula._settings.folder import mobula_folder
 from mobula._settings.variables import refuse_misspelt
 
 
@@ -29,7 +29,7 @@ class _Answer(NamedTuple):
 
 def find(address: str | None, token: str | None, project: str | None) -> Api:
     refuse_misspelt(os.environ)
-    folder = _folder()
+    folder = mobula_folder()
     address = address or os.environ.get("MOBULA_ADDRESS")
     token = token or os.environ.get("MOBULA_TOKEN")
     url = address if address and address.startswith(("http://", "https://")) else _url(address, token, folder)
@@ -43,28 +43,7 @@ def find(address: str | None, token: str | None, project: str | None) -> Api:
 
 def starter_of(address: str | None) -> starter.Starter | None:
     """The program whose `connect()` has started the cluster that `find` has found, if one has."""
-    return None if address or os.environ.get("MOBULA_ADDRESS") else starter.find(_folder())
-
-
-def _folder() -> Path:
-    """Follows the rule of Java's `UserHome`: `~` is HOME, but a folder in the account's own home stays in use."""
-    if named := os.environ.get("MOBULA_DIR"):
-        return Path(named)
-    earlier, home = Path(_home_of_account(), ".mobula"), os.environ.get("HOME", "")
-    is_usable = os.path.isabs(home) and (os.path.exists(Path(home, ".mobula")) or os.access(home, os.W_OK))
-    return Path(home, ".mobula") if is_usable and not os.path.exists(earlier) else earlier
-
-
-def _home_of_account() -> str:
-    """The property `user.home` of a JVM that starts from here."""
-    options = " ".join(os.environ.get(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"))
-    if given := re.findall(r"-Duser\.home=(\S+)", options):
-        return str(given[-1])
-    with suppress(ImportError, KeyError):
-        import pwd
-
-        return pwd.getpwuid(os.getuid()).pw_dir
-    return os.path.expanduser("~")
+    return None if address or os.environ.get("MOBULA_ADDRESS") else starter.find(mobula_folder())
 
 
 def environment() -> dict[str, str]:

@@ -19,8 +19,7 @@ _MAX_UNCUT_BYTES = 2048
 """A local socket takes a message of this size whole or not at all."""
 _MAX_DELAY_SECONDS = 0.05
 """How long a drop, or a line that a task has printed, may wait."""
-_MAIN = ("-XX:TieredStopAtLevel=1", "io.mobula.python.remote.ProgramMain")
-"""This JVM only passes messages on. Its optimizing compiler would take more time from the workers than it saves."""
+_MAIN = "io.mobula.python.remote.ProgramMain"
 
 
 class ProgramConnection(Connection):
@@ -32,7 +31,7 @@ class ProgramConnection(Connection):
     copy_threads = min(4, os.cpu_count() or 1)
 
     def __init__(self, shows_output: bool, java_options: Sequence[str] = ()) -> None:
-        self._jvm = ChildJvm([*java_options, *_MAIN])
+        self._jvm = ChildJvm([*java_options, _MAIN])
         super().__init__(self._jvm.channel, self._print)
         self._pid = os.getpid()
         self._shows_output = shows_output

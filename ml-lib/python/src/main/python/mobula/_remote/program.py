@@ -21,6 +21,7 @@ from mobula._protocol.connection import Connection
 from mobula._protocol.program_connection import ProgramConnection
 from mobula._remote import options
 from mobula._remote.settings import ProgramSettings
+from mobula._settings.folder import mobula_folder
 from mobula._settings.variables import refuse_misspelt
 from mobula._snapshot.reader import PYTHON
 
@@ -97,10 +98,22 @@ def _java_options(given: options.Given) -> list[str]:
     return ["-Dio.mobula.log.level=ERROR"] * is_quiet + [dashboard] * has_dashboard
 
 
+def _compiler_options(address: str | None) -> list[str]:
+    """On one machine, the JVM's optimizing compiler takes more time from the workers than it saves.
+
+    Towards other machines, TLS and the hashes of files are ten times as slow without it.
+    """
+    if named := os.environ.get("MOBULA_ADDRESS") if address in (None, "auto") else address:
+        is_local = named.startswith(("local", "embedded", "127.", "unix:"))
+    else:
+        is_local = not any(os.path.exists(mobula_folder() / name) for name in ("hosts.address", "slurm"))
+    return ["-XX:TieredStopAtLevel=1"] * is_local
+
+
 def _start(address: str | None, shows_output: bool, given: options.Given) -> Connection:
     global _cluster, _variables
     refuse_misspelt(os.environ)
-    opened = ProgramConnection(shows_output, _java_options(given))
+    opened = ProgramConnection(shows_output, [*_compiler_options(address), *_java_options(given)])
     opened.program = os.urandom(8).hex()
     opened.namespace = given.get("namespace", opened.program)
     try:
