@@ -13,7 +13,7 @@ import mobula
 from mobula._values import moved_paths
 
 MAIN = """
-import os, sqlite3, sys, time
+import atexit, os, sqlite3, sys, time
 from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 sys.path += [str(ROOT / "src"), str(ROOT.parent / "library")]
@@ -33,6 +33,7 @@ def read(name, *_):
 class Clerk:
     def __init__(self):
         self.first = read("note")
+        atexit.register(write, "farewell", "")
 
     def call(self, function, *arguments):
         return function(*arguments)
@@ -69,6 +70,8 @@ for text in "abc":
     print(get(other.call.remote(read, one.call.remote(lambda: write("results/echo", read("note") * 2)))))
 print(get(one.call.remote(ask_colleague, other)), os.path.exists("question"))
 del one, other
+while not os.path.exists("farewell"):
+    time.sleep(0.1)
 shop = sqlite3.connect("shop.db")
 shop.execute("create table sales (amount)")
 get(call.remote(insert))

@@ -24,9 +24,13 @@ public final class CompilerFlags {
     /**
      * For executors, whose libraries are not in the AOT cache's training data. A method is optimised after ten times as many
      * calls as usual. A method with a long loop, as users' computations have, is optimised as early as in any JVM.
+     * The cipher of TLS comes even earlier, because only optimised code uses the processor's instructions for it, which are ten times as fast.
      */
-    public static final List<String> FOR_EXECUTORS =
-            List.of("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=75000");
+    public static final List<String> FOR_EXECUTORS = List.of(
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4CompileThreshold=75000",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.01");
 
     /**
      * For the control API, and a node that runs no tasks itself. Most of their methods are called a few times for each request, and so never leave

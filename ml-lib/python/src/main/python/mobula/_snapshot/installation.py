@@ -43,7 +43,22 @@ def collect(package_folders: list[Path], target: Path) -> None:
     (target / "bin/python3").symlink_to(os.path.realpath(sys.executable))
     (target / "bin/python").write_text(_LAUNCHER)
     (target / "bin/python").chmod(0o755)
+    _copy_scripts(target / "bin")
     _link(_native_libraries([standard / "lib-dynload", *package_folders]), target / "lib")
+
+
+def _copy_scripts(target: Path) -> None:
+    """The commands of packages name their interpreter by its path. In a copy, they find it on `PATH`."""
+    folder = Path(sys.executable).parent
+    mark = b"#!" + os.fsencode(folder / "python")
+    for script in folder.iterdir():
+        if script.name == "mobula" or not (script.is_file() and os.access(script, os.R_OK)):
+            continue
+        with script.open("rb") as content:
+            if content.read(len(mark)) == mark:
+                content.readline()
+                (target / script.name).write_bytes(b"#!/usr/bin/env python\n" + content.read())
+                (target / script.name).chmod(0o755)
 
 
 def _native_libraries(folders: list[Path]) -> Iterable[Path]:

@@ -4,6 +4,7 @@ All pickles between processes have the program's paths. Such a worker exchanges 
 It edits the opcodes, because `pickle` has no hook for a text.
 """
 
+import os
 import pickle
 import re
 import struct
@@ -23,7 +24,11 @@ def here(text: str) -> str:
     """Only a text that begins with the folder is certainly a path."""
     if _folders is None or not f"{text}/".startswith(f"{_folders[0]}/"):
         return text
-    return _folders[1] + text[len(_folders[0]) :]
+    original, copy = _folders
+    rest = text[len(original) :]
+    top = "/".join(rest.split("/", 2)[:2])
+    is_on_shared_disk = not os.path.lexists(copy + top) and os.path.lexists(original + top)  # and was left out
+    return text if is_on_shared_disk else copy + rest
 
 
 def arriving(stream: memoryview) -> memoryview | bytes:

@@ -14,10 +14,8 @@ import io.mobula.link.BulkLinks;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -28,11 +26,6 @@ import java.util.stream.Stream;
  */
 public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> view, BulkLinks bulk)
         implements FileServer.Executors {
-    /** An executor may ask before the driver has heard of it. */
-    private static final Duration NEWS_LIMIT = Duration.ofSeconds(30);
-
-    private static final Duration NEWS_POLL = Duration.ofMillis(5);
-
     /**
      * Empty if no files travel, as for an application that connects by itself.
      *
@@ -67,21 +60,15 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
 
     @Override
     public Optional<FileServer.Place> placeOf(ProcessId process) {
-        for (long start = System.nanoTime(); System.nanoTime() - start < NEWS_LIMIT.toNanos(); ) {
-            ClusterView now = view.get();
-            Optional<ClusterView.Node> found = Stream.concat(
-                            now.executors().stream()
-                                    .filter(one -> one.job().equals(self))
-                                    .map(ClusterView.Executor::host),
-                            now.nodes().stream().filter(node -> !node.keepsJobsApart()))
-                    .filter(one -> one.process().equals(process))
-                    .findAny();
-            if (found.isPresent())
-                return found.map(
-                        one -> new FileServer.Place(one.name(), one.host().equals(host)));
-            LockSupport.parkNanos(NEWS_POLL.toNanos());
-        }
-        return Optional.empty();
+        ClusterView now = view.get();
+        return Stream.concat(
+                        now.executors().stream()
+                                .filter(one -> one.job().equals(self))
+                                .map(ClusterView.Executor::host),
+                        now.nodes().stream().filter(node -> !node.keepsJobsApart()))
+                .filter(one -> one.process().equals(process))
+                .findAny()
+                .map(one -> new FileServer.Place(one.name(), one.host().equals(host)));
     }
 
     @Override

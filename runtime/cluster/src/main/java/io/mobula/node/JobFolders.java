@@ -46,7 +46,7 @@ final class JobFolders implements AutoCloseable {
         FileClient resumed = clients.get(job);
         if (resumed != null) return resumed;
         var link = new Link(job);
-        if (!spec.offersFiles() || link.hasEnded()) return JobFiles.NONE;
+        if (!spec.offersFiles()) return JobFiles.NONE;
         try {
             var client = new FileClient(
                     link,
@@ -58,8 +58,10 @@ final class JobFolders implements AutoCloseable {
             return client;
         } catch (IOException | UncheckedIOException | InvalidPathException failure) {
             end(job);
-            if (link.hasEnded()) return JobFiles.NONE;
-            throw FileFailures.notSent(failure);
+            node.peers().sessions().fileVersions().forget(job);
+            if (!link.hasEnded()) throw FileFailures.notSent(failure);
+            LOG.info("The program of {} has ended, so relative paths of its Java work begin in {}", job, firstFolder);
+            return JobFiles.NONE;
         }
     }
 

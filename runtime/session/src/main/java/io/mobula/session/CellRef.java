@@ -191,6 +191,7 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
     @Override
     public io.mobula.api.Outcome<T> outcome() {
         Outcome outcome = waitFor(Long.MAX_VALUE);
+        session.runtime().files().awaitKnown();
         if (outcome instanceof Outcome.Failed(var failure)) return new Failure<>(session.exception(failure, cell));
         try {
             return new Success<>(value(outcome));
@@ -222,7 +223,9 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
         cell.onEnd(outcome -> {
             Runnable completion = () -> complete(future, outcome);
             try {
-                (outcome instanceof Outcome.Inline ? forInline : ForkJoinPool.commonPool()).execute(completion);
+                boolean isHere = outcome instanceof Outcome.Inline
+                        && !session.runtime().files().isBehind();
+                (isHere ? forInline : ForkJoinPool.commonPool()).execute(completion);
             } catch (RejectedExecutionException ended) {
                 ForkJoinPool.commonPool().execute(completion);
             }

@@ -281,12 +281,14 @@ public final class RunningTask implements TaskContext {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(runtime.payloads().loader());
         Optional<CompletionStage<?>> stage = Optional.empty();
+        if (actor != null) runtime.files().bodyBegins();
         try {
             JobTracer tracer = runtime.tracerIfOn();
             R result = tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
             if (actor != null && result instanceof CompletionStage<?> returned) stage = Optional.of(returned);
             return result;
         } finally {
+            if (actor != null) runtime.files().bodyEnded();
             if (stage.isPresent()) stage.get().whenComplete((_, _) -> ended = true);
             else if (actor != null) ended = true;
             thread.setContextClassLoader(before);

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 
 /** The private things that the user lets go to other machines. A line in the program's folder says it. */
 public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
-    static final String FILE = ".mobulaproject";
-    static final String LINE = "send = ignored-files, variables";
+    public static final String FILE = ".mobulaproject";
+    public static final String LINE = "send = ignored-files, variables";
     static final Consent NONE = new Consent(false, false);
 
     private static final String REFUSAL = "send = none";

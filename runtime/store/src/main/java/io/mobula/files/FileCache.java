@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * the copies are the cache, and no file is stored twice. A lock marks a copy that is in use.
  */
 public record FileCache(Path folder) {
+    /** The folder for files that work has written after the end of its program. They are never deleted. */
+    static final String LEFT = "left";
+
     private static final Duration MAX_UNUSED = Duration.ofDays(7);
     private static final long MAX_UNUSED_BYTES = 50L << 30;
     private static final int KEY_CHARS = 16;
@@ -91,7 +94,7 @@ public record FileCache(Path folder) {
         var used = new HashMap<Path, Long>();
         try (Stream<Path> entries = Files.list(folder.toRealPath())) {
             entries.filter(Files::isDirectory)
-                    .filter(copy -> !LOCKED.contains(copy))
+                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(LEFT))
                     .forEach(copy -> used.put(copy, copy.toFile().lastModified()));
         }
         var sizes = new HashMap<Path, Long>();

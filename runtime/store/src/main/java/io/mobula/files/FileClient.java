@@ -3,9 +3,11 @@ package io.mobula.files;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
+import io.mobula.core.message.Message;
 import io.mobula.files.proto.FileQuestion;
 import io.mobula.files.proto.FileReply;
 import io.mobula.files.proto.Welcome;
+import io.mobula.wire.EncodedWork;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +83,26 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     @Override
-    public void await(long version) {
+    public void publishResult() {
+        copy.ifPresent(FolderCopy::publish);
+        copy.ifPresent(FolderCopy::throwConflict);
+    }
+
+    @Override
+    public boolean isBehind() {
+        return copy.isPresent() && copy.get().lacks(versions.of(link.program()));
+    }
+
+    /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
+    @Override
+    public void awaitCaller(Message.Push push) {
+        if (copy.isEmpty()) return;
+        if (push.attempt() > 1) awaitNewest();
+        else if (!push.dependencies().isEmpty()) awaitKnown();
+        else if (push.job().equals(link.program())) await(((EncodedWork) push.work()).filesVersion());
+    }
+
+    void await(long version) {
         if (copy.isPresent()) copy.get().await(version);
     }
 

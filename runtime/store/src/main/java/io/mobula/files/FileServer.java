@@ -16,6 +16,7 @@ import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,10 +34,12 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     static final String INSTALLATION = "the interpreter and its packages";
 
     private static final int MAX_NOTED_PATHS = 8;
+    private static final Duration NEWS_LIMIT = Duration.ofSeconds(30);
+    private static final Duration NEWS_POLL = Duration.ofMillis(5);
 
     /** The program's view of the cluster. */
     public interface Executors {
-        /** Empty if the process does not work for this program. May wait for news of it. */
+        /** Empty if the process does not work for this program. */
         Optional<Place> placeOf(ProcessId process);
 
         BlobFetcher fetcherOf(ProcessId process);
@@ -82,6 +85,11 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private volatile Optional<OwnFolder> own = Optional.empty();
     private volatile boolean hasOtherWriters;
 
+    /** Whether another machine writes to the folder itself, which the kernel does not report. */
+    private volatile boolean hasUnseenWriters;
+
+    private volatile boolean isClosed;
+
     public FileServer(Settings settings, ProcessId self, Executors executors, FileVersions versions) {
         this.settings = settings;
         this.self = self;
@@ -113,9 +121,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     public ByteString answer(ProcessId from, ByteString question) {
         FileReply.Builder reply = FileReply.newBuilder();
         try {
-            Place place = executors
-                    .placeOf(from)
-                    .orElseThrow(() -> new IOException(from + " does not work for this program"));
+            Place place = awaitPlace(from);
             fill(
                     reply,
                     new ReturnedFiles.Sender(from, place.node, executors.fetcherOf(from)),
@@ -125,6 +131,16 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
             reply.setFailure(FileFailures.describe(failure));
         }
         return reply.build().toByteString();
+    }
+
+    /** An executor may ask before the program has heard of it. */
+    private Place awaitPlace(ProcessId process) throws IOException, InterruptedException {
+        for (long start = System.nanoTime(); !isClosed && System.nanoTime() - start < NEWS_LIMIT.toNanos(); ) {
+            Optional<Place> place = executors.placeOf(process);
+            if (place.isPresent()) return place.get();
+            Thread.sleep(NEWS_POLL);
+        }
+        throw new IOException(process + " does not work for this program");
     }
 
     private void fill(FileReply.Builder reply, ReturnedFiles.Sender from, Place place, FileQuestion question)
@@ -139,12 +155,14 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
             case WORKS_IN_PLACE -> {
                 if (Files.isWritable(root)) Files.deleteIfExists(probeOf(from.process()));
                 if (question.getWorksInPlace()) hasOtherWriters = true;
+                if (question.getWorksInPlace() && !place.isSameMachine) hasUnseenWriters = true;
                 own.ifPresent(
                         folder -> folder.served.watch.suspect(Consent.FILE)); // makes a version, so all copies ask
                 reply.setVersion(publish());
             }
             case LIST -> {
                 ServedFolder folder = folderOf(question);
+                if (hasUnseenWriters) folder.watch.suspect("");
                 reply.setVersion(publish()); // first, so that the page has all changes of this version
                 reply.setPage(folder.page(question.getList().getAfter()).setHasOtherWriters(hasOtherWriters));
                 if (!question.hasOtherFolder()) noteWithheld(reply.getPage());
@@ -264,6 +282,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
+        own.ifPresent(folder -> folder.returned.close());
         folders().forEach(folder -> folder.watch.close());
     }
 }

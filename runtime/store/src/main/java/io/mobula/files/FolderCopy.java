@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +32,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -57,6 +58,12 @@ final class FolderCopy implements AutoCloseable {
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(Threads.daemon("mobula-files").factory());
     private long commits;
+
+    /** The paths that a process was seen to have open for appending. */
+    private final Set<String> logs = new HashSet<>();
+
+    /** The first conflict for which no task has failed yet. */
+    private final AtomicReference<@Nullable String> conflict = new AtomicReference<>();
 
     /** The version of the program's folder that the copy has. */
     private volatile long version;
@@ -112,12 +119,28 @@ final class FolderCopy implements AutoCloseable {
         run(() -> {
             if (!lacks(wanted)) return;
             returnChanges();
-            reached(changes.pull(this::isUnchanged));
+            var open = new OpenFiles(index.root());
+            reached(changes.pull(entry -> admits(entry, open)));
         });
     }
 
-    private boolean lacks(long wanted) {
-        return wanted > version || changes.hasOtherWriters();
+    boolean lacks(long wanted) {
+        return (wanted > version || changes.hasOtherWriters()) && !link.hasEnded();
+    }
+
+    /** A file that is being written must stay the same file, or the later writes would be lost. */
+    private boolean admits(FileEntry entry, OpenFiles open) throws IOException {
+        IndexedFile known = index.get(entry.getPath());
+        if (!isUnchanged(entry.getPath())) return false;
+        if (known.getEntry().getKind() != FileKind.FILE) return true;
+        if (entry.getKind() != FileKind.FILE) return !open.isWritten(entry.getPath());
+        if (entry.getIdentity() != known.getEntry().getIdentity()
+                && logs.contains(entry.getPath())
+                && open.isAppended(entry.getPath()))
+            index.put(known.toBuilder()
+                    .setEntry(known.getEntry().toBuilder().setIdentity(entry.getIdentity()))
+                    .build());
+        return true;
     }
 
     private boolean isUnchanged(String path) throws IOException {
@@ -137,19 +160,25 @@ final class FolderCopy implements AutoCloseable {
         if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) run(this::returnChanges);
     }
 
+    void throwConflict() {
+        String message = conflict.get() == null ? null : conflict.getAndSet(null);
+        if (message != null) throw new JobException(ErrorCode.FILE_CONFLICT, message, null);
+    }
+
     private void returnChanges() throws IOException {
         // Somebody who empties the cache must not thereby delete the user's files.
         if (!Files.exists(slot.index()))
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
         long news = watch.news();
         boolean isIdle = runningBodies.get() == 0;
+        var open = new OpenFiles(index.root());
+        for (String path : watch.takeOpened()) if (!logs.contains(path) && open.isAppended(path)) logs.add(path);
         Set<String> suspects = watch.take(path -> isIdle || !watch.isOpen(path));
-        var conflicts = new ArrayList<String>();
         try {
             for (int round = 1; !suspects.isEmpty(); round++) {
                 if (round > FolderPull.MAX_ROUNDS)
                     throw new IOException(suspects.iterator().next() + " changed whenever the program fetched it");
-                suspects = commit(changesAt(suspects), conflicts);
+                suspects = commit(changesAt(suspects));
                 var _ = watch.news();
                 suspects.removeIf(watch::isOpen); // its new writer returns it
             }
@@ -158,7 +187,6 @@ final class FolderCopy implements AutoCloseable {
         }
         hasOpenFiles = watch.hasSuspects();
         publishedNews = news;
-        if (!conflicts.isEmpty()) throw new JobException(ErrorCode.FILE_CONFLICT, conflicts.getFirst(), null);
     }
 
     private Map<String, IndexedFile> changesAt(Set<String> suspects) throws IOException {
@@ -174,7 +202,7 @@ final class FolderCopy implements AutoCloseable {
     }
 
     /** Returns the paths whose bytes the program could not read. */
-    private Set<String> commit(Map<String, IndexedFile> changed, List<String> conflicts) throws IOException {
+    private Set<String> commit(Map<String, IndexedFile> changed) throws IOException {
         var unread = new HashSet<String>();
         List<FileEntry> ordered = Entries.inOrder(
                 changed.values().stream().map(IndexedFile::getEntry).toList());
@@ -184,15 +212,17 @@ final class FolderCopy implements AutoCloseable {
             var undo = new HashMap<String, IndexedFile>();
             for (FileEntry after : batch) {
                 String path = after.getPath();
-                commit.addChanges(
-                        Change.newBuilder().setBefore(index.entry(path)).setAfter(after));
+                commit.addChanges(Change.newBuilder()
+                        .setBefore(index.entry(path))
+                        .setAfter(after)
+                        .setIsAppended(logs.contains(path)));
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
             }
             try {
                 FileReply reply = link.ask(FileQuestion.newBuilder().setCommit(commit));
                 versions.heard(link.program(), reply.getVersion());
-                conflicts.addAll(reply.getCommitted().getConflictsList());
+                reply.getCommitted().getConflictsList().forEach(message -> conflict.compareAndSet(null, message));
                 unread.addAll(reply.getCommitted().getUnreadList());
                 undo.keySet().retainAll(unread);
             } finally {
@@ -216,7 +246,7 @@ final class FolderCopy implements AutoCloseable {
                     })
                     .get();
         } catch (ExecutionException | RejectedExecutionException failure) {
-            if (failure.getCause() instanceof JobException conflict) throw conflict;
+
             if (!link.hasEnded()) throw FileFailures.notSent(failure);
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
@@ -241,7 +271,9 @@ final class FolderCopy implements AutoCloseable {
         try (slot;
                 watch) {
             var _ = watch.news();
-            Path left = Path.of(slot.folder() + "-left-" + System.currentTimeMillis());
+            Path left = slot.folder()
+                    .resolveSibling(FileCache.LEFT)
+                    .resolve(link.program() + "-" + System.currentTimeMillis());
             for (IndexedFile file : changesAt(watch.take(_ -> true)).values()) {
                 if (file.getEntry().getKind() != FileKind.FILE) continue;
                 Path kept = left.resolve(file.getEntry().getPath());

@@ -42,9 +42,9 @@ final class FolderPull {
     private static final Duration CLAIM_POLL = Duration.ofMillis(50);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
-    /** Tells whether a path of the copy is still as its index says. */
+    /** Tells whether the copy can take the program's entry without losing anything of its own. */
     interface LocalCheck {
-        boolean isUnchanged(String path) throws IOException;
+        boolean admits(FileEntry entry) throws IOException;
     }
 
     /** @param earlier an older copy on this machine, which may have some of the files */
@@ -161,7 +161,7 @@ final class FolderPull {
         if (needsBytes(entry) && drafts.of(entry).isEmpty())
             missed = Optional.of(path + " did not arrive in " + MAX_ROUNDS + " tries: " + drafts.lastMiss()
                     + ". If the work does not need it, name it in " + IgnoreRules.OWN_FILE);
-        else if (!writer.isBehindLink(path) && check.isUnchanged(path)) {
+        else if (!writer.isBehindLink(path) && check.admits(entry)) {
             index.put(writer.write(entry, drafts.of(entry)));
             pending.remove(path);
             if (entry.getKind() == FileKind.FILE) received.add(entry.getSha256());

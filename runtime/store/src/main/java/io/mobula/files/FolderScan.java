@@ -128,6 +128,7 @@ final class FolderScan {
         Path place = index.root().resolve(path);
         Selection.Choice choice = choose(path, kind);
         if (choice == Selection.Choice.SKIP) return FileKind.ABSENT;
+        if (Entries.isWithheld(index.entry(path))) choice = Selection.Choice.WITHHOLD; // work may have deleted the rule
         if (kind != FileKind.FOLDER) return choice == Selection.Choice.SEND ? kind : FileKind.WITHHELD_FILE;
         return Files.isReadable(place) && (choice == Selection.Choice.SEND || isEmpty(place))
                 ? kind

@@ -28,6 +28,9 @@ final class FolderWatch implements AutoCloseable {
     /** The suspects that were written, and not closed since. */
     private final Set<String> open = new HashSet<>();
 
+    /** The files that were created or first written since {@link #takeOpened}, and not closed. */
+    private final Set<String> opened = new HashSet<>();
+
     private long news;
 
     private FolderWatch(Optional<Inotify> kernel) {
@@ -68,9 +71,24 @@ final class FolderWatch implements AutoCloseable {
         for (String folder : watched.getOrDefault(event.watch(), Set.of())) {
             String path = Entries.child(folder, event.name());
             suspect(path);
-            if (event.is(Inotify.MODIFIED)) open.add(path);
-            else if (!event.is(Inotify.ATTRIBUTES)) open.remove(path);
+            if (!event.is(Inotify.OF_FOLDER | Inotify.ATTRIBUTES)) noteUse(path, event);
         }
+    }
+
+    private void noteUse(String path, Inotify.Event event) {
+        if (event.is(Inotify.CREATED)) opened.add(path); // it may be a link, which nobody closes
+        else if (event.is(Inotify.MODIFIED)) {
+            if (open.add(path)) opened.add(path);
+        } else {
+            open.remove(path);
+            opened.remove(path);
+        }
+    }
+
+    synchronized Set<String> takeOpened() {
+        Set<String> taken = Set.copyOf(opened);
+        opened.clear();
+        return taken;
     }
 
     synchronized void suspect(String path) {

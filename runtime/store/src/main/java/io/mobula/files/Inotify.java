@@ -21,13 +21,14 @@ import java.util.function.Consumer;
 final class Inotify implements AutoCloseable {
     static final int MODIFIED = 0x2;
     static final int ATTRIBUTES = 0x4;
+    static final int CREATED = 0x100;
     static final int OVERFLOW = 0x4000;
     static final int WATCH_ENDED = 0x8000;
     static final int OF_FOLDER = 0x4000_0000;
 
     private static final int CLOSED = 0x8;
     private static final int MOVED = 0xC0;
-    private static final int CREATED = 0x100;
+
     private static final int DELETED = 0x200;
     private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
     private static final int HEAD_BYTES = 16;

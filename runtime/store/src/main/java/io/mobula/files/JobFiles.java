@@ -1,10 +1,11 @@
 package io.mobula.files;
 
 import io.mobula.api.spi.ProgramFiles;
+import io.mobula.core.message.Message;
 import java.util.Optional;
 
 /**
- * The two things that a process does so that files follow calls. Both are cheap while no file changes.
+ * The things that a process does so that files follow calls. They are cheap while no file changes.
  *
  * <p>Thread safety: any thread. A method may block while files travel.
  *
@@ -14,18 +15,26 @@ public interface JobFiles {
     /** For a job whose files do not travel. */
     JobFiles NONE = new JobFiles() {};
 
-    /** Call it before a call or a result leaves this process. Returns a version that has the files written here so far. */
+    /** Call it before a call or an element leaves this process. Returns a version that has the files written here so far. */
     default long publish() {
         return 0;
     }
 
-    /** Returns when this process has the files of that version. */
-    default void await(long version) {}
+    /** Like {@link #publish}, at the end of a body. Only this method fails for a conflict. */
+    default void publishResult() {}
 
-    /** Like {@link #await}, for the newest version of which this process has heard. */
+    /** Whether {@link #awaitKnown} would block now. */
+    default boolean isBehind() {
+        return false;
+    }
+
+    /** Returns when this process has the files that the caller of a task and its dependencies have written. */
+    default void awaitCaller(Message.Push push) {}
+
+    /** Returns when this process has the newest version of which it has heard. */
     default void awaitKnown() {}
 
-    /** Like {@link #await}, but asks the program for its newest version. */
+    /** Like {@link #awaitKnown}, but asks the program for its newest version. */
     default void awaitNewest() {}
 
     /** A file that is still open is published only while no body runs, because it may be half written. */

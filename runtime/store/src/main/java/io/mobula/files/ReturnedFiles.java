@@ -13,13 +13,10 @@ import io.mobula.files.proto.CommitResult;
 import io.mobula.files.proto.FileEntry;
 import io.mobula.files.proto.FileKind;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,21 +25,19 @@ final class ReturnedFiles {
     /** @param node its name in messages */
     record Sender(ProcessId process, String node, BlobFetcher files) {}
 
-    private record Appender(ProcessId process, String path) {}
-
     private final ServedFolder folder;
     private final FolderWriter writer;
     private final Path keptFiles;
     private final String remedy;
+
+    /** Guarded by this. */
+    private boolean isClosed;
 
     // Guarded by the folder.
     private long commits;
 
     /** The paths that an executor has made. They are not kept when one deletes them. */
     private final Set<String> madeByWork = new HashSet<>();
-
-    /** The hash of an executor's file, all of whose lines the program's file has in another order. */
-    private final Map<Appender, String> merged = new HashMap<>();
 
     /**
      * @param keptFiles the folder for deleted files and for the losers of conflicts
@@ -73,17 +68,32 @@ final class ReturnedFiles {
                 var _ = folder.watch.news();
                 files.forEach(file -> folder.watch.suspect(file.getPath())); // the kernel misses writes over NFS
                 folder.refresh();
-                FolderScan rules = folder.scan();
-                for (Change change : changes) {
-                    FileEntry after = change.getAfter();
-                    if (after.getKind() == FileKind.FILE && drafts.of(after).isEmpty())
-                        result.addUnread(after.getPath());
-                    else if (mayReturn(after, rules))
-                        tryOne(sender, change, drafts.of(after)).ifPresent(result::addConflicts);
-                }
+                applyAll(sender, changes, drafts, result);
             }
         }
         return result.build();
+    }
+
+    private void applyAll(Sender sender, List<Change> changes, Drafts drafts, CommitResult.Builder result)
+            throws IOException {
+        FolderScan rules = folder.scan();
+        var open = new OpenFiles(folder.index.root());
+        // Its later writes would be lost. The other open files may belong to it, as a database does to its log.
+        boolean removesOpenFile = changes.stream()
+                .map(Change::getAfter)
+                .anyMatch(after -> after.getKind() == FileKind.ABSENT && open.isWritten(after.getPath()));
+        for (Change change : changes) {
+            FileEntry after = change.getAfter();
+            Optional<Path> draft = drafts.of(after);
+            if (after.getKind() == FileKind.FILE && draft.isEmpty()) result.addUnread(after.getPath());
+            else if (mayReturn(after, rules)) {
+                folder.announce(after.getPath()); // the sender must learn what has become of its change
+                Optional<String> obstacle = removesOpenFile && open.isWritten(after.getPath())
+                        ? Optional.of("the program has it open for writing. Close it before the call")
+                        : tryOne(sender, change, draft);
+                if (obstacle.isPresent()) result.addConflicts(conflict(sender, after.getPath(), draft, obstacle.get()));
+            }
+        }
     }
 
     /** Work cannot widen what the user has agreed to send. */
@@ -95,16 +105,13 @@ final class ReturnedFiles {
                 || rules.choose(after.getPath(), after.getKind()) != Selection.Choice.SKIP;
     }
 
-    /** Returns the message of a conflict. */
-    private Optional<String> tryOne(Sender sender, Change change, Optional<Path> draft) throws IOException {
+    /** Returns why the change is not applied. */
+    private synchronized Optional<String> tryOne(Sender sender, Change change, Optional<Path> draft) {
+        if (isClosed) return Optional.of("the program has ended");
         try {
             return applyOne(sender, change, draft);
         } catch (IOException failure) {
-            return conflict(
-                    sender,
-                    change.getAfter().getPath(),
-                    draft,
-                    "the program cannot write it: " + FileFailures.describe(failure));
+            return Optional.of("the program cannot write it: " + FileFailures.describe(failure));
         }
     }
 
@@ -113,27 +120,36 @@ final class ReturnedFiles {
         String path = after.getPath();
         FileEntry present = folder.index.entry(path);
         Path place = folder.index.root().resolve(path);
-        folder.announce(path); // the sender must learn what has become of its change
         if (writer.isBehindLink(path) || (present.getKind() != FileKind.LINK && Files.isSymbolicLink(place)))
-            return conflict(
-                    sender, path, draft, "it lies behind a link that leaves the folder. Write to a real folder");
-        if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) {
-            if (!isAlready(place, after, draft))
-                return conflict(sender, path, draft, "the program has another version, which was not sent. " + remedy);
-            folder.record(FolderIndex.plain(after));
-            folder.watch.suspect(path);
-        } else if (Entries.haveSameContent(present, change.getBefore())) write(sender, after, draft);
-        else if (draft.isPresent() && bothHaveAppended(sender, change, draft.get())) {
-            FolderWriter.append(place, draft.get(), change.getBefore().getSizeBytes());
-            merged.put(new Appender(sender.process, path), after.getSha256());
-        } else if (!Entries.haveSameContent(after, present) && !Entries.haveSameContent(after, change.getBefore()))
-            return conflict(
-                    sender,
-                    path,
-                    draft,
-                    "it has also changed elsewhere. Give each task a file of its own, or name a scratch file in "
+            return Optional.of("it lies behind a link that leaves the folder. Write to a real folder");
+        if (change.getIsAppended()
+                && Files.isRegularFile(place, NOFOLLOW_LINKS)
+                && continues(draft, change.getBefore()))
+            FolderWriter.append(place, draft.orElseThrow(), change.getBefore().getSizeBytes());
+        else if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) return adopt(after, draft);
+        else if (Entries.haveSameContent(present, change.getBefore())) write(sender, after, draft);
+        else if (!addsNothing(change, present, draft))
+            return Optional.of(
+                    "so has another node, or something on the program's machine. Give each task a file of its own, or name a cache or scratch file in "
                             + IgnoreRules.OWN_FILE);
         return Optional.empty();
+    }
+
+    /** For a path that has stayed behind. The work could not see it, so it may only have made the same again. */
+    private Optional<String> adopt(FileEntry after, Optional<Path> draft) throws IOException {
+        if (!isAlready(folder.index.root().resolve(after.getPath()), after, draft))
+            return Optional.of(
+                    "the program has another version, which was not sent. Delete that one, or send it. " + remedy);
+        folder.record(FolderIndex.plain(after));
+        return Optional.empty();
+    }
+
+    /** Two machines that have continued a file with equal bytes may each have appended them. */
+    private static boolean addsNothing(Change change, FileEntry present, Optional<Path> draft) throws IOException {
+        FileEntry before = change.getBefore();
+        return Entries.haveSameContent(change.getAfter(), before)
+                || (Entries.haveSameContent(change.getAfter(), present)
+                        && !(before.getSizeBytes() > 0 && continues(draft, before)));
     }
 
     private static boolean isAlready(Path place, FileEntry after, Optional<Path> draft) throws IOException {
@@ -154,32 +170,26 @@ final class ReturnedFiles {
         if (draft.isPresent()) folder.holders.add(after.getSha256(), sender.process);
     }
 
-    /** Whether both versions continue the same whole lines. Without such lines, appending looks like overwriting. */
-    private boolean bothHaveAppended(Sender sender, Change change, Path draft) throws IOException {
-        FileEntry before = change.getBefore();
-        String path = change.getAfter().getPath();
-        return before.getSizeBytes() > 0
-                && before.getIdentity() == change.getAfter().getIdentity()
-                && before.getIdentity() == folder.index.entry(path).getIdentity()
-                && continuesLines(draft, before)
-                && (before.getSha256().equals(merged.get(new Appender(sender.process, path)))
-                        || continuesLines(folder.index.root().resolve(path), before));
+    private static boolean continues(Optional<Path> draft, FileEntry before) throws IOException {
+        long length = before.getSizeBytes();
+        return draft.isPresent()
+                && Files.size(draft.get()) >= length
+                && (length == 0
+                        || Sha256.of(new Blob.InFile(draft.get(), length)).equals(before.getSha256()));
     }
 
-    private static boolean continuesLines(Path file, FileEntry before) throws IOException {
-        if (Files.size(file) < before.getSizeBytes()) return false;
-        var beginning = new Blob.InFile(file, before.getSizeBytes());
-        ByteBuffer last = ByteBuffer.allocate(1);
-        beginning.read(before.getSizeBytes() - 1, last);
-        return last.get(0) == '\n' && Sha256.of(beginning).equals(before.getSha256());
-    }
-
-    private Optional<String> conflict(Sender sender, String path, Optional<Path> draft, String why) throws IOException {
+    /** Keeps the node's version, and returns the message. */
+    private String conflict(Sender sender, String path, Optional<Path> draft, String why) throws IOException {
         String message = "Work on " + sender.node + " has changed " + path + ", but " + why;
-        if (draft.isEmpty()) return Optional.of(PrintableText.of(message));
+        if (draft.isEmpty()) return PrintableText.of(message);
         Path kept = keptFiles.resolve("conflict-" + commits).resolve(path);
         keep(draft.get(), kept);
-        return Optional.of(PrintableText.of(message + ". The node's version is kept as " + kept));
+        return PrintableText.of(message + ". The node's version is kept as " + kept);
+    }
+
+    /** Waits for the file that is being written, so that the program's end leaves no half of it. */
+    synchronized void close() {
+        isClosed = true;
     }
 
     private static void keep(Path file, Path kept) throws IOException {

@@ -47,6 +47,7 @@ class FilesPropertyTest {
                         node.await(version);
                         assertEquals(SmallCluster.contents(plain), SmallCluster.contents(node.workingFolder()));
                         change(random, plain, node.workingFolder());
+                        node.publishResult();
                         version = Math.max(version, node.publish());
                     } while (random.nextBoolean()); // a call from that task
                     assertEquals(SmallCluster.contents(plain), SmallCluster.contents(project));

@@ -2,6 +2,8 @@ package io.mobula.files;
 
 import static io.mobula.files.SmallCluster.contents;
 import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +20,7 @@ import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledOnOs(OS.LINUX)
 class TravellingFilesTest {
@@ -66,7 +70,7 @@ class TravellingFilesTest {
     }
 
     private static void assertFails(ErrorCode code, String text, FileClient node) {
-        var failure = assertThrows(JobException.class, node::publish);
+        var failure = assertThrows(JobException.class, node::publishResult);
         assertEquals(code, failure.code());
         assertTrue(failure.getMessage().contains(text), failure.getMessage());
     }
@@ -124,10 +128,12 @@ class TravellingFilesTest {
         assertFails(ErrorCode.FILE_CONFLICT, Consent.LINE, node);
         assertEquals(Map.of("a", "private", "b", "of work"), contents(project.resolve("data")));
         assertFalse(Files.exists(project.resolve(Consent.FILE)) || Files.exists(project.resolve("venv/evil")));
+        Files.delete(node.workingFolder().resolve(".gitignore"));
         node.awaitNewest();
         assertFalse(contents(node.workingFolder()).containsValue("private"));
 
         write(project, Consent.FILE, Consent.LINE);
+        write(project, ".gitignore", "data/");
         start();
         node = cluster.node(1);
         assertEquals(
@@ -157,18 +163,46 @@ class TravellingFilesTest {
         assertEquals(Map.of("a", "user"), contents(project));
     }
 
-    @Test
-    void linesThatTwoNodesAppendAllArriveInAFileThatIsOpen() throws IOException {
-        Path log = write(project, "log", "start\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"", "log"})
+    void theLinesOfLoggersOnAllMachinesArrive(String ignored) throws IOException {
+        write(project, ".gitignore", ignored);
         List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
-        try (Writer open = Files.newBufferedWriter(log, APPEND)) {
-            for (int call = 0; call < 4; call++) {
-                Files.writeString(nodes.get(call % 2).workingFolder().resolve("log"), "done\n", APPEND);
-                var _ = nodes.get(call % 2).publish();
+        try (Writer own = Files.newBufferedWriter(project.resolve("log"), CREATE, APPEND);
+                Writer first =
+                        Files.newBufferedWriter(nodes.get(0).workingFolder().resolve("log"), CREATE, APPEND);
+                Writer second =
+                        Files.newBufferedWriter(nodes.get(1).workingFolder().resolve("log"), CREATE, APPEND)) {
+            for (int call = 0; call < 6; call++) {
+                if (call % 3 == 1) nodes.get(call % 2).awaitNewest();
+                (call % 2 == 0 ? first : second).append("done\n").flush();
+                nodes.get(call % 2).publishResult();
             }
-            open.write("end\n");
+            own.write("end\n");
         }
-        assertEquals("start\n" + "done\n".repeat(4) + "end\n", Files.readString(log));
+        assertEquals("done\n".repeat(6) + "end\n", Files.readString(project.resolve("log")));
+    }
+
+    @Test
+    void equalLinesOfTwoNodesAreNeitherJoinedNorDroppedByAGuess() throws IOException {
+        write(project, "table", "head\n");
+        List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
+        for (FileClient node : nodes) write(node.workingFolder(), "table", "head\nrow\n");
+        nodes.getFirst().publishResult();
+        assertFails(ErrorCode.FILE_CONFLICT, "so has another node", nodes.getLast());
+        assertEquals(Map.of("table", "head\nrow\n"), contents(project));
+    }
+
+    @Test
+    void aDatabaseThatTheProgramHasOpenKeepsItsLog() throws IOException {
+        try (var _ = FileChannel.open(write(project, "db", "1"), WRITE);
+                var _ = FileChannel.open(write(project, "db-wal", "2"), WRITE)) {
+            FileClient node = cluster.node(1);
+            write(node.workingFolder(), "db", "12");
+            Files.delete(node.workingFolder().resolve("db-wal"));
+            assertFails(ErrorCode.FILE_CONFLICT, "Close it before the call", node);
+            assertEquals(Map.of("db", "1", "db-wal", "2"), contents(project));
+        }
     }
 
     @Test

@@ -85,6 +85,7 @@ public final class LiveProgram {
                 ? copy.folder() + value.substring(copy.original().toString().length())
                 : value));
         setup.timeZone().ifPresent(zone -> variables.put("TZ", zone));
+        variables.put("PATH", PackedProject.before(base.interpreter().resolveSibling(""), System.getenv("PATH")));
         variables.putAll(base.variables());
         List<Path> folders = copy().isEmpty() && base.interpreter().equals(own) ? setup.modulePath() : ownFoldersHere();
         variables.put(

@@ -210,7 +210,7 @@ public record PackedProject(String code, Environment environment, List<String> p
         return new Launch(interpreter, folder, preload, Map.copyOf(variables), program);
     }
 
-    private static String before(Path first, @Nullable String others) {
+    static String before(Path first, @Nullable String others) {
         return others == null || others.isEmpty() ? first.toString() : first + File.pathSeparator + others;
     }
 

@@ -39,6 +39,18 @@ public record Program(
         @AddedField boolean followsFiles,
         @AddedField Optional<String> installation)
         implements ProgramSource {
+    /** The form that nodes of release {@code bab90e384} send. */
+    public Program(
+            String id,
+            String namespace,
+            String interpreter,
+            String python,
+            String folder,
+            Optional<PackedProject> project,
+            Map<String, String> variables) {
+        this(id, namespace, interpreter, python, folder, project, variables, false, Optional.empty());
+    }
+
     Program with(Map<String, String> more) {
         if (more.isEmpty()) return this;
         var all = new HashMap<>(variables);
@@ -56,9 +68,8 @@ public record Program(
         return followsFiles ? with(project.orElseGet(() -> live().packed(Path.of(folder)))) : this;
     }
 
-    /** Whether a copy of the folder needs the packages of its requirements, because the program has others. */
-    boolean needsRequirements() {
-        return project.isPresent() && installation.isEmpty();
+    boolean isEmbedded() {
+        return !followsFiles && project.isEmpty();
     }
 
     @Override

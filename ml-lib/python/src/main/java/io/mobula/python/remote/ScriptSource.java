@@ -2,6 +2,7 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramEnvironment;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -36,20 +38,34 @@ public record ScriptSource(
 
     /** Packs the project anew, because the program may have written or edited files since it has connected. */
     static ScriptSource of(Program program, Fields given, ObjectRef<Pickled> values) {
-        PackedProject project = PackedProject.of(
-                        Path.of(given.text("folder")),
-                        program.needsRequirements() ? Optional.empty() : Optional.of("python3"),
-                        given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet()),
-                        ProgramEnvironment.of(given.mapOf("files", byte[].class)))
-                .withPreload(given.texts("preload"));
+        PackedProject project = pack(program, given).withPreload(given.texts("preload"));
         var versions = new TreeMap<>(given.mapOf("versions", String.class));
         program.variables().forEach((name, value) -> {
             // An embedded program sets it to its own module path, which changes with its working folder.
             if (!name.equals("PYTHONPATH")) versions.put("the variable " + name, value);
         });
-        project.environment().lock().ifPresent(lock -> versions.put("the lock of the Python packages", lock));
+        if (program.installation().isEmpty())
+            project.environment().lock().ifPresent(lock -> versions.put("the lock of the Python packages", lock));
         return new ScriptSource(
                 UUID.randomUUID().toString(), program.with(project), values, versions, given.texts("paths"));
+    }
+
+    /** If the program sends its packages, a lock only serves the nodes that cannot use them. */
+    private static PackedProject pack(Program program, Fields given) {
+        Function<Optional<String>, PackedProject> packFor = interpreter -> PackedProject.of(
+                Path.of(given.text("folder")),
+                interpreter,
+                given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet()),
+                ProgramEnvironment.of(given.mapOf("files", byte[].class)));
+        try {
+            return packFor.apply(program.isEmbedded() ? Optional.of(program.interpreter()) : Optional.empty());
+        } catch (PythonException failure) {
+            if (program.installation().isEmpty() || failure.code() != PythonException.Code.PYTHON_ENVIRONMENT_FAILED)
+                throw failure;
+            System.err.println("Only nodes that get this program's packages while it runs can do its work. "
+                    + failure.getMessage());
+            return packFor.apply(Optional.of("python3"));
+        }
     }
 
     PackedProject project() {

@@ -1,5 +1,6 @@
 package io.mobula.session.error;
 
+import io.mobula.files.Consent;
 import java.io.FileNotFoundException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,9 +28,11 @@ final class MissingFile {
             boolean relative = !Path.of("/").resolve(name.get()).equals(Path.of(name.get()));
             String where = relative
                     ? "A relative path begins in the folder of the process on " + node
+                            + ". `mobula run` sends the program's folder there, but files that Git ignores need the line '"
+                            + Consent.LINE + "' in " + Consent.FILE
                     : "The file is not on " + node;
-            return ". " + where
-                    + ". Read the file in the program and capture its contents, or name a path that every node has";
+            return ". " + where + (relative ? ". Or read" : ". Read")
+                    + " the file in the program and capture its contents, or name a path that every node has";
         }
         return "";
     }

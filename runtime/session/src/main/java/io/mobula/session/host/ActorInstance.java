@@ -18,6 +18,7 @@ import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.entries.Image;
 import io.mobula.executor.BodyRun;
+import io.mobula.files.JobFiles;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.Payloads;
@@ -49,6 +50,9 @@ final class ActorInstance implements RunningTask.Actor {
 
     /** The last snapshot, while the actor is created from it. */
     private volatile @Nullable Restoration restoration;
+
+    /** Returns the files that the object writes when it is closed. */
+    private volatile JobFiles files = JobFiles.NONE;
 
     /** The running factory; null when none runs. */
     private volatile @Nullable BodyRun making;
@@ -128,6 +132,7 @@ final class ActorInstance implements RunningTask.Actor {
             return;
         }
         try {
+            files = runtime.files();
             var running = RunningTask.ofMaking(this, runtime, host.node(), run);
             var storage = new SnapshotStorage(spec(), hosted.epoch, runtime);
             if (creation.snapshotNumber() > 0) restoration = new Restoration(creation, storage, running.session());
@@ -294,6 +299,7 @@ final class ActorInstance implements RunningTask.Actor {
         host.process().runner().start(_ -> {
             try {
                 closeable.close();
+                var _ = files.publish();
             } catch (Throwable thrown) {
                 LOG.warn("{} has ended, and its close() failed", ActorNames.full(spec()), thrown);
             } finally {

@@ -12,6 +12,7 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyRun;
+import io.mobula.files.JobFiles;
 import io.mobula.process.HeapLimit;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.Payloads;
@@ -37,12 +38,22 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
         var running = RunningTask.ofTask(task, runtime, node, run);
         try {
             return running.in(
-                    () -> payloads.answer(task, ReturnValues.ofTask(payloads.run(task, running), payloads.name(task))));
+                    () -> payloads.answer(task, ReturnValues.ofTask(runBody(task, running), payloads.name(task))));
         } catch (Throwable thrown) {
             Optional<RefKey> lost = running.endedFor(PrintableError.of(thrown));
             return lost.isPresent()
                     ? new Outcome.Failed(new Failure.OwnerDied(lost.get()))
                     : failed(runtime, task, node, thrown);
+        }
+    }
+
+    private static @Nullable Object runBody(HostedTask task, RunningTask running) throws Throwable {
+        JobFiles files = running.runtime().files();
+        files.bodyBegins();
+        try {
+            return running.runtime().payloads().run(task, running);
+        } finally {
+            files.bodyEnded();
         }
     }
 
@@ -65,7 +76,7 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
     /** The files of a failed task often tell why. Its own exception stays the outcome. */
     private static void returnFiles(JobRuntime runtime, Throwable thrown) {
         try {
-            var _ = runtime.files().publish();
+            runtime.files().publishResult();
         } catch (MobulaException notReturned) {
             thrown.addSuppressed(notReturned);
         }

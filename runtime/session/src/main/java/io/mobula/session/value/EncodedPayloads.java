@@ -16,11 +16,9 @@ import io.mobula.core.id.RefKey;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Dependency;
 import io.mobula.core.message.Failure;
-import io.mobula.core.message.Message;
 import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.durable.DurableValues;
-import io.mobula.files.JobFiles;
 import io.mobula.process.Cell;
 import io.mobula.session.CellRef;
 import io.mobula.session.JobRuntime;
@@ -362,24 +360,11 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public @Nullable Object run(HostedTask task, RunningTask running, Object... arguments) throws Throwable {
-        JobFiles files = runtime().files();
-        awaitFilesOfCaller(task.push, files);
-        files.bodyBegins();
-        try {
-            if (!code.codec.carriesSnippets()) return decodeAndRun(task, running, arguments);
-            try (var _ = SnippetVariable.openScope()) {
-                return decodeAndRun(task, running, arguments);
-            }
-        } finally {
-            files.bodyEnded();
+        runtime().files().awaitCaller(task.push);
+        if (!code.codec.carriesSnippets()) return decodeAndRun(task, running, arguments);
+        try (var _ = SnippetVariable.openScope()) {
+            return decodeAndRun(task, running, arguments);
         }
-    }
-
-    /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
-    private void awaitFilesOfCaller(Message.Push push, JobFiles files) {
-        if (push.attempt() > 1) files.awaitNewest();
-        else if (!push.dependencies().isEmpty()) files.awaitKnown();
-        else if (push.job().equals(runtime().job())) files.await(((EncodedWork) push.work()).filesVersion());
     }
 
     private @Nullable Object decodeAndRun(HostedTask task, RunningTask running, Object[] arguments) throws Throwable {
@@ -401,7 +386,7 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Outcome answer(HostedTask task, @Nullable Object value) {
-        var _ = runtime().files().publish();
+        runtime().files().publishResult();
         var port = new RefPorts.Encoding(runtime());
         Layout layout = code.codec.layOut(value, port);
         if (!port.kept.isEmpty()) afterResult(task, port.beginUse(List.of())); // until the owner holds the refs itself

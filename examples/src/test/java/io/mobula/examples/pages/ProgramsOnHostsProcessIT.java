@@ -1,0 +1,144 @@
+package io.mobula.examples.pages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.mobula.cli.hosts.SshLab;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs programs of the manual on two hosts. One has only sshd, and the other also a Python without packages. */
+@Timeout(300)
+class ProgramsOnHostsProcessIT {
+    /** Each program makes four tasks and four calls of its actor. */
+    private static final int CALLS = 8;
+
+    private static final String CONSENT = "send = ignored-files, variables";
+
+    private static final Set<String> earlierTasks = new HashSet<>();
+
+    @AutoClose
+    private static SshLab lab;
+
+    @BeforeAll
+    @Timeout(600)
+    static void startCluster() throws IOException {
+        lab = SshLab.start("a", "b");
+        lab.installPython("a");
+        // The hosts get a copy of the laptop's packages, so it has few.
+        lab.succeeds("""
+                python3 -m venv --without-pip venv
+                packages=$(python3 -c 'import site; print(site.getsitepackages()[0])')
+                cp -r $packages/{cloudpickle,numpy}* venv/lib/*/site-packages
+                """);
+        lab.succeeds("mkdir clone; ln -s $PRODUCT/mobula clone");
+        // The settings only make the cluster patient with a busy machine.
+        lab.succeeds(
+                "cd clone; ./mobula cluster up --hosts a,b --wait 5m --set control.node-timeout=20s",
+                "Mobula is up: 2 nodes",
+                "10.78.0.1:7400",
+                "10.78.0.2:7400");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"java, First.java", "python, first/first.py"})
+    void theHostsComputeTheOutputThatTheReadmeShows(String language, String file) throws IOException {
+        Page readme = Page.read("README.md").from("A first program").firstSection();
+        Command command = readme.commands().stream()
+                .filter(shown -> shown.line().endsWith(" " + file))
+                .findFirst()
+                .orElseThrow();
+        lab.save("clone/" + file, readme.blocks(language).getFirst());
+
+        var _ = newTasks();
+        String printed = outputOf("clone", command.line());
+
+        assertEquals(command.output(), printed.lines().toList());
+        assertEquals(
+                CALLS,
+                newTasks().stream()
+                        .filter(ProgramsOnHostsProcessIT::hasFinishedOnAHost)
+                        .count());
+    }
+
+    @Test
+    void aPythonProgramBringsItsIgnoredDataAndItsPackagesAndGetsItsResults() throws IOException {
+        saveData("shop");
+        lab.save(
+                "shop/scripts/shout.py",
+                Page.read("docs/program-files.md").blocks("python").getFirst() + """
+
+                import socket, numpy
+
+                @mobula.remote(num_cpus=int(mobula.cluster_resources()["CPU"]) // 2)
+                class Host:
+                    def total(self):
+                        return socket.gethostname(), int(numpy.loadtxt(Path(__file__).parents[1] / "data/sales.csv").sum())
+
+                hosts = [Host.remote(), Host.remote()]
+                print(sorted(mobula.get([host.total.remote() for host in hosts])))
+                """);
+        assertEquals("results/grüße.txt HELLO\n[('a', 6), ('b', 6)]\n", outputOf("shop", "python scripts/shout.py"));
+    }
+
+    @Test
+    void aJavaProgramReadsAndWritesItsFiles() throws IOException {
+        saveData("mill");
+        lab.save("mill/Copy.java", """
+                import io.mobula.api.Mobula;
+
+                void main() throws IOException {
+                    try (Mobula mobula = Mobula.connect()) {
+                        Files.createDirectory(Path.of("results"));
+                        var written = mobula.submit(() -> {
+                            try (var out = new FileOutputStream(new File("results/copy").getAbsolutePath())) {
+                                return Files.copy(Path.of("data/grüße.txt").toAbsolutePath(), out);
+                            }
+                        });
+                        IO.println(mobula.submit(() -> written.get() == new File("results/copy").length()).get());
+                        IO.println(Files.readString(Path.of("results/copy")));
+                    }
+                }
+                """);
+        assertEquals("true\nhello\n", outputOf("mill", "mobula run Copy.java"));
+        lab.fails(
+                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
+    }
+
+    private static void saveData(String project) throws IOException {
+        lab.save(project + "/.gitignore", "data/\nresults/\n");
+        lab.save(project + "/.mobulaproject", CONSENT);
+        lab.save(project + "/data/grüße.txt", "hello");
+        lab.save(project + "/data/sales.csv", "1 2 3");
+    }
+
+    private static String outputOf(String folder, String command) throws IOException {
+        lab.succeeds("PATH=~/venv/bin:$PATH; cd " + folder + "; " + command + " >~/output");
+        return lab.succeeds("cat output");
+    }
+
+    /** Returns the tasks and actor calls that the nodes have recorded since the last call of this method. */
+    private static List<JsonNode> newTasks() throws IOException {
+        lab.await("mobula list tasks --json >tasks.json && grep -qF '\"silent\" : [ ]' tasks.json");
+        var tasks = new ArrayList<JsonNode>();
+        for (JsonNode task :
+                JsonMapper.shared().readTree(lab.succeeds("cat tasks.json")).path("rows"))
+            if (earlierTasks.add(task.path("id").asString())) tasks.add(task);
+        return tasks;
+    }
+
+    private static boolean hasFinishedOnAHost(JsonNode task) {
+        return task.path("state").asString().equals("FINISHED")
+                && List.of("a", "b").contains(task.path("node").asString());
+    }
+}
