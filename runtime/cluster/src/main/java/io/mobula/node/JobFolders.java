@@ -27,9 +27,15 @@ final class JobFolders implements AutoCloseable {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
     private static final Logger LOG = LazyLogger.of(JobFolders.class);
 
+    /** Otherwise each waiting task would have the program read a folder that is too large. */
+    private static final Duration KEEP_FAILURE = Duration.ofSeconds(10);
+
+    private record Failure(Exception cause, long atNanos) {}
+
     private final TaskHosting.NodeParts node;
     private final Path firstFolder = Path.of("").toAbsolutePath();
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
+    private final Map<ProcessId, Failure> failures = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
     JobFolders(TaskHosting.NodeParts node) {
@@ -45,8 +51,12 @@ final class JobFolders implements AutoCloseable {
     JobFiles open(ProcessId job, JobSpec spec) {
         FileClient resumed = clients.get(job);
         if (resumed != null) return resumed;
-        var link = new Link(job);
+
         if (!spec.offersFiles()) return JobFiles.NONE;
+        var link = new Link(job);
+        Failure last = failures.get(job);
+        if (last != null && System.nanoTime() - last.atNanos < KEEP_FAILURE.toNanos() && !link.hasEnded())
+            throw FileFailures.notSent(last.cause);
         try {
             var client = new FileClient(
                     link,
@@ -59,6 +69,7 @@ final class JobFolders implements AutoCloseable {
         } catch (IOException | UncheckedIOException | InvalidPathException failure) {
             end(job);
             node.peers().sessions().fileVersions().forget(job);
+            failures.put(job, new Failure(failure, System.nanoTime()));
             if (!link.hasEnded()) throw FileFailures.notSent(failure);
             LOG.info("The program of {} has ended, so relative paths of its Java work begin in {}", job, firstFolder);
             return JobFiles.NONE;
@@ -82,6 +93,7 @@ final class JobFolders implements AutoCloseable {
     }
 
     void end(ProcessId job) {
+        failures.remove(job);
         Optional.ofNullable(clients.remove(job)).ifPresent(FileClient::close);
     }
 

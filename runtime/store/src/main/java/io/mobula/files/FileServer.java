@@ -79,6 +79,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final Path root;
     private final String probe = ".mobula-probe-" + UUID.randomUUID() + "-";
     private final Map<String, ServedFolder> others = new ConcurrentHashMap<>();
+    private final Object addingOther = new Object();
     private final Map<ProcessId, LastCommit> commits = new ConcurrentHashMap<>();
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
@@ -170,15 +171,19 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
             case COMMIT ->
                 reply.setCommitted(commit(from, question.getCommit())).setVersion(publish());
             case LOCATE -> reply.setLocations(folderOf(question).holders.locate(from.process(), question.getLocate()));
-            case PROGRESS ->
-                settings.notes.accept("Sending %s to %s: %,d of %,d MiB"
-                        .formatted(
-                                question.hasOtherFolder() ? question.getOtherFolder() : root,
-                                place.node,
-                                question.getProgress().getReceivedBytes() >> 20,
-                                question.getProgress().getTotalBytes() >> 20));
+            case PROGRESS -> noteProgress(question, place);
             case QUESTION_NOT_SET -> throw new IOException("the program's Mobula is older than the node's");
         }
+    }
+
+    private void noteProgress(FileQuestion question, Place place) {
+        long totalBytes = Math.max(1, question.getProgress().getTotalBytes());
+        settings.notes.accept("Sending %s to %s: %d %% of %,d MiB"
+                .formatted(
+                        question.hasOtherFolder() ? question.getOtherFolder() : root,
+                        place.node,
+                        100 * question.getProgress().getReceivedBytes() / totalBytes,
+                        Math.ceilDiv(totalBytes, 1 << 20)));
     }
 
     private Path probeOf(ProcessId executor) {
@@ -247,7 +252,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private ServedFolder folderOf(FileQuestion question) throws Exception {
         if (!question.hasOtherFolder()) return ownFolder().served;
         String name = question.getOtherFolder();
-        synchronized (settings) {
+        synchronized (addingOther) {
             if (!others.containsKey(name))
                 others.put(name, new ServedFolder(otherSource(name), FolderWatch.blind(), self));
             return others.get(name);

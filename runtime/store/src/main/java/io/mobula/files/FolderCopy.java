@@ -216,6 +216,7 @@ final class FolderCopy implements AutoCloseable {
                         .setBefore(index.entry(path))
                         .setAfter(after)
                         .setIsAppended(logs.contains(path)));
+                if (after.getKind() != FileKind.FILE) logs.remove(path);
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
             }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +48,7 @@ public record ProgramInterpreter(Path own, String installation) {
                 FOUND.put(
                         this,
                         search(program.get().setup(), program.get().files().get()));
-            return FOUND.get(this);
+            return Objects.requireNonNull(FOUND.get(this));
         }
     }
 
