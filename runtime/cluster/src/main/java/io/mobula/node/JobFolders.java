@@ -69,7 +69,8 @@ final class JobFolders implements AutoCloseable {
         } catch (IOException | UncheckedIOException | InvalidPathException failure) {
             end(job);
             node.peers().sessions().fileVersions().forget(job);
-            failures.put(job, new Failure(failure, System.nanoTime()));
+            // The cancel of one task must not fail the work that waits behind it.
+            if (!Thread.currentThread().isInterrupted()) failures.put(job, new Failure(failure, System.nanoTime()));
             if (!link.hasEnded()) throw FileFailures.notSent(failure);
             LOG.info("The program of {} has ended, so relative paths of its Java work begin in {}", job, firstFolder);
             return JobFiles.NONE;
