@@ -35,7 +35,7 @@ def setup() -> dict[str, str]:
         "packages": _list([PYTHON, *(one.name for one in packages if one.name.partition("-")[0] not in _TOOLS)]),
         "describe": _DESCRIBE,
         "path": _list(map(os.path.abspath, sys.path)),
-        "own": _list(filter(Path.is_dir, own)),
+        "own": _list(folder for folder in own if folder.is_dir()),
         **{f"file {name}": base64.b64encode(content).decode() for name, content in environment.files().items()},
         **({"zone": zone} if (zone := _time_zone()) else {}),
     }

@@ -23,6 +23,7 @@ public final class Stacks {
             "io.mobula.driver.",
             "io.mobula.durable.",
             "io.mobula.executor.",
+            "io.mobula.folders.",
             "io.mobula.link.",
             "io.mobula.node.",
             "io.mobula.output.",

@@ -6,7 +6,7 @@ import io.mobula.attach.message.Listening;
 import io.mobula.core.message.JobShare;
 import io.mobula.driver.ClusterDriver;
 import io.mobula.driver.ConnectTarget;
-import io.mobula.files.FileServer;
+import io.mobula.folders.FileServer;
 import io.mobula.node.HostIdentity;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.store.ObjectStore;

@@ -31,7 +31,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.ProcessValues;
-import io.mobula.files.FileServer;
+import io.mobula.folders.FileServer;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.link.BulkLinks;
 import io.mobula.link.BulkNodes;

@@ -15,7 +15,7 @@ import io.mobula.control.JobSpec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Share;
-import io.mobula.files.JobFiles;
+import io.mobula.folders.JobFiles;
 import io.mobula.link.BulkLinks;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;

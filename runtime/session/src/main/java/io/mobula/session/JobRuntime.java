@@ -15,7 +15,7 @@ import io.mobula.core.id.TaskId;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Share;
 import io.mobula.core.waiting.CapacityUse;
-import io.mobula.files.JobFiles;
+import io.mobula.folders.JobFiles;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.LocalProcess;
 import io.mobula.session.capacity.CapacityView;

@@ -11,7 +11,7 @@ import io.mobula.attach.proto.ToNodeProto;
 import io.mobula.call.proto.HelloProto;
 import io.mobula.control.proto.ControlEntryProto;
 import io.mobula.entries.proto.EntryLogHeader;
-import io.mobula.files.proto.FileQuestion;
+import io.mobula.folders.proto.FileQuestion;
 import io.mobula.release.ThisRelease;
 import io.mobula.store.proto.BulkHeader;
 import io.mobula.wire.proto.FrameProto;

@@ -1,6 +1,6 @@
 package io.mobula.session.error;
 
-import io.mobula.files.Consent;
+import io.mobula.folders.Consent;
 import java.io.FileNotFoundException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -18,7 +18,7 @@ import io.mobula.core.message.Opaque;
 import io.mobula.core.message.Outcome;
 import io.mobula.entries.Image;
 import io.mobula.executor.BodyRun;
-import io.mobula.files.JobFiles;
+import io.mobula.folders.JobFiles;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.Payloads;

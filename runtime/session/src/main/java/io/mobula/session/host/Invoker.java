@@ -12,7 +12,7 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.executor.BodyRun;
-import io.mobula.files.JobFiles;
+import io.mobula.folders.JobFiles;
 import io.mobula.process.HeapLimit;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.Payloads;

@@ -18,7 +18,7 @@ import io.mobula.core.process.ProcessCore;
 import io.mobula.core.waiting.CapacityUse;
 import io.mobula.core.waiting.Wait;
 import io.mobula.executor.BodyInvoker;
-import io.mobula.files.JobFiles;
+import io.mobula.folders.JobFiles;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.DirectoryClient;
 import io.mobula.process.Links;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.core.message.Message;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.system.LazyLogger;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.LocateRequest;
-import io.mobula.files.proto.Locations;
+import io.mobula.folders.proto.LocateRequest;
+import io.mobula.folders.proto.Locations;
 import io.mobula.wire.CommonProtos;
 import java.util.HashMap;
 import java.util.Map;

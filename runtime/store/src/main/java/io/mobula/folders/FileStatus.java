@@ -1,7 +1,7 @@
-package io.mobula.files;
+package io.mobula.folders;
 
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.IndexedFile;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.IndexedFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

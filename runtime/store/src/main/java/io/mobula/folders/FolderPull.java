@@ -1,16 +1,16 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.FileQuestion;
-import io.mobula.files.proto.FileReply;
-import io.mobula.files.proto.ListRequest;
-import io.mobula.files.proto.LocateRequest;
-import io.mobula.files.proto.Progress;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.FileQuestion;
+import io.mobula.folders.proto.FileReply;
+import io.mobula.folders.proto.ListRequest;
+import io.mobula.folders.proto.LocateRequest;
+import io.mobula.folders.proto.Progress;
 import io.mobula.wire.CommonProtos;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.code.BlobFetcher;
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.FileReply;
+import io.mobula.folders.proto.FileReply;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
@@ -8,10 +8,10 @@ import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.Sha256;
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.Change;
-import io.mobula.files.proto.CommitResult;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
+import io.mobula.folders.proto.Change;
+import io.mobula.folders.proto.CommitResult;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

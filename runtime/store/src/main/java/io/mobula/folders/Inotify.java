@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;

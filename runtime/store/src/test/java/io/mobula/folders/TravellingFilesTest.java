@@ -1,6 +1,6 @@
-package io.mobula.files;
+package io.mobula.folders;
 
-import static io.mobula.files.SmallCluster.contents;
+import static io.mobula.folders.SmallCluster.contents;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -11,11 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
-import io.mobula.files.proto.Change;
-import io.mobula.files.proto.Commit;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.FileQuestion;
+import io.mobula.folders.proto.Change;
+import io.mobula.folders.proto.Commit;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.FileQuestion;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.OutputStream;

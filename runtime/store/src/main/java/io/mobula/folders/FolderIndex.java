@@ -1,12 +1,12 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.IndexedFile;
-import io.mobula.files.proto.SavedIndex;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.IndexedFile;
+import io.mobula.folders.proto.SavedIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -19,7 +19,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** The entries of a folder when it was last compared with its peer. Serves the files by their hashes. Thread safety: any thread. */
 final class FolderIndex implements BlobSource {
@@ -92,6 +91,6 @@ final class FolderIndex implements BlobSource {
                 .setFolder(root.toString())
                 .addAllFiles(byPath.values())
                 .build();
-        AtomicFile.at(file).withDraft(UUID.randomUUID() + ".part").write(saved::writeTo);
+        AtomicFile.shared(file).write(saved::writeTo);
     }
 }

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;

@@ -1,13 +1,13 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.code.Blob;
 import io.mobula.code.Sha256;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.IndexedFile;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.IndexedFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

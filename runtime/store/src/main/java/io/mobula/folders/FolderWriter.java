@@ -1,14 +1,14 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.IndexedFile;
+import io.mobula.api.spi.AtomicFile;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.IndexedFile;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,11 +111,11 @@ record FolderWriter(FolderIndex index) {
 
     private static void move(Path draft, Path place) throws IOException {
         try {
-            Files.move(draft, place, ATOMIC_MOVE);
+            AtomicFile.rename(draft, place);
         } catch (AtomicMoveNotSupportedException otherDisk) {
             Path near = place.resolveSibling(".mobula-" + draft.getFileName());
             try {
-                Files.move(Files.copy(draft, near, COPY_ATTRIBUTES), place, ATOMIC_MOVE);
+                AtomicFile.rename(Files.copy(draft, near, COPY_ATTRIBUTES), place);
             } finally {
                 Files.deleteIfExists(near);
             }

@@ -1,10 +1,10 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import com.google.protobuf.ByteString;
 import io.mobula.code.BlobFetcher;
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.FileQuestion;
-import io.mobula.files.proto.FileReply;
+import io.mobula.folders.proto.FileQuestion;
+import io.mobula.folders.proto.FileReply;
 import java.io.IOException;
 
 /** An executor's way to its program, and to the program's other executors. Thread safety: any thread. */

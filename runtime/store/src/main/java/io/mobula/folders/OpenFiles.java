@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.IgnoreRules;
-import io.mobula.files.proto.FileKind;
+import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;

@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
@@ -6,12 +6,12 @@ import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.Commit;
-import io.mobula.files.proto.CommitResult;
-import io.mobula.files.proto.FileQuestion;
-import io.mobula.files.proto.FileReply;
-import io.mobula.files.proto.ListPage;
-import io.mobula.files.proto.Welcome;
+import io.mobula.folders.proto.Commit;
+import io.mobula.folders.proto.CommitResult;
+import io.mobula.folders.proto.FileQuestion;
+import io.mobula.folders.proto.FileReply;
+import io.mobula.folders.proto.ListPage;
+import io.mobula.folders.proto.Welcome;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;

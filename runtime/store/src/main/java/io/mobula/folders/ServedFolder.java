@@ -1,9 +1,9 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.core.id.ProcessId;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.IndexedFile;
-import io.mobula.files.proto.ListPage;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.IndexedFile;
+import io.mobula.folders.proto.ListPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.files.proto.Change;
-import io.mobula.files.proto.Commit;
-import io.mobula.files.proto.FileEntry;
-import io.mobula.files.proto.FileKind;
-import io.mobula.files.proto.FileQuestion;
-import io.mobula.files.proto.FileReply;
-import io.mobula.files.proto.IndexedFile;
+import io.mobula.folders.proto.Change;
+import io.mobula.folders.proto.Commit;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
+import io.mobula.folders.proto.FileQuestion;
+import io.mobula.folders.proto.FileReply;
+import io.mobula.folders.proto.IndexedFile;
 import io.mobula.system.FileTrees;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;

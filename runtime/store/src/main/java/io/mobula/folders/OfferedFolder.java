@@ -1,4 +1,4 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.FileOffer;
 import java.io.IOException;

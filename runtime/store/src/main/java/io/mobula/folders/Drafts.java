@@ -1,10 +1,10 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.code.Manifest;
 import io.mobula.code.Sha256;
-import io.mobula.files.proto.FileEntry;
+import io.mobula.folders.proto.FileEntry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
-package io.mobula.files;
+package io.mobula.folders;
 
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.core.message.Message;
-import io.mobula.files.proto.FileQuestion;
-import io.mobula.files.proto.FileReply;
-import io.mobula.files.proto.Welcome;
+import io.mobula.folders.proto.FileQuestion;
+import io.mobula.folders.proto.FileReply;
+import io.mobula.folders.proto.Welcome;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
