@@ -21,7 +21,7 @@ LAYERS = [
     {"_worker", "_client"},
     {"__init__"},
     {"__main__", "_preview", "testing", "util"},
-    {"experimental"},
+    {"experimental", "_submit"},
 ]
 """A part imports only from the lines above its own."""
 

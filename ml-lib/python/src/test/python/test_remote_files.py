@@ -81,6 +81,49 @@ print(*map(read, mobula.map(["x", "y"], lambda name: write(f"results/{name}", na
 print(get(next(pages.remote())) == str(ROOT / "results/page"), *sorted(os.listdir("results")))
 """
 
+LIBRARIES = """
+import os, sys
+from pathlib import Path
+ROOT = Path(__file__).resolve().parents[1]
+sys.path += [str(ROOT / "src"), str(ROOT.parent / "library")]
+import far, mobula, tariff
+NAME = os.environ["MOBULA_FILES"]
+tariff.BONUS = 2
+with open("data/big", "wb") as big:
+    big.truncate(70 << 20)
+
+def facts():
+    size = len(Path("data/big").read_bytes()) >> 20
+    return f"{tariff.rate()} {tariff.BONUS} {far.NAME} {os.environ['COLOUR']} {size}"
+
+def fit(config):
+    Path("results/model").write_text(f"{facts()} {config['n']}")
+    (ROOT / f"results/shared-{config['n']}").touch()
+    Path("data/big").write_text("own")
+    return {"score": config["n"]}
+
+search = mobula.sweep(NAME, fit, space={"n": {"choice": [1, 2]}}, search="grid", maximize="score", quiet=True)
+print(*(file.read_text() for file in search.best.copy_files("best")), facts(), sep="|")
+mobula.train(NAME, lambda worker: Path("results/rank").write_text(facts()), workers=1)
+
+@mobula.workflow
+def report(w):
+    w.signal("go")
+    w.task("write", lambda: Path("results/step").write_text(facts()))
+    return w.task("read", lambda: Path("results/rank").read_text())
+
+class Shop:
+    def ask(self):
+        return facts()
+
+run, service = mobula.start(report), mobula.deploy(NAME, Shop, listen={"port": 0})
+Path("src/tariff/__init__.py").write_text("half of an edit")
+run.signal("go")
+print(run.result(), Path("results/step").read_text(), service.handle().ask(), sep="|")
+service.remove()
+print(*sorted(os.listdir("results")))
+"""
+
 FILES = {
     "pyproject.toml": "",
     ".gitignore": "data/\nresults/",
@@ -118,6 +161,14 @@ def test_a_program_has_the_files_and_settings_of_a_plain_run(run, mode):
         "x y",
         "True echo failed page x y",
     ], ended.stderr
+
+
+@pytest.mark.parametrize("mode", ["on", "copy"] if CLUSTER else ["on"])
+def test_trials_ranks_steps_and_replicas_have_the_whole_project_with_fixed_code(run, mode):
+    ended = run({"scripts/main.py": LIBRARIES, ".mobulaproject": "send = ignored-files, variables"}, mode)
+    facts = "19 2 far blue 70"
+    wanted = [f"own|{facts} 2|{facts}", f"{facts}|{facts}|{facts}", "rank shared-1 shared-2 step"]
+    assert [line for line in ended.stdout.splitlines() if "|" in line or "shared" in line] == wanted, ended.stderr
 
 
 @pytest.mark.skipif(not CLUSTER, reason="embedded, nothing is sent")

@@ -156,7 +156,7 @@ def test_a_preview_runs_nothing(monkeypatch, tmp_path):
     assert noted(tmp_path / "calls") == []
 
 
-def test_mistakes_name_their_cause(monkeypatch):
+def test_mistakes_name_their_cause():
     lock, keeper = threading.Lock(), Keeper.remote()
     with pytest.raises(ValueError, match=r"(?s)trails.*trials"):
         once("wrong", lambda _: None, trails=3)
@@ -168,9 +168,17 @@ def test_mistakes_name_their_cause(monkeypatch):
         deploy("wrong", dict, with_={"keeper": keeper})
     with pytest.raises(mobula.MobulaError, match="no deployment wrong"):
         mobula.get_service("wrong")
-    monkeypatch.setenv("SET_TOO_LATE", "3")
-    with pytest.raises(mobula.MobulaError, match="variable SET_TOO_LATE"):
-        once("wrong", lambda _: {"score": int(os.getenv("SET_TOO_LATE", "1"))})
+
+
+def test_the_files_of_a_trial_stay_with_it_when_it_gets_another_number(tmp_path):
+    def fit(config):
+        Path("model").write_text(str(config["n"]))
+        return {"score": 1 / config["n"]}
+
+    for choices in [0, 2], [1, 0, 2]:
+        search = sweep("files", fit, space={"n": {"choice": choices}}, search="grid", if_changed="repeat")
+        copied = search.copy_files(tmp_path / str(len(choices)))
+        assert [file.read_text() for file in copied] == [str(one.config["n"]) for one in search.trials]
 
 
 def test_a_rank_uses_refs_and_tasks():

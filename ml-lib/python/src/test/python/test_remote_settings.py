@@ -1,4 +1,4 @@
-"""Globals of modules and environment variables that a task would miss. One script runs all cases."""
+"""Globals of modules and environment variables reach the tasks. One script runs all cases."""
 
 import json
 import os
@@ -10,6 +10,8 @@ import pytest
 from remote_tools import CLUSTER, LIMIT_SECONDS
 
 import mobula
+from mobula._remote import variable_guard
+from mobula._settings.checksums import checksum_of_text
 
 PATHS = os.pathsep.join(filter(None, [str(Path(mobula.__file__).parents[1]), os.environ.get("PYTHONPATH")]))
 
@@ -18,6 +20,7 @@ import functools, os, pathlib
 
 RATE = 1
 SIZE = 1
+EARLY = 1
 LIMITS = dict(rows=[1])
 PID = os.getpid()
 DATA = pathlib.Path(__file__).parent / "data"
@@ -57,8 +60,36 @@ def width():
     return WIDTH
 """
 
+TASKS = """
+import dataclasses, mobula
+
+@dataclasses.dataclass
+class Options:
+    epochs: int = 1
+    SEED = 1
+
+OPTIONS = Options()
+NAMES = []
+TABLE = LOCK = None
+
+def epochs(options=OPTIONS):
+    return options.epochs, options.SEED
+
+def register(name):
+    assert name not in NAMES
+    NAMES.append(name)
+"""
+
+PLUGIN = """
+import tasks
+from config import RATE
+tasks.register(__name__)
+"""
+
 MAIN = """
-import json, os, pathlib, sys, config, defaults, mobula
+import json, os, pathlib, sys, threading, config, defaults
+config.EARLY = 2
+import tasks, mobula, numpy
 from config import scale
 from mobula import get, remote
 
@@ -86,19 +117,29 @@ class Scaler:
 
 outcomes = {}
 get(remote(lambda: os.getpid()).remote())
-outcomes["reader is imported"] = "mobula._remote.settings_watch" in sys.modules
 script = pathlib.Path(__file__)
 script.write_text("# An edit moves all lines." + os.linesep + script.read_text())
 rows = remote(lambda: config.LIMITS["rows"])
 colour = remote(config.colour)
 case("unchanged", lambda: get([rate.remote(), rows.remote(), colour.remote()]))
+import before
+config.RATE = 5
+import between
 config.RATE = 7
 config.LIMITS["rows"].append(2)
 setattr(config, "size".upper(), 2)
 config.DEPTH = defaults.WIDTH = 2
+tasks.OPTIONS.epochs, tasks.Options.SEED = 50, 3
+tasks.TABLE, tasks.LOCK = numpy.ones(1_000_000), threading.Lock()
 case("assigned", rate)
+case("early", remote(lambda: config.EARLY))
+case("order of imports", remote(lambda: [before.RATE, between.RATE, config.RATE, tasks.NAMES]))
+case("object", lambda: remote(lambda function: function()).remote(tasks.epochs))
+case("large", remote(lambda: [tasks.TABLE.sum(), tasks.LOCK]))
+case("nested", remote(lambda: get(rate.remote())))
+case("own process", remote(lambda mine=os.getpid(): config.PID != mine))
 case("map", lambda: mobula.map([1], scale))
-case("actor", Scaler)
+case("actor", lambda: get(Scaler.remote().scale.remote()))
 case("inner", rows)
 case("setattr", remote(lambda: config.SIZE))
 case("declared", remote(config.declared))
@@ -117,11 +158,12 @@ case("caches", lambda: get([remember.remote(), remote(config.cached).remote(3)])
 
 os.environ.update(LATE_COLOUR="hunter2", HOME="/elsewhere")
 case("set", colour)
-case("set, again", colour)
 case("named", colour.options(runtime_env={"env_vars": {"LATE_COLOUR": "red"}}))
 case("machine", remote(lambda: os.getenv("HOME") != "/elsewhere"))
 case("inherited", remote(lambda: os.environ.get("EARLY_COLOUR")))
 case("overridden", remote(lambda: config and os.environ["EARLY_COLOUR"]))
+del os.environ["LATE_COLOUR"]
+case("removed", colour)
 print(json.dumps(outcomes))
 """
 
@@ -129,9 +171,9 @@ print(json.dumps(outcomes))
 @pytest.fixture(scope="module")
 def outcomes(tmp_path_factory):
     folder = tmp_path_factory.mktemp("project")
-    (folder / "config.py").write_text(CONFIG)
-    (folder / "defaults.py").write_text(DEFAULTS)
-    (folder / "main.py").write_text(MAIN)
+    modules = {"config": CONFIG, "defaults": DEFAULTS, "tasks": TASKS, "before": PLUGIN, "between": PLUGIN}
+    for name, text in (modules | {"main": MAIN}).items():
+        (folder / f"{name}.py").write_text(text)
     variables = {name: value for name, value in os.environ.items() if not name.startswith("MOBULA_")}
     variables |= {"PYTHONPATH": PATHS, "EARLY_COLOUR": "blue"}
     variables["MOBULA_DIR"] = CLUSTER or str(tmp_path_factory.mktemp("mobula"))
@@ -140,29 +182,25 @@ def outcomes(tmp_path_factory):
 
 
 @pytest.mark.parametrize(
-    ("case", "setting"),
-    [
-        ("assigned", "config.RATE"),
-        ("map", "config.RATE"),
-        ("actor", "config.RATE"),
-        ("inner", "config.LIMITS['rows']"),
-        ("setattr", "config.SIZE"),
-        ("declared", "config.RATE"),
-        ("imported", "config.DEPTH"),
-        ("star", "defaults.WIDTH"),
-        ("set", "the environment variable LATE_COLOUR"),
-        ("set, again", "the environment variable LATE_COLOUR"),
-    ],
-)
-def test_code_that_would_miss_a_setting_is_refused(outcomes, case, setting):
-    assert f"The code reads {setting}," in outcomes[case]
-    assert "hunter2" not in outcomes[case]
-
-
-@pytest.mark.parametrize(
     ("case", "result"),
     [
         ("unchanged", [1, [1], "none"]),
+        ("assigned", 7),
+        ("early", 2),
+        ("order of imports", [1, 5, 7, ["before", "between"]]),
+        ("object", [50, 3]),
+        ("large", [1_000_000, None]),
+        ("nested", 7),
+        ("own process", True),
+        ("map", [7]),
+        ("actor", 14),
+        ("inner", [1, 2]),
+        ("setattr", 2),
+        ("declared", 7),
+        ("imported", 2),
+        ("star", 2),
+        ("set", "hunter2"),
+        ("removed", "none"),
         ("argument", 7),
         ("default", 7),
         ("own setattr", 1),
@@ -174,7 +212,7 @@ def test_code_that_would_miss_a_setting_is_refused(outcomes, case, setting):
         ("machine", True),
     ],
 )
-def test_correct_code_runs(outcomes, case, result):
+def test_a_task_sees_what_a_plain_call_would(outcomes, case, result):
     assert outcomes[case] == result
 
 
@@ -183,15 +221,16 @@ def test_a_worker_on_the_same_machine_has_the_variables_of_its_program(outcomes,
     assert outcomes[case] == "blue"
 
 
-def test_no_source_is_read_for_code_that_names_no_setting(outcomes):
-    assert not outcomes["reader is imported"]
+def test_only_a_read_of_a_variable_that_has_stayed_behind_fails(monkeypatch, request):
+    def number(name):
+        return int(os.environ.get(name, 5))
 
-
-def test_a_program_on_the_command_line_is_checked(tmp_path):
-    program = """
-import os, pathlib
-from mobula._remote.settings import ProgramSettings
-print(*ProgramSettings(pathlib.Path()).read_by([lambda: os.getenv("COLOUR")], set()).expected().variables)
-"""
-    variables = os.environ | {"PYTHONPATH": PATHS, "COLOUR": "red"}
-    assert subprocess.check_output([sys.executable, "-c", program], env=variables, cwd=tmp_path) == b"COLOUR\n"
+    request.addfinalizer(lambda: variable_guard.expect({}, None))
+    monkeypatch.setenv("SAME", "50")
+    monkeypatch.setenv("BY_DEFAULT", "")
+    monkeypatch.delenv("BY_DEFAULT")
+    variable_guard.expect(dict.fromkeys(["ROUNDS", "SAME", "BY_DEFAULT"], checksum_of_text("50")), "Agree")
+    assert (number("SAME"), number("OTHER"), os.environ.setdefault("BY_DEFAULT", "50")) == (50, 5, "50")
+    assert "ROUNDS" not in os.environ.copy()
+    with pytest.raises(ValueError, match=r"variable ROUNDS.* Agree"):
+        number("ROUNDS")

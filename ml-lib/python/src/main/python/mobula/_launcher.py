@@ -1,11 +1,23 @@
 """Finds the `mobula` command."""
 
+import os
 import shutil
 import sys
 from pathlib import Path
 
 from mobula import _aot
 from mobula._errors import MobulaError
+
+ON_NODE = "MOBULA_SUBMITTED_SCRIPT"
+"""Set for a submitted script. Its node has no `mobula` script, but gives it Java with Mobula's class path."""
+
+
+def java() -> list[str]:
+    """The command that takes the options of a JVM and one of Mobula's main classes."""
+    if os.environ.get(ON_NODE):
+        flags = "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:+UseSerialGC"
+        return [f"{os.environ['JAVA_HOME']}/bin/java", *flags, "-cp", os.environ["CLASSPATH"]]
+    return [*launcher(), "run"]
 
 
 def launcher() -> list[str]:

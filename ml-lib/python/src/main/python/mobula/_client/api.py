@@ -16,7 +16,7 @@ from mobula._values.plain import json_bytes
 WAIT_MILLIS = 20_000
 """The longest wait of one request for a change."""
 
-SERVER_IS_AWAY = ("CONNECTION_REFUSED", "UNAVAILABLE")
+SERVER_IS_AWAY = ("CONNECTION_REFUSED", "CONNECTION_TIMED_OUT", "UNAVAILABLE")
 """The codes of failures that may pass."""
 
 _TIMEOUT_SECONDS = 150  # above the server's limit for an operation

@@ -56,12 +56,14 @@ def sweep(
     script = Script(function, outlives_program=detached)
     script.add_arguments(with_)
     own = {"isDetached": bool(detached), "isQuiet": bool(quiet), "keptCheckpoints": min(keep_checkpoints, 1 << 30)}
-    needs = Needs(StepStart(is_sweep=True, retried=None), preload, options.get("secrets") or ())
+    needs = Needs(StepStart(is_sweep=True, retried=None), preload)
     try:
         answer = script.start("sweep", needs, _entry("sweep", name, script, options) | own)
     except KeyboardInterrupt:
         note(f"The reports of {name} so far are saved. Repeat the call to get the rest")
         raise
+    if any(trial["files"] for trial in answer["trials"]):
+        note(f'The sweep {name} keeps the files that its trials have written. Get them with .copy_files("trials")')
     maximizes = options.get("maximize") is not None
     return SweepResults(answer, maximizes, options["maximize" if maximizes else "minimize"])
 

@@ -1,11 +1,17 @@
 """The results of a sweep, and their forms for pandas and Optuna."""
 
+import filecmp
 import functools
+import itertools
 import math
+import os
+import tempfile
 from collections.abc import Mapping
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from mobula._errors import MobulaError
+from mobula._remote.program import current
 from mobula._values import choices, pickles
 
 if TYPE_CHECKING:
@@ -15,7 +21,7 @@ if TYPE_CHECKING:
 class TrialResult:
     """One trial of a sweep that has ended."""
 
-    def __init__(self, number: int, fields: Mapping[str, Any]) -> None:
+    def __init__(self, sweep: str, number: int, fields: Mapping[str, Any]) -> None:
         self.number = number
         self.id: str = fields["id"]
         """The name in tables, such as `trial-07`."""
@@ -32,6 +38,7 @@ class TrialResult:
         """The running time, without waits."""
         self.cause: str | None = fields["cause"] or None
         """The reason of a failure or a cancel."""
+        self._sweep, self._files = sweep, fields["files"]
         self._domains = fields["domains"]
         self._folder = fields.get("folder")
         self._pickle = bytearray(fields["pickle"]) if "pickle" in fields else None
@@ -41,8 +48,30 @@ class TrialResult:
         """The last checkpoint, which only the best trials keep, or None. For a folder, pass it to `copy_checkpoint`."""
         return self._folder if self._pickle is None else pickles.load(memoryview(self._pickle))
 
+    def copy_files(self, folder: str | os.PathLike[str]) -> list[Path]:
+        """Copies the files that the trial has written into a folder, and returns their paths.
+
+        They lie there as they did in the project. A file with other contents is first renamed to `NAME.~1~`.
+        """
+        copied: set[Path] = set()
+        for slot in self._files:
+            os.makedirs(folder, exist_ok=True)
+            with tempfile.TemporaryDirectory(prefix=".mobula-", dir=os.path.abspath(folder)) as fetched:
+                current().ask("library", "trial_files", self._sweep, slot, fetched)
+                for file in list(filter(Path.is_file, Path(fetched).rglob("*"))):
+                    copied.add(_move(file, Path(folder, file.relative_to(fetched))))
+        return sorted(copied)
+
     def __repr__(self) -> str:
         return f"TrialResult({self.id!r}, {self.status}, config={self.config}, metrics={self.metrics})"
+
+
+def _move(file: Path, target: Path) -> Path:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    if target.exists() and not filecmp.cmp(file, target, shallow=False):
+        backups = (Path(f"{target}.~{number}~") for number in itertools.count(1))
+        target.rename(next(itertools.filterfalse(Path.exists, backups)))
+    return file.replace(target)
 
 
 class SweepResults:
@@ -51,7 +80,7 @@ class SweepResults:
     def __init__(self, fields: Mapping[str, Any], maximizes: bool, objective: str) -> None:
         self.id: str = fields["id"]
         """The id of the run, for `mobula runs` and the dashboard."""
-        self.trials = [TrialResult(number, one) for number, one in enumerate(fields["trials"])]
+        self.trials = [TrialResult(self.id, number, one) for number, one in enumerate(fields["trials"])]
         """All trials, in the order of their numbers."""
         self._best = [one for one in self.trials if one.id in fields["best"]]
         self._space, self._maximizes, self._objective = fields["space"], maximizes, objective
@@ -67,6 +96,10 @@ class SweepResults:
 
     def __repr__(self) -> str:
         return f"SweepResults({self.id!r}, {len(self.trials)} trials{''.join(f', best={one}' for one in self._best)})"
+
+    def copy_files(self, folder: str | os.PathLike[str]) -> list[Path]:
+        """Copies the files that the trials have written into folders such as `folder/trial-07`."""
+        return [file for one in self.trials for file in one.copy_files(Path(folder, one.id))]
 
     def to_dataframe(self) -> Any:
         """A `pandas.DataFrame` with a row for each trial, and columns such as `config.rate` and `metrics.loss`."""

@@ -3,27 +3,26 @@
 import dataclasses
 import os
 import pickle
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from mobula._flow.inputs import check_argument_name
 from mobula._libraries import preview
-from mobula._libraries.settings import StepStart, code_settings, refusals_of_globals
+from mobula._libraries.settings import StepStart, code_settings
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
+from mobula._remote import settings
 from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
-from mobula._remote.expected import checksum_of_variable
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
 from mobula._settings import checksums, logs
-from mobula._settings.starter import is_setting
 from mobula._snapshot import VALUES_FILE, WORK, environment
 from mobula._snapshot.digest import digest
-from mobula._snapshot.module_path import own_roots
+from mobula._snapshot.module_path import editable_roots, own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
 Code = Callable[..., object] | str
@@ -43,8 +42,6 @@ class Needs:
     step: StepStart | None = None
     """Present for a sweep and for a training run."""
     preload: Sequence[str] = ()
-    own_variables: Iterable[str] = ()
-    """The variables that the work gets by its options."""
     left_out: Sequence[str] = ()
     """The absolute paths of files that travel in another way."""
 
@@ -56,8 +53,8 @@ class Script:
     """
 
     def __init__(self, code: Code, *, outlives_program: bool) -> None:
-        settings = current().settings
-        self._folder = (settings.folder if settings else Path.cwd()).resolve()
+        program = current().settings
+        self._folder = (program.folder if program else Path.cwd()).resolve()
         self._outlives_program = outlives_program
         self._texts: set[str] = set()
         self._snapshot = Snapshot(self._folder, self._stand_in, own_roots())
@@ -108,13 +105,10 @@ class Script:
 
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
-        reads, setting_files = code_settings(work, self._folder, self._snapshot, needs.step or _OF_OTHER_WORK)
-        if refusals := refusals_of_globals(reads):
-            raise ValueError(*refusals)
-        variables = sorted(filter(is_setting, reads.variables.intersection(os.environ) - {*needs.own_variables}))
-        outside = surroundings(self._snapshot, self._texts)
+        setting_files = code_settings(work, self._folder, self._snapshot, needs.step or _OF_OTHER_WORK).files
+        outside = surroundings(self._snapshot, self._texts, self._stand_in)
         versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
-        versions["the command line or a global of a module"] = digest(setting_files.get(checksums.FILE))
+        versions["the command line or a global of a module"] = digest(setting_files.pop(checksums.FILE, None))
 
         held: list[Held] = []
         arrays: Arrays = []
@@ -125,16 +119,19 @@ class Script:
             "values": pickle.PickleBuffer(files.pop(VALUES_FILE)),
             "arrays": arrays,
             "held": [packing.Inside(one) for one in held],
-            "variables": {name: checksum_of_variable(name) for name in variables},
+            "settings": tuple(settings.of(current())),
             "log_level": logs.level(),
         }
         description: dict[str, object] = {
             "folder": str(self._folder),
+            "top": current().project_top,
+            "imports": [*map(str, [*own_roots(), *editable_roots(), self._folder])],
+            "outlivesProgram": self._outlives_program,
             "files": environment.files() | setting_files | files,
             "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
             "preload": list(needs.preload),
             "versions": versions,
-            "paths": outside.paths() if needs.step else [],
+            "paths": outside.paths(Path.cwd()) if needs.step else [],
         }
         return description, put(sent)
 

@@ -51,9 +51,8 @@ def deploy(
         script.add_model(_model_object(name, options.pop("model")))
     paths = _make_paths_absolute(options)
     file = inputs.deployment_file(text("The name", name), script.target, options, listen)
-    variables = [*(options.get("environment") or ()), *(options.get("environment_secrets") or ())]
     entry = {"name": name, "text": file.decode()}
-    script.start("deploy", Needs(None, preload, variables, paths), entry)
+    script.start("deploy", Needs(None, preload, paths), entry)
     return Service(name)
 
 

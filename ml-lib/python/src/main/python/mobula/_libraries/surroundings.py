@@ -1,19 +1,24 @@
 """Finds the modules, variables and files that a snapshot names, so that saved work notices their changes (ADR 107)."""
 
 import ast
+import contextlib
 import glob
 import os
 import re
+import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
 from mobula._names import MAIN
+from mobula._remote.modules import of as modules_of
+from mobula._settings import changes
 from mobula._settings.starter import is_setting
 from mobula._snapshot import reader
 from mobula._snapshot.code_hash import whole_modules
 from mobula._snapshot.digest import digest
+from mobula._snapshot.versions import Describer, StandIn
 from mobula._snapshot.writer import Snapshot
 
 _MAX_PATH_CHARS = 300
@@ -31,10 +36,11 @@ class Surroundings(NamedTuple):
     folder: Path
     module_folders: set[Path]
 
-    def paths(self) -> list[str]:
+    def paths(self, *working_folders: Path) -> list[str]:
         """The absolute paths that the texts may stand for."""
         folder, script = self.folder, _script()
-        bases = {folder, *self.module_folders, *(one for one in folder.parents[:-1] if str(one) in self.texts)}
+        bases = {folder, *working_folders, *self.module_folders}
+        bases |= {one for one in folder.parents[:-1] if str(one) in self.texts}
         if script in self.texts:  # as in Path(__file__).parent.parent / "data"
             bases.update(folder.parents[:-1][:1])
         usable = [text for text in self.texts if len(text) <= _MAX_PATH_CHARS and text.isprintable()]
@@ -51,21 +57,43 @@ class Surroundings(NamedTuple):
         return sorted(path for path in found - no_data if not _OF_SYSTEM.fullmatch(path))
 
 
-def surroundings(snapshot: Snapshot, texts: set[str]) -> Surroundings:
+def surroundings(snapshot: Snapshot, texts: set[str], stand_in: StandIn | None = None) -> Surroundings:
     """Takes the texts in the snapshot. A module counts as a whole, because any of its lines may prepare a function."""
     names = {used.partition(":")[0] for version in snapshot.versions.values() for used in version.uses} - {MAIN}
     if "import_module" in snapshot.words:
         names |= {*filter(_MODULE_NAME.fullmatch, texts)} - {Path(_script()).stem}
     modules = whole_modules(names, snapshot.roots)
-    versions, texts = {}, set(texts)
+    versions, words = _packages(snapshot, modules), set(snapshot.words)
     for name, (_, statements) in modules.items():
         versions[f"the module {name}"] = digest([ast.unparse(statement) for statement in statements])
-        nodes = (node for statement in statements for node in ast.walk(statement))
+        nodes = [node for statement in statements for node in ast.walk(statement)]
+        words.update(getattr(node, "attr", getattr(node, "id", "")) for node in nodes)
         texts.update(node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str))
+    for change in changes.log.all():
+        if change.place.module in modules and change.place.path[-1] in words | texts:
+            with contextlib.suppress(Exception):  # it does not travel either
+                versions[f"the global {change.place}"] = Describer(snapshot.roots, stand_in).of(change.value).digest
     for name in filter(is_setting, texts.intersection(os.environ)):
         versions[f"the variable {name}"] = digest(os.environ[name])
         texts.add(os.environ[name])
     return Surroundings(versions, texts, snapshot.roots[0], {file.parent for file, _ in modules.values()})
+
+
+def _packages(snapshot: Snapshot, used: Iterable[str]) -> dict[str, str]:
+    """The versions of the packages that the globals of the code come from."""
+    own = [sys.modules.get(name) for name in (MAIN, *used)]
+    values = [
+        value
+        for module in own
+        for name, value in getattr(module, "__dict__", {}).items()
+        if module is not sys.modules[MAIN] or name in snapshot.words or name in snapshot.versions
+    ]
+    tops = {sys.modules.get(one.__name__.partition(".")[0]) for one in modules_of(values)}
+    return {
+        f"the package {top.__name__}": str(version)
+        for top in tops
+        if top and top.__name__ != "mobula" and (version := vars(top).get("__version__"))
+    }
 
 
 def _script() -> str:

@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import Mapping, Sequence
 
 from mobula._errors import MobulaError
-from mobula._launcher import launcher
+from mobula._launcher import java
 
 MAX_EXIT_SECONDS = 30
 _MAX_SOCKET_FOLDER_CHARS = 55
@@ -31,7 +31,7 @@ class ChildJvm:
             listener.settimeout(0.1)
             # In a session of its own, it does not get the Ctrl-C that is meant for a wait or for pdb.
             self.process = subprocess.Popen(
-                [*launcher(), "run", *main, path], stdin=subprocess.PIPE, env=variables, start_new_session=True
+                [*java(), *main, path], stdin=subprocess.PIPE, env=variables, start_new_session=True
             )
             self.channel = self._accept(listener)
 

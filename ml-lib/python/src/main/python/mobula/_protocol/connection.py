@@ -32,7 +32,9 @@ class Connection:
     """The id of the program for which this process works. None until it uses tasks or actors."""
     namespace = "default"
     settings: Any = None
-    """The `ProgramSettings` of a program. A worker has the settings of its node."""
+    """The `ProgramSettings` of a program. A worker has none."""
+    project_top: str | None = None
+    """The top of the folder in which a worker works."""
 
     def __init__(self, channel: socket.socket, take_unasked: Take) -> None:
         self.id = os.urandom(12).hex()

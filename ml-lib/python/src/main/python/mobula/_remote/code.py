@@ -13,11 +13,11 @@ from typing import Any, NamedTuple
 from mobula._protocol.connection import Connection
 from mobula._protocol.messages import Held
 from mobula._protocol.packing import Packed
-from mobula._remote import modules
+from mobula._remote import modules, settings
+from mobula._remote.received_settings import Settings
 from mobula._remote.values import pack
 from mobula._settings import logs
 from mobula._snapshot.by_value import Pickler
-from mobula._snapshot.reader import CACHED_FUNCTION
 
 _MAX_BYTES = 100 << 20
 _MAX_QUIET_BYTES = 1 << 20
@@ -73,8 +73,9 @@ class Code:
         if sent and sent.variables is not None and all(read() is value for _, read, value in sent.variables):
             return sent.held
         by_value: list[Any] = []
-        settings = _Settings(connection, by_value, is_sent=not self._outlives_program)
-        packed = self._pack(by_value, settings)
+        read_settings = functools.partial(settings.of, connection, is_stored=self._outlives_program)
+        present = read_settings()
+        packed = self._pack(by_value, present)
         variables = [*variables_of(by_value), Variable("the log level", logs.level, logs.level())]
         can_change = any(isinstance(part, type) for part in by_value) or not all(
             map(is_constant, [self.target, *(variable.value for variable in variables)])
@@ -86,7 +87,7 @@ class Code:
         for module in used:  # a reload gives it a new spec
             spec = functools.partial(vars(module).get, "__spec__")
             variables.append(Variable(module.__name__, spec, spec()))
-        variables += settings.variables
+        variables.append(Variable("the settings", read_settings, present))
         content = b"".join(packed.pieces), packed.inside
         if sent and sent.content == content:
             held = sent.held
@@ -98,10 +99,10 @@ class Code:
     def _warn_of_size(self, size: int) -> None:
         warnings.warn(f"Each call of {self.name} pickles the {size >> 20} MiB that it reads. {_REMEDY}", stacklevel=4)
 
-    def _pack(self, by_value: list[Any], settings: "_Settings") -> Packed:
-        pickler = functools.partial(_ListingPickler, by_value, settings.by_name)
+    def _pack(self, by_value: list[Any], present: Settings) -> Packed:
+        pickler = functools.partial(_ListingPickler, by_value)
         try:
-            packed = Packed((self.target, _Sources(by_value), logs.level(), settings), self.name, pickler)
+            packed = Packed((present, self.target, _Sources(by_value), logs.level()), self.name, pickler)
         except TypeError:
             for variable in reversed(list(variables_of(by_value))):
                 pack(variable.value, f"The variable '{variable.name}', which {self.name} reads,")
@@ -135,25 +136,22 @@ def name_of(target: Any) -> str:
 def sent_with(target: Any, name: str) -> list[Any]:
     """The classes and functions whose code travels with the target, because workers cannot import them."""
     by_value: list[Any] = []
-    Packed(target, name, functools.partial(_ListingPickler, by_value, set()))
+    Packed(target, name, functools.partial(_ListingPickler, by_value))
     return by_value
 
 
 class _ListingPickler(Pickler):
-    """Lists the functions and classes that it pickles with their code, and the names of the others."""
+    """Lists the functions and classes that it pickles with their code."""
 
-    def __init__(self, by_value: list[Any], by_name: set[tuple[str, str]], *arguments: Any, **keywords: Any) -> None:
+    def __init__(self, by_value: list[Any], *arguments: Any, **keywords: Any) -> None:
         super().__init__(*arguments, **keywords)
         self._by_value = by_value
-        self._by_name = by_name
 
     def reducer_override(self, part: Any) -> Any:
         reduced = super().reducer_override(part)
         is_code = isinstance(part, type | types.FunctionType) and part.__module__ != "builtins"
         if is_code and reduced is not NotImplemented:
             self._by_value.append(part)
-        elif reduced is NotImplemented and (is_code or type(part) is CACHED_FUNCTION):
-            self._by_name.add((str(part.__module__), part.__qualname__))
         return reduced
 
 
@@ -166,24 +164,6 @@ class _Sources:
     def __reduce__(self) -> tuple[Any, ...]:
         files = {part.__code__.co_filename for part in self._by_value if isinstance(part, types.FunctionType)}
         return dict, ([(file, linecache.getlines(file)) for file in sorted(files) if not os.path.exists(file)],)
-
-
-class _Settings:
-    """Becomes the fields of `ExpectedSettings`, or no fields. Like `_Sources`, it is pickled after the code."""
-
-    def __init__(self, connection: Connection, by_value: list[Any], *, is_sent: bool) -> None:
-        self._program = connection.settings
-        self._by_value = by_value
-        self._is_sent = is_sent
-        self.by_name: set[tuple[str, str]] = set()
-        self.variables: list[Variable] = []
-
-    def __reduce__(self) -> tuple[Any, ...]:
-        if not (self._program and (watch := self._program.read_by(self._by_value, self.by_name))):
-            return tuple, ()
-        expected = watch.expected()
-        self.variables = [Variable("the settings", watch.expected, expected)]
-        return tuple, (list(expected) if self._is_sent else [],)
 
 
 def variables_of(by_value: list[Any]) -> Iterator[Variable]:

@@ -8,7 +8,6 @@ import sys
 from collections.abc import Iterable
 from pathlib import Path
 
-from mobula._settings.starter import travels
 from mobula._snapshot import environment, module_path
 from mobula._snapshot.reader import PYTHON
 
@@ -39,10 +38,6 @@ def setup() -> dict[str, str]:
         **{f"file {name}": base64.b64encode(content).decode() for name, content in environment.files().items()},
         **({"zone": zone} if (zone := _time_zone()) else {}),
     }
-
-
-def variables() -> dict[str, str]:
-    return {name: value for name, value in os.environ.items() if travels(name)}
 
 
 def terminal() -> str | None:

@@ -20,7 +20,7 @@ from mobula._protocol.caller import WorkerConnection
 from mobula._protocol.connection import Connection
 from mobula._protocol.program_connection import ProgramConnection
 from mobula._remote import options
-from mobula._remote.settings import ProgramSettings
+from mobula._remote.settings import ProgramSettings, variables
 from mobula._settings.folder import mobula_folder
 from mobula._settings.variables import refuse_misspelt
 from mobula._snapshot.reader import PYTHON
@@ -118,8 +118,10 @@ def _start(address: str | None, shows_output: bool, given: options.Given) -> Con
     opened.namespace = given.get("namespace", opened.program)
     try:
         settings = _settings(opened, _address(opened, address), given)
-        opened.settings = ProgramSettings(Path(_project_folder(given)))
-        opened.ask("connect", settings)
+        if "address" in settings:
+            _check_sizes(given, address)
+        remedy = opened.ask("connect", settings)
+        opened.settings = ProgramSettings(opened, Path(_project_folder(given)), remedy)
     except BaseException:
         opened.close()
         raise
@@ -182,7 +184,21 @@ def _address(opened: Connection, given: str | None) -> str | None:
     address = (os.environ.get("MOBULA_ADDRESS") or running) if given in (None, "auto") else given
     if given == "auto" and not address:
         raise ConnectionError("No cluster is running. Start one with `mobula cluster up`, or set MOBULA_ADDRESS")
+    if given is None and address and not os.environ.get("MOBULA_ADDRESS"):
+        print(f"mobula: {opened.ask('describe_cluster')}", file=sys.stderr)
     return None if address in ("", "local", "embedded") else address
+
+
+def _check_sizes(given: options.Given, address: str | None) -> None:
+    """A program that describes its embedded node must still run unchanged on a cluster."""
+    if not (sizes := ", ".join(name for name in _OF_EMBEDDED if name in given)):
+        return
+    if address is not None:
+        raise ValueError(
+            f"{sizes} describes an embedded node, but this program connects to {address}."
+            ' Leave it out, or pass address="local"'
+        )
+    print(f"mobula: The cluster's nodes have their own sizes, in place of {sizes} in init()", file=sys.stderr)
 
 
 def _script() -> str | None:
@@ -207,29 +223,24 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
         "interpreter": sys.executable,
         "python": PYTHON,
         "variables": options.variables(given),
+        "folder": os.path.realpath(_project_folder(given)),
+        "namedFolder": folder and os.path.abspath(folder),
+        "workingFolder": os.path.abspath(folder or os.curdir),
+        "offeredVariables": {},
     }
     if address is not None:
-        if unused := [name for name in _OF_EMBEDDED if name in given]:
-            raise ValueError(
-                f"{unused[0]} describes an embedded node, but this program connects to {address}."
-                ' Leave it out, or pass address="local"'
-            )
         from mobula._remote import offer  # slow to import, and an embedded start does not need it
 
         return settings | {
             "address": address,
             "name": Path(_script() or "python").name,
             "script": _script(),
-            "folder": os.path.realpath(_project_folder(given)),
-            "namedFolder": folder and os.path.abspath(folder),
-            "workingFolder": os.path.abspath(folder or os.curdir),
             "setup": settings["setup"] | offer.setup(),
-            "offeredVariables": offer.variables(),
+            "offeredVariables": variables(),
             "terminal": offer.terminal(),
         }
     paths = [*filter(None, [settings["variables"].get("PYTHONPATH")]), *map(os.path.abspath, sys.path)]
     return settings | {
-        "folder": os.path.abspath(folder or os.curdir),
         "variables": settings["variables"] | {"PYTHONPATH": os.pathsep.join(paths)},
         "resources": options.resources({**given, "memory": given["_memory"]} if "_memory" in given else given),
         "storeBytes": int(given.get("object_store_memory", 0)),

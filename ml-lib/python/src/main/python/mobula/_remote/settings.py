@@ -1,75 +1,85 @@
-"""Finds the globals of modules and the environment variables that remote code reads. Neither travels (ADR 141)."""
+"""Collects the settings that travel with a program's code. `received_settings` is the other side."""
 
-import functools
-import linecache
 import os
 import sys
 import threading
+import warnings
 from pathlib import Path
-from types import CodeType, FunctionType, ModuleType
-from typing import TYPE_CHECKING, Any, NamedTuple
 
-from mobula._names import MAIN
-from mobula._remote.code import variables_of
+from mobula._protocol.connection import Connection
+from mobula._remote import received_settings
+from mobula._remote.received_settings import SentChange, Settings
+from mobula._remote.values import pack
+from mobula._settings import changes
+from mobula._settings.checksums import checksum_of_text
+from mobula._settings.starter import travels
 
-if TYPE_CHECKING:
-    from mobula._remote.settings_watch import SettingsWatch, SourceReader
-
-_MAX_WATCHES = 1024
+_MAX_INLINE_BYTES = 64 << 10
+_MAX_STORED_BYTES = 16 << 20
 
 
-class SentFunction(NamedTuple):
-    code: CodeType
-    module: str
-    package: str
-    modules: frozenset[tuple[str, str]]
-    """Each variable that holds a module, with the name of that module."""
+def of(connection: Connection, *, is_stored: bool = False) -> Settings:
+    """The same object while nothing changes. A worker passes on the settings that it has got.
 
-    @staticmethod
-    def of(function: FunctionType) -> "SentFunction":
-        modules = ((name, one.__name__) for name, _, one in variables_of([function]) if isinstance(one, ModuleType))
-        own = function.__globals__
-        return SentFunction(
-            function.__code__, own.get("__name__", MAIN), own.get("__package__") or "", frozenset(modules)
-        )
+    Args:
+        is_stored: they are for a detached actor or for keys, whose code cannot hold refs.
+    """
+    program: ProgramSettings | None = connection.settings
+    if program is None:
+        return received_settings.present.for_storage() if is_stored else received_settings.present
+    return program.stored() if is_stored else program.now()
 
 
 class ProgramSettings:
-    """Reads the source of a function at most once, however often the program wraps or pickles it."""
+    """Any thread may use it."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, connection: Connection, folder: Path, remedy: str | None) -> None:
+        """The remedy says how to send the variables. It is None if every node may have them."""
         self.folder = folder
-        self._watch = functools.lru_cache(_MAX_WATCHES)(self._new_watch)
+        self._connection, self._remedy = connection, remedy
+        self._variables, self._path = variables(), list(sys.path)
         self._lock = threading.RLock()
-        linecache.getlines(getattr(sys.modules[MAIN], "__file__", None) or "")  # it may be edited while it runs
+        self._sent: dict[changes.Change, SentChange | None] = {}
+        self._last: tuple[object, Settings] | None = None
 
-    def read_by(self, by_value: list[Any], by_name: set[tuple[str, str]]) -> "SettingsWatch | None":
-        """Takes the code in a pickle. Returns None if it reads no setting."""
-        functions = frozenset(SentFunction.of(one) for one in by_value if isinstance(one, FunctionType))
+    def now(self) -> Settings:
         with self._lock:
-            return self._watch(functions, frozenset(by_name))
+            found = changes.log.all()
+            state = found, found and len(changes.log.epochs), vars(os.environ)["_data"].copy(), sys.path.copy()
+            if self._last is None or self._last[0] != state:
+                self._sent = {one: self._sent[one] if one in self._sent else self._pack(one) for one in found}
+                self._last = state, self._with(list(filter(None, self._sent.values())))
+            return self._last[1]
 
-    def _new_watch(
-        self, functions: frozenset[SentFunction], by_name: frozenset[tuple[str, str]]
-    ) -> "SettingsWatch | None":
-        names = {module for module, _ in by_name}
-        for function in functions:
-            names |= {function.package, *names_in(function.code), *(module for _, module in function.modules)}
-        may_read = names & {"environ", "getenv"} or any(map(self._has_module, names - {""}))
-        return self._reader.watch(functions, by_name) if may_read else None
+    def stored(self) -> Settings:
+        sent = [self._pack(one, _MAX_STORED_BYTES) for one in changes.log.all()]
+        return self._with(list(filter(None, sent))).for_storage()
 
-    def _has_module(self, name: str) -> bool:
-        top = name.partition(".")[0]
-        return any(os.path.exists(f"{self.folder}/{root}{top}{end}") for root in ("", "src/") for end in ("/", ".py"))
+    def _with(self, sent: list[SentChange]) -> Settings:
+        now = variables()
+        later = {name: now.get(name) for name, _ in now.items() ^ self._variables.items()}
+        return Settings(
+            sent,
+            dict(changes.log.epochs) if sent else {},
+            [os.path.abspath(entry) for entry in sys.path if entry not in self._path],
+            {} if self._remedy else later,
+            {name: checksum_of_text(value) for name, value in now.items()},
+            self._remedy,
+        )
 
-    @functools.cached_property
-    def _reader(self) -> "SourceReader":
-        from mobula._remote.settings_watch import SourceReader  # slow to import, and most programs do not need it
+    def _pack(self, change: changes.Change, max_inline_bytes: int = _MAX_INLINE_BYTES) -> SentChange | None:
+        sent = SentChange(os.urandom(8), change.place, change.epoch, change.is_inside, None, [])
+        if change.value is changes.MISSING:
+            return sent
+        try:
+            packed = pack(change.value, "It")
+        except Exception as error:  # mostly a connection or a lock, which each process makes for itself
+            warnings.warn(f"Workers have {change.place} as its module defines it. {error}", stacklevel=1)
+            return None
+        if packed.size > max_inline_bytes:
+            return sent._replace(held=[packed.put(self._connection)])
+        return sent._replace(pickle=b"".join(packed.pieces), held=packed.inside)
 
-        return SourceReader(self.folder)
 
-
-def names_in(code: CodeType) -> set[str]:
-    """The globals, outer variables, attributes and imports that the code names."""
-    inner = (names_in(one) for one in code.co_consts if isinstance(one, CodeType))
-    return set(code.co_names).union(code.co_freevars, *inner)
+def variables() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if travels(name)}

@@ -12,7 +12,7 @@ from types import ModuleType
 from typing import NamedTuple
 
 from mobula._settings.checksums import Expected, checksum, name_of, part_of
-from mobula._snapshot import Version, reader
+from mobula._snapshot import Version, code_hash, reader
 
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
 _DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
@@ -183,7 +183,7 @@ class _Module:
 class Project:
     def __init__(self, folder: Path) -> None:
         self.folder = folder.resolve()
-        self._roots = [self.folder / "src", self.folder]
+        self._roots = [self.folder / "src", self.folder, *code_hash.known_roots]
         self.modules: dict[str, _Module] = {}
         file = Path(getattr(sys.modules.get("__main__"), "__file__", None) or "/").resolve()
         inside = [file.relative_to(root) for root in self._roots if file.is_relative_to(root) and file.suffix == ".py"]
@@ -234,7 +234,7 @@ class Project:
     def loaded(self, one: Global) -> ModuleType | None:
         """The module in this program, if it has the global."""
         loaded = sys.modules.get("__main__" if one[0] == self.main else one[0])
-        file = getattr(loaded, "__file__", None)
+        file = getattr(getattr(loaded, "__loader__", None), "path", getattr(loaded, "__file__", None))
         is_own = file is not None and one[1] in vars(loaded) and Path(file).resolve().is_relative_to(self.folder)
         return loaded if is_own else None
 

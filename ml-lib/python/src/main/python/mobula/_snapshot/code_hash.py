@@ -83,9 +83,15 @@ def _hash(texts: set[str]) -> str:
     return hashlib.sha256("\0".join(sorted(texts)).encode()).hexdigest()[:32]
 
 
+known_roots: tuple[Path, ...] = ()
+"""The top and the import folders of a program's fixed code."""
+
+
 @cache
 def project_roots() -> tuple[Path, ...]:
     """The folders of a worker's module path that belong to its project. Call it before that can change the folder."""
+    if known_roots:
+        return known_roots
     project = Path.cwd()
     return tuple(root for root in (project, project / "src") if any(Path(p).resolve() == root for p in sys.path))
 

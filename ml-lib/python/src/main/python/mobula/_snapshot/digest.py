@@ -13,6 +13,8 @@ from mobula._snapshot.code_hash import own_code_hash
 _NAME = re.compile(rb"work-[0-9a-f]{32}")
 code_name = b""
 """The name of the node's original copy of the project, if this worker runs in the folder of a run."""
+tops: tuple[str, ...] = ()
+"""The places of a program's project. They differ between nodes, so a path counts from there."""
 
 
 def digest(value: object, roots: tuple[Path, ...] = ()) -> str:
@@ -63,6 +65,9 @@ class _Digester(pickle.Pickler):
         kind = type(value)
         if kind in (set, frozenset) and self.fast:
             return "set " + " ".join(sorted(_Digester(self._identify, follows_cycles=False).of(one) for one in value))
+        for top in tops if isinstance(value, str | Path) else ():
+            if top in str(value):
+                return "path " + str(value).replace(top, "")
         if kind is pickle.PickleBuffer:
             return "buffer " + hashlib.sha256(value.raw()).hexdigest()
         if code := self._identify(value):

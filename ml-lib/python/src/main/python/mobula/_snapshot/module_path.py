@@ -1,21 +1,28 @@
 """Tells the folders of installed modules from those of the user's own."""
 
+import os
 import sys
-import sysconfig
 from pathlib import Path
 
 _OF_PACKAGES = ("site-packages", "dist-packages")
+_STANDARD = tuple(os.path.dirname(file) + os.sep for file in (os.__file__, os.path.realpath(os.__file__)))
+_MOBULA = os.path.dirname(os.path.dirname(__file__)) + os.sep
 
 
-def is_installed(path: Path) -> bool:
+def is_installed(path: Path | str) -> bool:
     """Whether it belongs to Python itself, or to an installed package."""
-    standard = Path(sysconfig.get_path("stdlib")).resolve()
-    return any(name in path.parts for name in _OF_PACKAGES) or path.resolve().is_relative_to(standard)
+    text = f"{path}{os.sep}"
+    return text.startswith(_STANDARD) or any(f"{os.sep}{name}{os.sep}" in text for name in _OF_PACKAGES)
+
+
+def is_own(file: str) -> bool:
+    """Whether the user has written this source file or notebook cell."""
+    return not (is_installed(file) or file.startswith((_MOBULA, "<frozen")))
 
 
 def own_roots() -> list[Path]:
     """The folders of the module path that hold neither installed modules nor Mobula."""
-    of_mobula = Path(__file__).resolve().parents[2]
+    of_mobula = Path(_MOBULA).resolve().parent
     roots = (Path(entry).resolve() for entry in sys.path)
     return [root for root in roots if root != of_mobula and not is_installed(root)]
 

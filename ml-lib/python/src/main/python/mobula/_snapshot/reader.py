@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 from types import CodeType, ModuleType
-from typing import IO, Any
+from typing import Any
 
 from mobula._names import MAIN
 from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version
@@ -51,12 +51,8 @@ def _load(folder: Path, sent: Callable[[], Any] | None) -> Any:
     if sent:
         return sent()
     with open(folder / VALUES_FILE, "rb") as file:
-        return read_values(file, [])
-
-
-def read_values(file: IO[bytes], arrays: list[memoryview]) -> Any:
-    check_python(pickle.load(file))
-    return pickle.load(file, buffers=arrays)
+        check_python(pickle.load(file))
+        return pickle.load(file)
 
 
 @functools.cache

@@ -31,6 +31,11 @@ def here(text: str) -> str:
     return text if is_on_shared_disk else copy + rest
 
 
+def there(text: str) -> str:
+    """The name of the copy is unique, so it counts anywhere in a text."""
+    return text if _folders is None else text.replace(_folders[1], _folders[0])
+
+
 def arriving(stream: memoryview) -> memoryview | bytes:
     if _folders is None or not re.search(re.escape(_folders[0].encode()), stream):
         return stream
@@ -38,11 +43,9 @@ def arriving(stream: memoryview) -> memoryview | bytes:
 
 
 def leaving(stream: bytes) -> bytes:
-    """The name of the copy is unique, so it counts anywhere in a text."""
     if _folders is None or _folders[1].encode() not in stream:
         return stream
-    original, copy = _folders
-    return _with_texts(stream, lambda text: text.replace(copy, original))
+    return _with_texts(stream, there)
 
 
 def _with_texts(stream: bytes, change: Callable[[str], str]) -> bytes:

@@ -7,10 +7,10 @@ import sys
 
 from mobula._errors import TargetError
 from mobula._protocol import connection
-from mobula._remote import expected
+from mobula._remote import variable_guard
 from mobula._snapshot.reader import refuse_old_cloudpickle
 from mobula._values import moved_paths
-from mobula._worker import ignored, processes
+from mobula._worker import processes
 
 
 def join(python: str, program: str, namespace: str, named_variables: list[str]) -> None:
@@ -27,17 +27,11 @@ def join(python: str, program: str, namespace: str, named_variables: list[str]) 
             " or install them and cloudpickle on every node"
         )
     refuse_old_cloudpickle()
-    expected.named_variables.update(named_variables)
+    variable_guard.named.update(named_variables)
     assert connection.active is not None
     connection.active.program, connection.active.namespace = program, namespace
     processes.split_output()
     signal.signal(signal.SIGINT, signal.default_int_handler)
-
-
-def use_copy(original: str, copy: str, withheld: list[str], remedy: str) -> None:
-    moved_paths.use_copy(original, copy)
-    if withheld:
-        ignored.guard_paths(copy, withheld, remedy)
 
 
 def set_arguments(arguments: list[str]) -> None:

@@ -21,7 +21,8 @@ import sys
 import traceback
 from typing import NoReturn
 
-from mobula._settings import start
+from mobula._remote import variable_guard
+from mobula._settings import imports, start
 from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._worker import folders, open_files, sigterm
 from mobula._worker.calls import Calls
@@ -39,6 +40,7 @@ def main(role: str, *arguments: str) -> None:
     if os.path.exists(cloudpickle := os.path.join(folder, CLOUDPICKLE_FILE)):
         sys.path.insert(2, cloudpickle)
     faulthandler.enable()
+    imports.listener = None  # only a program sends its changes
     del sys.argv[1:]
     start.restore(folder)
     if role == "worker":
@@ -205,6 +207,7 @@ def _reseed() -> None:
 def set_variables(variables: dict[str, str]) -> None:
     """Java's call at the start of a worker that has variables of its own."""
     os.environ.update(variables)
+    variable_guard.named.update(variables)
 
 
 def split_output() -> None:

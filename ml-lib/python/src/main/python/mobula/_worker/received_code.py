@@ -7,10 +7,11 @@ from typing import Any
 
 from mobula._protocol import packing
 from mobula._protocol.messages import Code, Value
-from mobula._remote.expected import ExpectedSettings
+from mobula._remote import received_settings
+from mobula._remote.received_settings import Settings
 from mobula._settings import logs
 from mobula._snapshot.by_value import CodeClasses
-from mobula._worker import folders, libraries
+from mobula._worker import libraries
 
 
 class ReceivedCodes:
@@ -33,15 +34,17 @@ class _ReceivedCode:
 
     def use(self) -> Any:
         self._classes.use()
-        target, refusal = self._loaded
-        if refusal:
-            raise ValueError(refusal)
+        settings, target = self._loaded
+        received_settings.use(settings)
         return target
 
     @functools.cached_property
-    def _loaded(self) -> tuple[Any, str | None]:
+    def _loaded(self) -> tuple[Settings, Any]:
         with libraries.watching():
-            target, sources, log_level, expected = self._classes.load(functools.partial(packing.load, self._value))
+            parts = self._classes.load(functools.partial(packing.load, self._value))
+        if not isinstance(parts[0], Settings):  # the code of release bab90e384
+            parts = received_settings.NONE, *parts[:3]
+        settings, target, sources, log_level = parts
         linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
         logs.set_level(log_level)
-        return target, ExpectedSettings(*expected).refusal(folders.current) if expected else None
+        return settings, target

@@ -2,6 +2,7 @@
 
 import functools
 import io
+import pickle
 import sys
 from pathlib import Path
 from typing import Any
@@ -9,9 +10,10 @@ from typing import Any
 from mobula._names import MAIN
 from mobula._protocol import connection, packing
 from mobula._protocol.caller import WorkerConnection
-from mobula._remote import expected
+from mobula._remote import received_settings, variable_guard
 from mobula._settings import logs
-from mobula._snapshot import VALUES_FILE, WORK, reader
+from mobula._snapshot import WORK, reader
+from mobula._values import moved_paths
 from mobula._worker import folders, libraries, targets
 
 
@@ -19,8 +21,10 @@ def receive(program: str, namespace: str, named_variables: list[str], sent: dict
     """Loads none of the user's code yet, so that its errors belong to the call that needs it."""
     assert isinstance(connection.active, WorkerConnection)
     connection.active.script = program, namespace
-    expected.named_variables.update(named_variables)
+    variable_guard.named.update(named_variables)
+    received_settings.use(sent["settings"])
     logs.set_level(sent["log_level"])
+    sys.argv[1:] = map(moved_paths.here, sys.argv[1:])
     reader.offer(Path(str(folders.current)), functools.partial(_load, sent))
     targets.prepared[sent["target"]] = functools.partial(_with_arguments, sent)
 
@@ -29,7 +33,9 @@ def _load(sent: dict[str, Any]) -> Any:
     from mobula._snapshot import by_value  # needs cloudpickle
 
     with packing.holding(sent["held"]):
-        values = reader.read_values(io.BytesIO(sent["values"]), sent["arrays"])
+        file = io.BytesIO(sent["values"])
+        reader.check_python(pickle.load(file))
+        values = pickle.loads(moved_paths.arriving(memoryview(file.read())), buffers=sent["arrays"])
     for value in values.values():
         if isinstance(value, type):
             by_value.adopt(value)
@@ -39,9 +45,6 @@ def _load(sent: dict[str, Any]) -> Any:
 def _with_arguments(sent: dict[str, Any], code: Any) -> Any:
     with libraries.watching():
         positional, named = getattr(sys.modules[MAIN], WORK)
-    targets.check_imports(f"{MAIN}:{WORK}", f"{folders.current}/{VALUES_FILE}")
-    if refusal := expected.refusal_of_variables(sent["variables"]):
-        raise ValueError(refusal)
     if not (positional or named):
         return code
     return functools.partial(code, *map(_argument, positional), **{key: _argument(one) for key, one in named.items()})

@@ -9,6 +9,7 @@ from typing import Any
 
 from mobula._errors import TargetError
 from mobula._names import MAIN
+from mobula._protocol import connection
 from mobula._settings import checksums
 from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
@@ -30,10 +31,18 @@ def restore_folder() -> None:
 
 def set_folder(folder: str) -> None:
     """Makes the folder the working folder of all later calls, and its snapshot their `__main__`."""
-    global _folder_after_imports, _project
-    os.chdir(folder)
-    _folder_after_imports, _project = folder, Path(folder)
+    global _project
+    _project = Path(folder)
     reader.offer(_project)
+    work_in(folder, folder)
+
+
+def work_in(top: str, folder: str) -> None:
+    global _folder_after_imports
+    os.chdir(folder)
+    _folder_after_imports = folder
+    if connection.active is not None:
+        connection.active.project_top = os.path.realpath(top)
 
 
 def resolve(target: str) -> Any:
@@ -59,14 +68,14 @@ def resolve(target: str) -> Any:
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
-    check_imports(target, file)
+    _check_imports(target, file)
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()
     code = member(found, path, f"The module {module_name} ({file or 'no file'})")
     return prepared[target](code) if target in prepared else code
 
 
-def check_imports(target: str, file: str | None) -> None:
+def _check_imports(target: str, file: str | None) -> None:
     """Refuses code that reads a global which has another value here than in its program."""
     if names := checksums.differing(target, file):
         raise ValueError(

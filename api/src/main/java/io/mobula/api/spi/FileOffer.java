@@ -63,8 +63,7 @@ public record FileOffer(
                 workingFolder,
                 List.of(),
                 Optional.empty(),
-                Map.of(),
-                Map.of(),
+                JavaSettings.variables(), JavaSettings.properties(),
                 terminal);
     }
 }

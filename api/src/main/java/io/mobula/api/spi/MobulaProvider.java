@@ -1,5 +1,7 @@
 package io.mobula.api.spi;
 
+import java.util.function.Supplier;
+import java.net.URI;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -127,6 +129,20 @@ public interface MobulaProvider {
         return Optional.empty();
     }
 
+    /** Tells the user of a program that it uses {@link #runningCluster}. */
+    default String describeRunningCluster() {
+        throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /**
+     * The address at which this process reaches a server of a node. For a cluster on hosts, that may be a new SSH tunnel.
+     *
+     * @param node finds the name of that node
+     */
+    default URI reach(Mobula session, URI server, Supplier<String> node) {
+        return server;
+    }
+
     /** The store of this session's process. */
     default SharedMemory sharedMemory(Mobula session) {
         return SharedMemory.NONE;
@@ -150,6 +166,11 @@ public interface MobulaProvider {
 
     /** The files of the program whose work runs on this thread. Empty if it is embedded, offers none, or had ended before. */
     default Optional<ProgramFiles> programFiles() {
+        return Optional.empty();
+    }
+
+    /** Says how to send the {@linkplain FileOffer#variables variables} of this program. Empty if all nodes may have them. */
+    default Optional<String> remedyForVariables(Mobula session) {
         return Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.Objects;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
@@ -123,6 +124,10 @@ record SettingUse(Kind kind, String name, int line) {
                 USUAL_PROPERTIES.stream().noneMatch(name::startsWith)
                         && System.getProperties().getProperty(name) != null;
         };
+    }
+
+    String value() {
+        return Objects.toString(kind == Kind.VARIABLE ? System.getenv(name) : System.getProperty(name));
     }
 
     String worded() {

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.function.BiPredicate;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
@@ -83,9 +84,14 @@ public final class StaticState {
      * nodes have their own. Each call reports them again.
      */
     public static void warnOfSettings(Body body, Consumer<String> warning) {
+        warnOfSettings(body, (_, _) -> false, warning);
+    }
+
+    /** @param travels takes a name and a value, and tells whether the nodes have that value too */
+    public static void warnOfSettings(Body body, BiPredicate<String, String> travels, Consumer<String> warning) {
         for (SettingUse use : SettingUse.read(body.resolved().owner, body.code()))
-            if (use.isSetHere()) warning.accept(CaptureErrors.title(body) + use.worded());
-        forHeldBodies(body, inner -> warnOfSettings(inner, warning));
+            if (use.isSetHere() && !travels.test(use.name(), use.value())) warning.accept(CaptureErrors.title(body) + use.worded());
+        forHeldBodies(body, inner -> warnOfSettings(inner, travels, warning));
     }
 
     private static void forHeldBodies(Body body, Consumer<Body> check) {

@@ -65,13 +65,16 @@ record Listener(String actor, String uri) {
 
     /** Returns the addresses of all listeners on this cluster, in the order in which they were first opened. Starts no controller. */
     static List<URI> uris(Mobula mobula) {
+        return all(mobula).stream().map(listener -> URI.create(listener.uri)).toList();
+    }
+
+    static List<Listener> all(Mobula mobula) {
         Mobula namespace = mobula.withNamespace(Serve.NAMESPACE);
         Optional<ActorHandle<Controller>> controller = namespace.find(Controller.class, Controller.NAME);
         if (controller.isEmpty()) return List.of();
         return RetriedCalls.get(() -> controller.get().call(Controller::listeners)).stream()
                 .filter(listener ->
                         namespace.find(Ingress.class, listener.actor()).isPresent())
-                .map(listener -> URI.create(listener.uri()))
                 .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Cluster;
@@ -307,10 +308,10 @@ final class Serving implements Serve {
             isClosed = closed;
         }
         Optional<Listener> own = isClosed ? listeners.last() : listeners.lastAfterMoves();
-        if (own.isPresent()) return URI.create(own.get().uri());
-        List<URI> all = Listener.uris(mobula);
-        if (all.isEmpty()) throw new IllegalStateException("The cluster has no listener: call http(port) first");
-        return all.getLast();
+        if (own.isPresent() && isClosed) return URI.create(own.get().uri());
+        Listener last = own.or(() -> Listener.all(mobula).reversed().stream().findFirst())
+                .orElseThrow(() -> new IllegalStateException("The cluster has no listener: call http(port) first"));
+        return new ServeMonitor(mobula.withNamespace(NAMESPACE)).reach(new ServeMonitor.Address(last.actor(), last.uri()));
     }
 
     @Override

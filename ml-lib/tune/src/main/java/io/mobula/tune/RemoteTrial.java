@@ -1,5 +1,11 @@
 package io.mobula.tune;
 
+import io.mobula.tune.state.FolderParts;
+import java.io.IOException;
+import io.mobula.tune.setup.KeepsFiles;
+import java.util.Map;
+import java.nio.file.Path;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
@@ -19,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The implementation of {@link Trial} in the task that runs the user's code. Only for the thread of this code. */
-final class RemoteTrial<M> implements Trial<M> {
+final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     /** How long a trial waits for a report inbox that is moving to another node. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -169,24 +175,36 @@ final class RemoteTrial<M> implements Trial<M> {
 
     @Override
     public <V> V suggest(String name, Domain<V> domain) {
-        return request(new SweepRequest.Suggest(name, domain)).parameter(name, domain);
+        return accepted(new SweepRequest.Suggest(name, domain)).parameter(name, domain);
     }
 
     @Override
     public void prune() {
         throwUnlessResultsCount();
-        var _ = request(new SweepRequest.Prune());
+        var _ = accepted(new SweepRequest.Prune());
     }
 
-    private SweepAnswer.Accepted request(SweepRequest.Action action) {
+    @Override
+    public void keepFiles(Map<String, Path> files) throws IOException {
+        var _ = request(new SweepRequest.KeepFiles(Optional.empty()));
+        SavedFolder saved = FolderParts.save(RunStorage.of(Mobula.current()), Path.of(id()), files);
+        var _ = request(new SweepRequest.KeepFiles(Optional.of(saved)));
+    }
+
+    private SweepAnswer.Accepted accepted(SweepRequest.Action action) {
         throwIfStopped();
+        Reply reply = request(action);
+        obey(reply);
+        return reply.answer().orElseThrow().orThrow();
+    }
+
+    private Reply request(SweepRequest.Action action) {
         requests++;
         int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
         var message = new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
-        Reply reply = untilAnswered(
-                () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
-        obey(reply);
-        return reply.answer().orElseThrow().orThrow();
+        // As in ask, the names of this method and this variable are a part of the name of the lambda.
+ Reply reply = untilAnswered(() -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
+ return reply;
     }
 
     private void throwIfStopped() {

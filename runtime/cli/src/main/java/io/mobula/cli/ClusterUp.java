@@ -54,6 +54,9 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
                     "Linux machines, separated by commas, each as [USER@]HOST[=ADDRESS]. The other hosts reach it at ADDRESS, by default the address at which SSH arrives. DIR remembers the hosts.")
     private Optional<String> hosts = Optional.empty();
 
+    @Option(names = "--at-boot", description = "For hosts: add a line to each crontab that starts the node after a reboot.")
+    private boolean startsAtBoot;
+
     @Option(
             names = "--nodes",
             paramLabel = "N",
@@ -105,6 +108,7 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ClusterFolder chosen = folder.folder();
         if (hosts.isPresent() || Files.exists(chosen.hosts())) startOnHosts(chosen);
+        else if (startsAtBoot) throw misused("--at-boot is for a cluster on hosts. Add --hosts, or leave it out.");
         else startHere(chosen);
         return Main.OK;
     }
@@ -117,8 +121,9 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
                                 + " does not fit a cluster on hosts, where each host runs one node in the background. Leave it out, or give a cluster on this machine another --dir.");
         List<HostEntry> named = hosts.map(HostEntry::parseAll).orElse(List.of());
         keepLastOptions(new LastOptions(chosen));
-        new HostsUp(new HostsRequest(chosen, named, keepers(), cpus(), overrides), console)
-                .run(services.status().get(), storedWork(chosen));
+        var up = new HostsUp(new HostsRequest(chosen, named, keepers(), cpus(), overrides), console);
+ up.run(services.status().get(), storedWork(chosen));
+ if (startsAtBoot) up.startAtBoot();
     }
 
     private void startHere(ClusterFolder chosen) throws InterruptedException {

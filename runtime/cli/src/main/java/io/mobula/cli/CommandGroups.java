@@ -34,7 +34,7 @@ final class CommandGroups {
             new Group(
                     "Programs on a cluster",
                     "jobs",
-                    "stop",
+                    "stop", "fetch",
                     "actors",
                     "keys",
                     "list",

@@ -1,5 +1,6 @@
 package io.mobula.cli;
 
+import java.io.IOException;
 import io.mobula.cli.job.ForegroundJob;
 import io.mobula.cli.job.ForegroundJob.Audience;
 import io.mobula.cli.job.ForegroundJob.Outcome;
@@ -30,11 +31,11 @@ import picocli.CommandLine.Parameters;
         description = {
             "Run a program in a cluster.",
             "",
-            "Sends the jar to a node, which starts the program in a new JVM. The program reaches the cluster through"
+            "Sends the program to a node, which starts it. The program reaches the cluster through"
                     + " Mobula.connect(). This command prints the program's standard output and standard error, and"
                     + " returns its exit code.",
             "",
-            "Your other files and your standard input are not sent. Name a file by an absolute path that the node has.",
+            "A Python script or a Java source file brings its project, and a script also its packages. The files that it writes come back at its end, or with `mobula fetch`. A jar brings no other files. Standard input is not sent.",
             "",
             "The program keeps running if this terminal closes. Ctrl-C asks whether to stop the program or to leave it"
                     + " running; in a script without a terminal, Ctrl-C stops it."
@@ -43,7 +44,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "",
-            "  mobula submit app.jar",
+            "  mobula submit train.py --detach -- --epochs 10",
+"  mobula submit app.jar",
             "  mobula submit app.jar --main com.acme.Train --driver-heap 2g -- --epochs 10",
             "  mobula submit app.jar --class-path 'lib/a.jar:lib/b.jar' --env MODE=fast",
             "  mobula submit app.jar --detach --name nightly && mobula logs nightly --follow",
@@ -57,7 +59,7 @@ final class SubmitCommand extends ProjectTargetedCommand {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
-    @Parameters(index = "0", paramLabel = "APP.jar", description = "Jar file of the program.")
+    @Parameters(index = "0", paramLabel = "APP", description = "A jar, a .py file or a .java file.")
     private Path jar;
 
     @Parameters(
@@ -75,7 +77,7 @@ final class SubmitCommand extends ProjectTargetedCommand {
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Name of the job in lists. Default: the name of the jar.")
+            description = "Name of the job in lists. Default: the name of APP.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -108,11 +110,12 @@ final class SubmitCommand extends ProjectTargetedCommand {
     private boolean detach;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         SubmitRequest request = request();
         JobService jobs = services.jobs().get();
         Target target = cluster.target();
-        Job job = jobs.submit(target, request);
+        var scripts = new ScriptJobs(cluster, console);
+ Job job = ScriptJobs.isScript(jar) ? scripts.submit(jobs, request) : jobs.submit(target, request);
         changes().record(target, "submitJob", job.id());
         if (detach) {
             console.line(job.id());
@@ -128,7 +131,12 @@ final class SubmitCommand extends ProjectTargetedCommand {
         var terminal = new LogCopy.Terminal(System.out, console);
         var foreground = new ForegroundJob(jobs, target.at(job.address()), job, terminal, audience);
         Interrupts.onInterrupt(foreground::interrupted);
-        return code(foreground.attend(), job);
+        Outcome outcome = foreground.attend();
+        int code = code(outcome, job);
+        if (ScriptJobs.isScript(jar) && outcome instanceof Outcome.Ended(Job ended)) {
+            var _ = scripts.fetch(ended, job.node(), jar.toRealPath());
+        }
+        return code;
     }
 
     private int code(Outcome outcome, Job job) {
@@ -149,9 +157,10 @@ final class SubmitCommand extends ProjectTargetedCommand {
         };
     }
 
-    private static String nextCommands(Job job) {
+    private String nextCommands(Job job) {
+ String files = ScriptJobs.isScript(jar) ? ". To get its files, run: mobula fetch " + job.id() : "";
         return "To see its output, run: mobula logs %s --follow. To stop it, run: mobula stop %s"
-                .formatted(job.id(), job.id());
+                .formatted(job.id(), job.id()) + files;
     }
 
     private void remark(String text) {
@@ -169,6 +178,9 @@ final class SubmitCommand extends ProjectTargetedCommand {
             throw misused(
                     "--name %s is not a valid job name. Use 1 to 64 letters, digits, '.', '_' or '-', and start with a letter or digit."
                             .formatted(name.get()));
+        if (ScriptJobs.isScript(jar) && (main.isPresent() || !further.isEmpty()))
+            throw misused("--main and --class-path are for a jar. Leave them out, or build a jar.");
+        if (ScriptJobs.isPython(jar) && heap.isPresent()) throw misused("--driver-heap is for Java. Leave it out.");
         return new SubmitRequest(
                 jar, further, main, name, arguments, new SubmitRequest.JvmOptions(node, heapBytes(), environment));
     }

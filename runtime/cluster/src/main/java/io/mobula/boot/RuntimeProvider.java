@@ -1,5 +1,7 @@
 package io.mobula.boot;
 
+import java.util.function.Supplier;
+import java.net.URI;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -77,6 +79,11 @@ public final class RuntimeProvider implements MobulaProvider {
         return running == null ? Optional.empty() : running.runtime().files().forLibraries();
     }
 
+    @Override
+    public Optional<String> remedyForVariables(Mobula session) {
+        return JobRuntime.of(session).files().remedyForVariables();
+    }
+
     /** @param sharedStore the size of a store that other processes can map; empty for a program without one */
     private static Mobula connect(ConnectOptions options, Optional<Bytes> sharedStore, Optional<FileOffer> files) {
         if (Sessions.inTask()) return sessionOfTask(options);
@@ -87,7 +94,8 @@ public final class RuntimeProvider implements MobulaProvider {
         if (ConnectTarget.chosen(options, environment).isEmpty()) {
             // The strict mode is for tests, which must not reach a cluster that nobody has named.
             if (options.mode() != ConnectOptions.Mode.STRICT) address = new ClusterFolder(folder).hostsAddress();
-            if (address.isEmpty()) UnusedCluster.warning(folder).ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
+            if (address.isPresent()) OfferedFiles.note(UnusedCluster.found(folder));
+            else UnusedCluster.warning(folder).ifPresent(LazyLogger.of(RuntimeProvider.class)::warn);
         }
         Optional<ProjectName> project = options.project().isPresent()
                 ? Optional.of(new ProjectName(options.project().get()))
@@ -156,6 +164,18 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Optional<String> runningCluster() {
         return UnusedCluster.address(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv()));
+    }
+
+    @Override
+    public String describeRunningCluster() {
+        return UnusedCluster.found(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv()));
+    }
+
+    @Override
+    public URI reach(Mobula session, URI server, Supplier<String> node) {
+        if (Sessions.inTask()) return server;
+        return new HostServers(new ClusterFolder(ConnectTarget.folder(ConnectOptions.defaults(), System.getenv())))
+                .reach(session, server, node);
     }
 
     @Override

@@ -20,6 +20,13 @@ final class UnusedCluster {
                 : folder.runningAddress();
     }
 
+    /** The line for a program that has found this cluster by itself. */
+    static String found(Path dir) {
+        var folder = new ClusterFolder(dir);
+        String place = folder.hostsAddress().map(address -> "the hosts at " + address).orElse("the cluster of " + dir);
+        return "This program's work runs on " + place + ". MOBULA_ADDRESS=embedded keeps it in the program";
+    }
+
     /** The warning for a program that is embedded only because nothing has named a cluster. */
     static Optional<String> warning(Path folder) {
         try {

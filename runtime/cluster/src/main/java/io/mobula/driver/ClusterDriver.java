@@ -1,5 +1,6 @@
 package io.mobula.driver;
 
+import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CodeException;
@@ -71,6 +72,7 @@ import org.slf4j.Logger;
 public final class ClusterDriver implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(ClusterDriver.class);
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(1);
+    private static final Duration EXIT_LIMIT = Duration.ofSeconds(1);
     private static final Duration UPLOAD_LIMIT = Duration.ofMinutes(5);
 
     /**
@@ -111,6 +113,7 @@ public final class ClusterDriver implements AutoCloseable {
     }
 
     private final Attachment attachment;
+    private final ShutdownTask atExit;
     private final ObjectStore store;
     private final SessionLinks links;
     private final BulkLinks bulk;
@@ -139,6 +142,7 @@ public final class ClusterDriver implements AutoCloseable {
                         hasOwnToken(),
                         settings.files().isPresent()),
                 settings.connectTimeout()));
+        atExit = ShutdownTask.register("mobula-exit", EXIT_LIMIT, attachment::tellExit);
         ProcessId self = attachment.driver();
         var identity = new Identity(
                 attachment.cluster(), target.access().token(), Optional.of(self), attachment.capability(), host);
@@ -345,6 +349,7 @@ public final class ClusterDriver implements AutoCloseable {
      */
     @Override
     public void close() {
+        atExit.close();
         journal.close();
         output.close();
         links.close();

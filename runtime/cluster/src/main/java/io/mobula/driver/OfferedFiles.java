@@ -46,15 +46,20 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
                     folder.resolve("kept-files")
                             .resolve(Instant.now().toString().replace(':', '-')),
                     mode == FileOffer.Mode.COPY,
-                    line -> System.err.println("mobula: " + PrintableText.of(line))));
+                    OfferedFiles::note));
         } catch (IOException failure) {
             throw FileFailures.notSent(failure);
         }
     }
 
+    /** Prints a line for the user of this program. */
+    public static void note(String line) {
+        System.err.println("mobula: " + PrintableText.of(line));
+    }
+
     FileServer serve(FileServer.Settings settings, FileVersions versions) {
         boolean leavesMachine = settings.alwaysCopies()
-                || !view.get().nodes().stream().allMatch(node -> node.host().equals(host));
+                || !areAllOnThisMachine();
         return new FileServer(leavesMachine ? settings.withConsent() : settings, self, this, versions);
     }
 
@@ -69,6 +74,11 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
                 .filter(one -> one.process().equals(process))
                 .findAny()
                 .map(one -> new FileServer.Place(one.name(), one.host().equals(host)));
+    }
+
+    @Override
+    public boolean areAllOnThisMachine() {
+        return view.get().nodes().stream().allMatch(node -> node.host().equals(host));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import java.util.concurrent.ForkJoinPool;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Sigterm;
@@ -79,6 +80,7 @@ public final class ExecutorMain {
     /** @param arguments {@code [--capacity AMOUNTS] [--config FILE] [--set KEY=VALUE]…}, as {@link ExecutorCommand} writes them */
     public static void main(String[] arguments) throws InterruptedException {
         CommonPoolThreads.install();
+        replaceThreadsOfOwnPools();
         SecretVariables.mask(System.getenv());
         InputStream pipe = System.in;
         System.setIn(InputStream.nullInputStream());
@@ -91,6 +93,16 @@ public final class ExecutorMain {
         } catch (MobulaException failure) {
             LOG.error("{}", failure.getMessage());
             System.exit(FAILED);
+        }
+    }
+
+    /** The threads of a task's own {@link ForkJoinPool} would find neither its services nor its resources. */
+    private static void replaceThreadsOfOwnPools() {
+        try {
+            var _ = ForkJoinPool.commonPool(); // the start of the class would set the field again
+            new JdkFields().set(ForkJoinPool.class, ForkJoinPool.class.getField("defaultForkJoinWorkerThreadFactory"), new CommonPoolThreads());
+        } catch (ReflectiveOperationException otherJdk) {
+            LOG.warn("The threads of a task's own ForkJoinPool will lack its class path: {}", otherJdk.toString());
         }
     }
 

@@ -36,6 +36,7 @@ final class JobFolders implements AutoCloseable {
     private final Path firstFolder = Path.of("").toAbsolutePath();
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
     private final Map<ProcessId, Failure> failures = new ConcurrentHashMap<>();
+    private final BorrowedSettings settings = new BorrowedSettings();
     private volatile boolean isClosed;
 
     JobFolders(TaskHosting.NodeParts node) {
@@ -81,16 +82,17 @@ final class JobFolders implements AutoCloseable {
         boolean hasPrivateFolder = !node.role().isNode() && node.role().capacityMode() == CapacityMode.OWN;
         if (hasPrivateFolder) return;
         if (client.isOfJava() && node.role().isNode()) {
-            LOG.warn("The tasks of {} use this node's working folder, because executor.mode is not per-job", job);
+            LOG.warn("The tasks of {} use this node's working folder and settings, because executor.mode is not per-job", job);
             return;
         }
         client.fetchFolder();
-        if (client.isOfJava()) moveTo(client.workingFolder());
+        if (client.isOfJava()) becomeLike(client);
     }
 
-    private synchronized void moveTo(Path folder) throws IOException {
+    private synchronized void becomeLike(FileClient program) throws IOException {
         if (isClosed) throw new IOException("the executor has ended");
-        WorkingFolder.set(folder);
+        WorkingFolder.set(program.workingFolder());
+        settings.take(program);
     }
 
     void end(ProcessId job) {
@@ -101,6 +103,7 @@ final class JobFolders implements AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
+        settings.close();
         clients.keySet().forEach(this::end);
         try {
             WorkingFolder.set(firstFolder);

@@ -36,26 +36,11 @@ final class WorkingFolder {
     }
 
     private static void setFields(String folder) throws ReflectiveOperationException {
-        Class<?> type = Class.forName("sun.misc.Unsafe");
-        Field instance = type.getDeclaredField("theUnsafe");
-        instance.setAccessible(true);
-        Object unsafe = instance.get(null);
-        Method offset = type.getMethod("objectFieldOffset", Field.class);
-        Method put = type.getMethod("putObjectVolatile", Object.class, long.class, Object.class);
-
+        var jdk = new JdkFields();
         Field ofPaths = Class.forName("sun.nio.fs.UnixFileSystem").getDeclaredField("defaultDirectory");
-        put.invoke(
-                unsafe,
-                FileSystems.getDefault(),
-                offset.invoke(unsafe, ofPaths),
-                ofPaths.getType().cast(folder.getBytes(UTF_8)));
-
-        Object holder =
-                type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, File.class.getDeclaredField("FS"));
-        Object files = type.getMethod("getObject", Object.class, long.class).invoke(unsafe, File.class, holder);
-        Field ofFiles = files.getClass().getDeclaredField("userDir");
-        put.invoke(
-                unsafe, files, offset.invoke(unsafe, ofFiles), ofFiles.getType().cast(folder));
+        jdk.set(FileSystems.getDefault(), ofPaths, folder.getBytes(UTF_8));
+        Object files = jdk.get(File.class, File.class.getDeclaredField("FS"));
+        jdk.set(files, files.getClass().getDeclaredField("userDir"), folder);
     }
 
     /** Linked at its first use. */

@@ -1,5 +1,7 @@
 package io.mobula.session;
 
+import io.mobula.folders.JobFiles;
+import java.util.function.Supplier;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
@@ -40,6 +42,7 @@ final class BodyWarnings {
     private record Capture(BodyCode holder, int path) {}
 
     private final boolean onCluster;
+    private final Supplier<JobFiles> files;
 
     /** The identity of the random generator that each captured variable held last. */
     private final ConcurrentHashMap<Capture, Integer> generators = new ConcurrentHashMap<>();
@@ -59,7 +62,8 @@ final class BodyWarnings {
     /** Checks under way or done. They do not refer to bodies: those would keep the values of captured refs alive. */
     private final Queue<CompletableFuture<Void>> checks = new ConcurrentLinkedQueue<>();
 
-    BodyWarnings(boolean onCluster) {
+    BodyWarnings(boolean onCluster, Supplier<JobFiles> files) {
+ this.files = files;
         this.onCluster = onCluster;
     }
 
@@ -104,7 +108,7 @@ final class BodyWarnings {
         if (RunningTask.current() != null) return;
         checks.add(StaticState.warnSoon(body, LOG::warn));
         if (onCluster)
-            checks.add(CompletableFuture.runAsync(() -> StaticState.warnOfSettings(body, this::warnOfSetting)));
+            checks.add(CompletableFuture.runAsync(() -> StaticState.warnOfSettings(body, files.get()::sendsSetting, this::warnOfSetting)));
     }
 
     /** Warns once if the running actor has other code than the actor that this factory would create (ADR 142). */

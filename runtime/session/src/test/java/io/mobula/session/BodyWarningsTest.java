@@ -3,6 +3,7 @@ package io.mobula.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.folders.JobFiles;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -37,7 +38,7 @@ class BodyWarningsTest {
 
     /** Checks the body as often as a program that submits it in a loop. */
     private List<String> warnings(boolean onCluster, Task<?>... bodies) {
-        var warnings = new BodyWarnings(onCluster);
+        var warnings = new BodyWarnings(onCluster, () -> JobFiles.NONE);
         for (Task<?> body : bodies) warnings.check(Body.of(body));
         warnings.await(Duration.ofMinutes(1));
         return said.list.stream()

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.PrintableText;
 import java.io.BufferedReader;
 import java.io.FileReader;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
 
 /** The private things that the user lets go to other machines. A line in the program's folder says it. */
 public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
-    public static final String FILE = ".mobulaproject";
+    public static final String FILE = ProgramRoot.FILE;
     public static final String LINE = "send = ignored-files, variables";
     static final Consent NONE = new Consent(false, false);
 

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.ProgramRoot;
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.code.Blob;
@@ -43,6 +44,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         Optional<Place> placeOf(ProcessId process);
 
         BlobFetcher fetcherOf(ProcessId process);
+
+        boolean areAllOnThisMachine();
     }
 
     public record Place(String node, boolean isSameMachine) {}
@@ -112,6 +115,21 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     @Override
     public Optional<Blob> find(String sha256) {
         return folders().flatMap(folder -> folder.index.find(sha256).stream()).findFirst();
+    }
+
+    @Override
+    public Optional<String> remedyForVariables() {
+        return sendsVariables(executors.areAllOnThisMachine()) ? Optional.empty() : Optional.of(settings.folder.remedy());
+    }
+
+    @Override
+    public boolean sendsSetting(String name, String value) {
+        return value.equals(settings.offer.settings().get(name))
+                || (value.equals(settings.offer.variables().get(name)) && remedyForVariables().isEmpty());
+    }
+
+    private boolean sendsVariables(boolean isSameMachine) {
+        return (isSameMachine && !settings.alwaysCopies) || settings.folder.sendsVariables();
     }
 
     private Stream<ServedFolder> folders() {
@@ -201,7 +219,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 .putAllSettings(offer.settings())
                 .setRemedy(settings.folder.remedy());
         if (!settings.alwaysCopies) FileStatus.of(root).ifPresent(status -> welcome.setInode(status.inode()));
-        if ((place.isSameMachine && !settings.alwaysCopies) || settings.folder.sendsVariables())
+        if (sendsVariables(place.isSameMachine))
             welcome.putAllVariables(offer.variables());
         return welcome;
     }

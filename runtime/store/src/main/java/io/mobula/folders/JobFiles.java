@@ -42,6 +42,16 @@ public interface JobFiles {
 
     default void bodyEnded() {}
 
+    /** In a program, says how to send its environment variables. Empty if all present nodes may have them. */
+    default Optional<String> remedyForVariables() {
+        return Optional.empty();
+    }
+
+    /** In a program, tells whether its work gets this value of a variable or a property. */
+    default boolean sendsSetting(String name, String value) {
+        return false;
+    }
+
     default Optional<ProgramFiles> forLibraries() {
         return Optional.empty();
     }

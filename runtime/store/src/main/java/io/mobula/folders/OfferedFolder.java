@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.FileOffer;
 import java.io.IOException;
 import java.nio.file.Files;

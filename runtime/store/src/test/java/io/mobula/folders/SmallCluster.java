@@ -108,6 +108,11 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     }
 
     @Override
+    public boolean areAllOnThisMachine() {
+        return false;
+    }
+
+    @Override
     public Optional<FileServer.Place> placeOf(ProcessId process) {
         return Optional.of(new FileServer.Place("node-" + process.number(), false));
     }

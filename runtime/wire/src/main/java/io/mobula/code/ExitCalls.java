@@ -1,5 +1,7 @@
 package io.mobula.code;
 
+import java.util.Set;
+import io.mobula.api.spi.SystemResources;
 import io.mobula.api.spi.Exits;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
@@ -24,9 +26,9 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Replaces calls in a class file that would end the process, including method references. The new calls throw an
- * exception instead.
+ * exception instead. The same pass leads calls to {@link SystemResources}.
  *
- * <p>Cost: a class that contains neither {@code exit} nor {@code halt} is only searched for these words.
+ * <p>Cost: a class that names none of these methods is only searched for their names.
  */
 final class ExitCalls {
     private static final ClassDesc EXITS = ClassDesc.of(Exits.class.getName());
@@ -36,7 +38,8 @@ final class ExitCalls {
     private static final MethodTypeDesc RUNTIME_AND_STATUS =
             MethodTypeDesc.of(ConstantDescs.CD_void, RUNTIME, ConstantDescs.CD_int);
     private static final String REFUSE = "refuse";
-    private static final int NAME_LENGTH = "exit".length();
+    private static final ClassDesc RESOURCES = ClassDesc.of(SystemResources.class.getName());
+ private static final Set<String> NAMES = Set.of("exit", "halt", "getSystemResource", "getSystemResources", "getSystemResourceAsStream");
 
     private ExitCalls() {}
 
@@ -48,7 +51,7 @@ final class ExitCalls {
      */
     static byte[] refused(byte[] file) {
         try {
-            if (!namesExitOrHalt(file)) return file;
+            if (!PoolTexts.has(file, NAMES)) return file;
             // StackMaps keeps the compiler's stack maps
             ClassFile context = ClassFile.of(StackMapsOption.DROP_STACK_MAPS);
             return context.transformClass(context.parse(file), ExitCalls::member);
@@ -97,7 +100,9 @@ final class ExitCalls {
 
     private static void write(CodeBuilder code, CodeElement element) {
         if (!exits(element)) {
-            code.with(element);
+            if (element instanceof InvokeInstruction call && readsSystemResource(call))
+                code.invokestatic(RESOURCES, call.name().stringValue(), call.typeSymbol());
+            else code.with(element);
             return;
         }
         switch (element) {
@@ -122,11 +127,7 @@ final class ExitCalls {
         return owner.equals(SYSTEM) ? STATUS : RUNTIME_AND_STATUS;
     }
 
-    private static boolean namesExitOrHalt(byte[] file) {
-        for (var texts = new PoolTexts(file); texts.next(); )
-            if (texts.length() == NAME_LENGTH
-                    && isExitOrHalt(new String(file, texts.start(), NAME_LENGTH, StandardCharsets.ISO_8859_1)))
-                return true;
-        return false;
+    private static boolean readsSystemResource(InvokeInstruction call) {
+        return call.owner().name().equalsString("java/lang/ClassLoader") && call.name().stringValue().startsWith("getSystemResource");
     }
 }

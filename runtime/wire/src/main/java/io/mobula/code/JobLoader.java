@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import java.util.Set;
 import io.mobula.code.SuppliedLibraries.Driver;
 import io.mobula.code.SuppliedLibraries.Shipped;
 import io.mobula.reuse.JvmState;
@@ -47,6 +48,9 @@ public final class JobLoader extends ClassLoader implements Closeable {
     private final String whereLooked;
     private final List<Path> paths;
     private final @Nullable ReceivedSnippets snippets;
+
+    /** A shutdown hook still loads classes after the job. The jars are then closed when this loader is collected. */
+    private volatile boolean mayHaveHooks;
 
     private JobLoader(String job, List<CodeEntry> entries, List<Shipped> code) throws IOException {
         super("job " + job, JobParent.INSTANCE);
@@ -130,6 +134,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
     private Class<?> define(String name, byte[] bytes, Part part) throws IOException {
         definePackageOf(name, part);
         JvmState.inspect(name, bytes);
+        if (!mayHaveHooks && PoolTexts.has(bytes, Set.of("addShutdownHook"))) mayHaveHooks = true;
         byte[] checked = ExitCalls.refused(bytes);
         try {
             return defineClass(name, checked, 0, checked.length, part.domain);
@@ -177,6 +182,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
     /** Closes the jars. Loaded classes continue to work, but no further ones are found. */
     @Override
     public void close() throws IOException {
+        if (mayHaveHooks) return;
         var failures = new ArrayList<IOException>();
         for (Part part : parts) {
             try {

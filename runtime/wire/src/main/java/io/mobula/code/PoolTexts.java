@@ -1,5 +1,7 @@
 package io.mobula.code;
 
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
 import java.lang.classfile.constantpool.PoolEntry;
 
 /**
@@ -20,6 +22,22 @@ final class PoolTexts {
     PoolTexts(byte[] file) {
         this.file = file;
         entriesLeft = unsignedShort(POOL_OFFSET) - 1;
+    }
+
+    /** Whether the class file has one of these short ASCII texts. False for a damaged file. */
+    static boolean has(byte[] file, Set<String> wanted) {
+        long lengths = 0;
+        for (String text : wanted) lengths |= 1L << text.length();
+        try {
+            for (var texts = new PoolTexts(file); texts.next(); )
+                if (texts.length() < Long.SIZE
+                        && (lengths >> texts.length() & 1) != 0
+                        && wanted.contains(new String(file, texts.start(), texts.length(), StandardCharsets.ISO_8859_1)))
+                    return true;
+        } catch (IndexOutOfBoundsException damaged) {
+            // The JVM reports that with a better message.
+        }
+        return false;
     }
 
     /** Moves to the next text. Returns false if there is none. */

@@ -24,9 +24,10 @@ record DeploymentQuestions(Mobula session) implements Asks {
                         arguments.getFirst().held(),
                         arguments.get(1).as(String.class),
                         arguments.get(2).as(byte[].class));
-            case "listeners" ->
-                new ServeMonitor(session.withNamespace(Serve.NAMESPACE))
-                        .listeners().stream().map(ServeMonitor.Address::uri).toList();
+            case "listeners" -> {
+                var monitor = new ServeMonitor(session.withNamespace(Serve.NAMESPACE));
+                yield monitor.listeners().stream().map(monitor::reach).map(Object::toString).toList();
+            }
             case "status" ->
                 Serve.status(session).stream()
                         .flatMap(status -> status.deployments().stream())

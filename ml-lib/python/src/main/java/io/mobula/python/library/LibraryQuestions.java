@@ -1,5 +1,9 @@
 package io.mobula.python.library;
 
+import java.nio.file.Path;
+import io.mobula.run.log.RunData;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.tune.state.TrialFiles;
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonProject;
 import io.mobula.python.flow.FlowEntry;
@@ -23,6 +27,11 @@ public record LibraryQuestions(Mobula session) implements Asks {
     public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
         return switch (name) {
             case "sweep" -> new ProgramSweep(session, entry(name, arguments)).run(new Fields(arguments.get(1)));
+            case "trial_files" -> {
+                var sweep = new RunData(RunStorage.of(session), arguments.get(0).as(String.class));
+                TrialFiles.copy(sweep, arguments.get(1).as(String.class), Path.of(arguments.get(2).as(String.class)));
+                yield null;
+            }
             case "train" -> {
                 FlowEntry entry = entry(name, arguments);
                 yield entry.reader().train(entry, session);

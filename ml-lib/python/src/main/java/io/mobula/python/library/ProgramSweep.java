@@ -1,5 +1,8 @@
 package io.mobula.python.library;
 
+import io.mobula.run.log.RunData;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.tune.state.TrialFiles;
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
@@ -43,6 +46,8 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
 
         var trials = new ArrayList<Map<String, Object>>();
         for (var result : results.all()) trials.add(trial(id, trials.size(), result, sweep.parameters(trials.size())));
+        var files = new TrialFiles(new RunData(RunStorage.of(session), id));
+        for (int number = 0; number < trials.size(); number++) trials.get(number).put("files", files.of(number));
         var space = new HashMap<String, Object>();
         tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
         List<String> best = results.best(1).stream().map(Result::id).toList();

@@ -34,6 +34,9 @@ public final class Archive implements Serializable {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record File(byte[] bytes, boolean isExecutable) {}
 
+    /** The entry for a name that ends with a slash. */
+    static final File FOLDER = new File(new byte[0], false);
+
     /** The hash of the names and contents, which does not depend on times or on the compressor. */
     private final String sha256;
 
@@ -82,11 +85,22 @@ public final class Archive implements Serializable {
         Files.createDirectories(folder);
         for (var file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());
-            Files.createDirectories(path.getParent());
-            Files.write(path, file.getValue().bytes);
+            boolean isFolder = file.getKey().endsWith("/");
+            Files.createDirectories(isFolder ? path : path.getParent());
+            if (!isFolder) Files.write(path, file.getValue().bytes);
             if (file.getValue().isExecutable && !path.toFile().setExecutable(true))
                 throw new IOException("Could not make " + path + " executable");
         }
+    }
+
+    /** The files within a folder, by their paths from there. For the top, that is the given map itself. */
+    static SortedMap<String, File> below(String folder, SortedMap<String, File> files) {
+        if (folder.isEmpty()) return files;
+        var inner = new TreeMap<String, File>();
+        files.forEach((name, file) -> {
+            if (name.startsWith(folder + "/") && !name.equals(folder + "/")) inner.put(name.substring(folder.length() + 1), file);
+        });
+        return inner;
     }
 
     String sha256() {

@@ -72,16 +72,17 @@ public record Environment(String python, Optional<String> lock) implements Seria
     }
 
     private void build(Path folder, PackedProject project, NodeCache cache) throws IOException, InterruptedException {
+        try (var scratch = ProcessGroup.open()) {
+            Path top = scratch.folder().resolve("project");
+            project.copyTo(top, cache);
+            String packages = ProjectLayout.in(top).map(ProjectLayout::packagesFolder).orElse("");
         var logins = new PackageLogins(
-                Requirements.declared(Archive.read(project.archive().bytes())),
+                Requirements.declared(Archive.below(packages, Archive.read(project.archive().bytes()))),
                 name -> Optional.ofNullable(cache.variables().get(name)).or(() -> secret(name)));
         var uv = new Uv(cache.variables(), "Could not build the Python environment on " + thisNode(), cache.progress())
                 .with(logins, "Set it on each node, or store it under that name with `mobula secret set`");
-        try (var scratch = ProcessGroup.open()) {
-            Path copy = scratch.folder().resolve("project");
-            project.copyTo(copy, cache);
-            Path file = copy.resolve(LOCK);
-            Files.writeString(file, logins.reveal(Files.readString(file).replace(PROJECT_URL, url(copy))));
+Path copy = top.resolve(packages);
+            Files.writeString(copy.resolve(LOCK), logins.reveal(Files.readString(top.resolve(LOCK)).replace(PROJECT_URL, url(copy))));
             var _ = uv.run(copy, "venv", "--no-project", "--python", python, folder.toString());
             var _ = uv.run(copy, "pip", "sync", "--python", folder.toString(), LOCK);
             hideTokens(folder, logins);

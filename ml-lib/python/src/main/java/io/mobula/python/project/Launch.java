@@ -11,4 +11,6 @@ import java.util.Map;
  * @param preload the modules that the parent imports before it forks
  */
 public record Launch(
-        Path interpreter, Path folder, List<String> preload, Map<String, String> variables, ProgramSettings program) {}
+        Path interpreter, Path folder, List<String> preload, Map<String, String> variables, ProgramSettings program) {
+    public static final String MODULE_PATH = "PYTHONPATH";
+}

@@ -1,5 +1,6 @@
 package io.mobula.python.project;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.Providers;
 import io.mobula.run.log.HashInput;
@@ -27,6 +28,7 @@ public final class LiveProgram {
     /** Empty in the program's own JVM. */
     private final Optional<ProgramFiles> files;
 
+    private final AtomicBoolean hasLeftActor = new AtomicBoolean();
     private @Nullable PackedProject packed;
 
     private LiveProgram(ProgramSetup setup, Optional<ProgramFiles> files) {
@@ -54,43 +56,62 @@ public final class LiveProgram {
         return setup;
     }
 
-    Optional<ProgramFiles> files() {
-        return files;
-    }
-
-    public Optional<ProgramFiles.Copy> copy() {
+    private Optional<ProgramFiles.Copy> copy() {
         return files.flatMap(ProgramFiles::copy);
     }
 
     public Path workingFolder() {
-        return files.orElseThrow().workingFolder();
+        return files.map(ProgramFiles::workingFolder).orElseGet(setup::workingFolder);
     }
 
-    /** The script's folder as it is at the first call, for work that outlasts the program. */
-    public synchronized PackedProject packed(Path folder) {
-        if (packed == null) {
-            Path here = copy().flatMap(copy -> copy.find(folder)).orElse(folder);
-            packed = PackedProject.of(here, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files()));
-        }
+    /** Takes paths of this machine, or of the program's. */
+    public ProgramPack.Places places(Path code, List<Path> imports) {
+        return new ProgramPack.Places(here(setup.top()), workingFolder(), here(code), imports.stream().map(this::here).toList());
+    }
+
+    private Path here(Path ofProgram) {
+        return copy().flatMap(copy -> copy.find(ofProgram)).orElse(ofProgram);
+    }
+
+    /** Makes the fixed copy of a project. */
+    public interface Packer {
+        PackedProject pack() throws IOException, InterruptedException;
+    }
+
+    /** The result of the first call. */
+    public synchronized PackedProject packed(Packer packer) throws IOException, InterruptedException {
+        if (packed == null) packed = packer.pack();
         return packed;
+    }
+
+    /** True only once. */
+    public boolean leavesFirstActor() {
+        return !hasLeftActor.getAndSet(true);
     }
 
     /**
      * @param own the program's interpreter
-     * @param base has the interpreter for this node, and the variables that it needs
+     * @param installation empty if the workers do not use its packages
      */
-    public Launch launch(Path own, Launch base) throws IOException, InterruptedException {
-        var variables = new TreeMap<>(files.orElseThrow().variables());
-        copy().ifPresent(copy -> variables.replaceAll((_, value) -> (value + "/").startsWith(copy.original() + "/")
-                ? copy.folder() + value.substring(copy.original().toString().length())
-                : value));
+    public NodeView view(Path own, Optional<String> installation) throws IOException, InterruptedException {
+        String top = setup.top().toString();
+        if (files.isEmpty()) return new NodeView(installation.map(_ -> own.toString()), top, top, Map.of(), List.of(), "");
+        Optional<Path> interpreter =
+                installation.isPresent() ? new ProgramInterpreter(own, installation.get()).find(setup, files.get()) : Optional.empty();
+        Optional<ProgramFiles.Copy> copy = copy();
+        Path topHere = here(setup.top());
+        var variables = new TreeMap<>(files.get().variables());
+        variables.replaceAll((_, value) -> (value + "/").startsWith(top + "/") ? topHere + value.substring(top.length()) : value);
         setup.timeZone().ifPresent(zone -> variables.put("TZ", zone));
-        variables.put("PATH", PackedProject.before(base.interpreter().resolveSibling(""), System.getenv("PATH")));
-        variables.putAll(base.variables());
-        List<Path> folders = copy().isEmpty() && base.interpreter().equals(own) ? setup.modulePath() : ownFoldersHere();
-        variables.put(
-                "PYTHONPATH", folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
-        return new Launch(base.interpreter(), workingFolder(), List.of(), variables, ProgramSettings.NONE);
+        List<Path> folders = copy.isEmpty() && interpreter.equals(Optional.of(own)) ? setup.modulePath() : ownFoldersHere();
+        variables.put(Launch.MODULE_PATH, folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        return new NodeView(
+                interpreter.map(Path::toString),
+                top,
+                topHere.toString(),
+                variables,
+                copy.map(ProgramFiles.Copy::withheld).orElse(List.of()),
+                copy.map(ProgramFiles.Copy::remedy).orElse(""));
     }
 
     private List<Path> ownFoldersHere() throws IOException, InterruptedException {

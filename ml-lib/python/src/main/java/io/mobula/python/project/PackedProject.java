@@ -82,38 +82,52 @@ public record PackedProject(String code, Environment environment, List<String> p
             Surroundings around = Surroundings.of(project, variables);
             SortedMap<String, Archive.File> files =
                     ProjectFiles.read(project, leftOut, around.ignored(), System.err::println);
-            files.remove(Environment.LOCK);
-            Optional<Requirements> wanted =
-                    interpreter.isEmpty() ? Requirements.find(project, files) : Optional.empty();
-            Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty() ? around.requirements() : Optional.empty();
-            if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), files, variables, System.err::println);
-            Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
-            added.forEach((name, bytes) -> {
-                // The user may choose the version. Any other of these files is left from the script of an outer start.
-                if (!name.equals(ProgramEnvironment.VERSION_FILE) || !files.containsKey(name))
-                    files.put(name, new Archive.File(bytes, false));
-            });
-            if (wanted.isEmpty()) {
-                Archive archive = Archive.of(files);
-                Optional<String> named =
-                        interpreter.or(ProgramSettings.read(files.get(ProgramSettings.FILE))::interpreter);
-                var own = new Environment(named.orElse("python3"), Optional.empty());
-                return new PackedProject(archive.sha256(), own, List.of(), archive);
-            }
-            String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + project : "";
-            String file = wanted.get().name() + place;
-            System.err.println("Resolving the packages of " + file + " with uv");
-            var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
-            Requirements.Lock lock = wanted.get().resolve(files, uv);
-            files.put(Environment.LOCK, new Archive.File(lock.text().getBytes(UTF_8), false));
-            Archive archive = Archive.of(files);
-            return new PackedProject(archive.sha256(), Environment.of(lock, archive.sha256()), List.of(), archive);
+            return new Draft(project, project, files).finish(interpreter, variables, program);
         } catch (IOException failure) {
             throw ProjectFiles.refusal(project, failure.toString());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new PythonException(
                     PythonException.Code.PYTHON_ENVIRONMENT_FAILED, "The wait for uv was interrupted", stopped);
+        }
+    }
+
+    /**
+     * The files of a project, which still lack their environment.
+     *
+     * @param packages the folder in which the search for requirements begins
+     */
+    record Draft(Path project, Path packages, SortedMap<String, Archive.File> files) {
+        PackedProject finish(Optional<String> interpreter, Map<String, String> variables, ProgramEnvironment program)
+                throws IOException, InterruptedException {
+            files.remove(Environment.LOCK);
+            SortedMap<String, Archive.File> near = Archive.below(project.relativize(packages).toString(), files);
+            Optional<Requirements> wanted = interpreter.isEmpty() ? Requirements.find(packages, near) : Optional.empty();
+            Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty()
+                    ? Surroundings.of(project, variables).requirements()
+                    : Optional.empty();
+            if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), near, variables, System.err::println);
+            Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
+            added.forEach((name, bytes) -> {
+                // The user may choose the version.
+                if (name.equals(ProgramEnvironment.VERSION_FILE)) near.putIfAbsent(name, new Archive.File(bytes, false));
+                else files.put(name, new Archive.File(bytes, false));
+            });
+            if (wanted.isEmpty()) return withoutLock(interpreter);
+            String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + packages : "";
+            String file = wanted.get().name() + place;
+            System.err.println("Resolving the packages of " + file + " with uv");
+            var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
+            Requirements.Lock lock = wanted.get().resolve(near, uv);
+            files.put(Environment.LOCK, new Archive.File(lock.text().getBytes(UTF_8), false));
+            Archive archive = Archive.of(files);
+            return new PackedProject(archive.sha256(), Environment.of(lock, archive.sha256()), List.of(), archive);
+        }
+
+        private PackedProject withoutLock(Optional<String> interpreter) throws IOException {
+            Archive archive = Archive.of(files);
+            Optional<String> named = interpreter.or(ProgramSettings.read(files.get(ProgramSettings.FILE))::interpreter);
+            return new PackedProject(archive.sha256(), new Environment(named.orElse("python3"), Optional.empty()), List.of(), archive);
         }
     }
 

@@ -27,6 +27,9 @@ public record ProgramInterpreter(Path own, String installation) {
     /** Lists the package folders of the node's own interpreter. The copy searches them last. */
     private static final String NODE_PACKAGES = "node-packages.txt";
 
+    /** Has the output of the copy's first start. It stays if that has failed, so no later program sends the copy again. */
+    private static final String FIRST_START = "first-start.txt";
+
     private static final Map<ProgramInterpreter, Optional<Path>> FOUND = new ConcurrentHashMap<>();
 
     private record Output(boolean hasSucceeded, List<String> lines) {}
@@ -41,18 +44,14 @@ public record ProgramInterpreter(Path own, String installation) {
     }
 
     /** Empty if there is none, and no copy can be made or run. */
-    public Optional<Path> find(Optional<LiveProgram> program) throws IOException, InterruptedException {
-        if (program.isEmpty() || program.get().files().isEmpty()) return earlierCopy();
+    Optional<Path> find(ProgramSetup setup, ProgramFiles files) throws IOException, InterruptedException {
         synchronized (FOUND) {
-            if (!FOUND.containsKey(this))
-                FOUND.put(
-                        this,
-                        search(program.get().setup(), program.get().files().get()));
+            if (!FOUND.containsKey(this)) FOUND.put(this, search(setup, files));
             return Objects.requireNonNull(FOUND.get(this));
         }
     }
 
-    private Optional<Path> earlierCopy() throws IOException {
+    public Optional<Path> earlierCopy() throws IOException {
         return NodeCache.ofUser().find("environment", installation, PYTHON);
     }
 
@@ -76,15 +75,15 @@ public record ProgramInterpreter(Path own, String installation) {
 
     private Optional<Path> copy(ProgramFiles files, List<String> nodePackages)
             throws IOException, InterruptedException {
-        var failure = new ArrayList<String>();
-        Path python = NodeCache.ofUser().get("environment", installation, PYTHON, folder -> {
+        Path output = NodeCache.ofUser().get("environment", installation, FIRST_START, folder -> {
             files.copyInstallation(folder);
             Files.write(folder.resolve(NODE_PACKAGES), nodePackages);
             Output trial = run(List.of(folder.resolve(PYTHON).toString(), "-c", "import ctypes, socket, zlib"));
-            failure.addAll(trial.lines);
+            Files.write(folder.resolve(FIRST_START), trial.lines);
             if (!trial.hasSucceeded) Files.delete(folder.resolve(PYTHON));
         });
-        return Files.exists(python) ? Optional.of(python) : unfit(String.join(" ", failure));
+        Path python = output.resolveSibling(PYTHON);
+        return Files.exists(python) ? Optional.of(python) : unfit(String.join(" ", Files.readAllLines(output)));
     }
 
     private static Optional<Path> unfit(String why) {

@@ -61,13 +61,28 @@ public record ProgramSetup(Map<String, String> texts) {
     }
 
     /** The files of a {@link ProgramEnvironment}. */
-    Map<String, byte[]> files() {
+    public Map<String, byte[]> files() {
         var files = new HashMap<String, byte[]>();
         texts.forEach((key, text) -> {
             if (key.startsWith(FILE))
                 files.put(key.substring(FILE.length()), Base64.getDecoder().decode(text));
         });
         return files;
+    }
+
+    /** The top of the project. */
+    Path top() {
+        return Path.of(text("top"));
+    }
+
+    Path workingFolder() {
+        return Path.of(text("working"));
+    }
+
+    public ProgramSetup withFolders(Path top, Path working) {
+        var all = new HashMap<>(texts);
+        all.putAll(Map.of("top", top.toString(), "working", working.toString()));
+        return new ProgramSetup(all);
     }
 
     /** Adds this JVM's platform. */

@@ -19,7 +19,11 @@ public final class RequirementsCheck {
         Optional<Path> file = Requirements.fileIn(folder);
         if (file.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get())) file = script;
         if (file.isEmpty()) file = Surroundings.of(folder, System.getenv()).requirements();
-        if (file.isEmpty() || Uv.onPath("uv", System.getenv()).isEmpty()) return true;
+        if (file.isEmpty()) return true;
+        if (Uv.onPath("uv", System.getenv()).isEmpty()) {
+            System.err.println("mobula: Workers get this program's packages. To compare them with " + file.get() + ", install uv");
+            return true;
+        }
         var uv = new Uv(System.getenv(), "The requirements are not met", _ -> {});
         try (var scratch = ProcessGroup.open()) {
             var _ = uv.run(

@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import java.io.IOException;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorNameTakenException;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers the {@link Questions} that start, find and kill actors. */
 record ActorQuestions(Peer peer, Peer.Scope scope) {
     @Nullable
-    Object answer(String name, AskedValues in) {
+    Object answer(String name, AskedValues in) throws IOException, InterruptedException {
         return switch (name) {
             case "start" -> start(in.held(), in.held(), in.inputs());
             case "find" ->
@@ -34,9 +35,9 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
         };
     }
 
-    private Map<String, ?> start(Options options, Code code, Inputs inputs) {
+    private Map<String, ?> start(Options options, Code code, Inputs inputs) throws IOException, InterruptedException {
         var factory = new RemoteActor.Factory(
-                (options.flag("isDetached") ? peer.program().lasting() : peer.program()).with(options.variables()),
+                (options.flag("isDetached") ? peer.program().lasting(scope.session()) : peer.program()).with(options.variables()),
                 code,
                 options.text("type").orElseThrow(),
                 options.flag("isSaved"),

@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import java.io.IOException;
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.KeyHandle;
 import io.mobula.python.values.Held;
@@ -19,7 +20,7 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
     private static final int KEYS_PER_ANSWER = 1_000;
 
     @Nullable
-    Object answer(String name, AskedValues in) {
+    Object answer(String name, AskedValues in) throws IOException, InterruptedException {
         switch (name) {
             case "exit_key" -> scope.actor().orElseThrow().exit();
             case "set_timer" -> scope.actor().orElseThrow().setTimer(in.text(), Duration.ofNanos(in.number()));
@@ -47,11 +48,11 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
         return scope.session().withNamespace(in.text()).byKey(type, in.text());
     }
 
-    private void define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs) {
+    private void define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs) throws IOException, InterruptedException {
         var factory = new KeyActor.Factory(
                 scope.session(),
                 UUID.randomUUID().toString(),
-                peer.program().lasting().with(options.variables()),
+                peer.program().lasting(scope.session()).with(options.variables()),
                 code,
                 options.fields().text("type"),
                 inputs);

@@ -100,7 +100,7 @@ public final class Peer implements Connection.Requests {
         program = new Program(
                         given.text("id"),
                         given.text("namespace"),
-                        given.text("interpreter"),
+                        outer.map(Program::interpreter).orElseGet(() -> given.text("interpreter")),
                         given.text("python"),
                         ".",
                         Optional.of(project),

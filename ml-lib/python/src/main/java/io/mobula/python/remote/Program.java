@@ -1,5 +1,10 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.Mobula;
+import io.mobula.python.project.NodeView;
+import io.mobula.python.project.ProgramPack;
+import io.mobula.python.project.ProjectLayout;
+import java.util.Set;
 import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.python.PythonException;
@@ -63,9 +68,29 @@ public record Program(
                 id, namespace, interpreter, python, folder, Optional.of(files), variables, false, installation);
     }
 
-    /** For work that outlasts the program. */
-    Program lasting() {
-        return followsFiles ? with(project.orElseGet(() -> live().packed(Path.of(folder)))) : this;
+    /** For a detached actor or for keys. */
+    Program lasting(Mobula session) throws IOException, InterruptedException {
+        if (!followsFiles) return this;
+        if (live().leavesFirstActor()) LeaveOnNodes.run(session, this);
+        return with(fixedCopy());
+    }
+
+    private PackedProject fixedCopy() throws IOException, InterruptedException {
+        if (project.isPresent()) return project.get();
+        ProgramSetup setup = live().setup();
+        ProgramPack.Places places = live().places(Path.of(folder), setup.ownFolders());
+        return live().packed(() -> pack(new ProgramPack(places, Set.of()), setup.files()));
+    }
+
+    /** If the program sends its packages, a lock only serves the nodes that cannot use them. */
+    PackedProject pack(ProgramPack files, Map<String, byte[]> own) throws IOException, InterruptedException {
+        try {
+            return files.pack(isEmbedded() ? Optional.of(interpreter) : Optional.empty(), own);
+        } catch (PythonException noLock) {
+            if (installation.isEmpty()) throw noLock;
+            System.err.println("Only nodes that get this program's packages while it runs can do its work. " + noLock.getMessage());
+            return files.pack(Optional.of("python3"), own);
+        }
     }
 
     boolean isEmbedded() {
@@ -77,10 +102,21 @@ public record Program(
         return project.isEmpty() ? variables : List.of(variables, project.get().code(), followsFiles);
     }
 
-    /** The program's working folder on this node. Empty if the workers use a fixed copy. */
-    public Optional<Path> workingFolder() {
-        if (followsFiles) return Optional.of(live().workingFolder());
-        return project.isPresent() ? Optional.empty() : Optional.of(Path.of(folder));
+    /** Empty on a node that has had no part in the program. */
+    public Optional<NodeView> view() throws IOException, InterruptedException {
+        Optional<LiveProgram> live = followsFiles ? Optional.of(live()) : LiveProgram.find(id);
+        return live.isPresent() ? Optional.of(live.get().view(Path.of(interpreter), installation)) : NodeView.saved(id);
+    }
+
+    /** Whether the workers import from the program's folder itself, and not from a fixed copy. */
+    public boolean hasLiveCode() {
+        return followsFiles || project.isEmpty();
+    }
+
+    /** Whether work with fixed code can use this node's folder of the program. A copy belongs to a running job. */
+    public boolean hasFolderHere() throws IOException, InterruptedException {
+        return LiveProgram.find(id).isPresent()
+                || view().filter(saved -> !saved.isCopy() && Files.isDirectory(Path.of(saved.top()))).isPresent();
     }
 
     private LiveProgram live() {
@@ -94,18 +130,7 @@ public record Program(
     @Override
     public void setUp(PythonWorker worker) throws InterruptedException {
         worker.call(Void.class, "mobula._worker.joining:join", python, id, namespace, List.copyOf(variables.keySet()));
-        Optional<LiveProgram> live = workingFolder().flatMap(_ -> LiveProgram.find(id));
-        if (live.isEmpty()) return;
-        if (live.get().copy().orElse(null)
-                instanceof ProgramFiles.Copy(var original, var here, var withheld, var remedy))
-            worker.call(
-                    Void.class,
-                    "mobula._worker.joining:use_copy",
-                    original.toString(),
-                    here.toString(),
-                    withheld,
-                    remedy);
-        List<String> arguments = live.get().setup().arguments();
+        List<String> arguments = LiveProgram.find(id).map(live -> live.setup().arguments()).orElse(List.of());
         if (!arguments.isEmpty()) worker.call(Void.class, "mobula._worker.joining:set_arguments", arguments);
     }
 
@@ -117,21 +142,30 @@ public record Program(
     @Override
     public Launch prepare() throws IOException, InterruptedException {
         Path own = Path.of(interpreter);
-        Optional<Path> found = installation.isPresent()
-                ? new ProgramInterpreter(own, installation.get()).find(LiveProgram.find(id))
-                : Optional.empty();
-        // Without the program's packages, a node needs the requirements after all.
-        Optional<PackedProject> packed = found.isEmpty() ? lasting().project : project;
-        if (found.isEmpty() && packed.flatMap(one -> one.environment().lock()).isEmpty())
-            found = Optional.of(own).filter(Files::isExecutable);
-        Launch base = packed.isPresent()
-                ? found.map(packed.get()::withInterpreter).orElse(packed.get()).prepare()
-                : new Launch(found.orElse(own), Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
-        return followsFiles ? live().launch(own, base) : base;
+        if (isEmbedded()) return new Launch(own, Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
+        Optional<NodeView> view = view();
+        Optional<Path> found = view.flatMap(NodeView::interpreter).map(Path::of).filter(Files::isExecutable);
+        if (found.isEmpty() && installation.isPresent()) found = new ProgramInterpreter(own, installation.get()).earlierCopy();
+        Launch base = followsFiles && found.isPresent()
+                ? new Launch(found.get(), Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE)
+                : prepareFixedCopy(found);
+        return view.isEmpty() ? base : view.get().applyTo(base, followsFiles ? live().workingFolder() : base.folder());
+    }
+
+    /** Without the program's packages, a node needs the requirements after all. */
+    private Launch prepareFixedCopy(Optional<Path> withPackages) throws IOException, InterruptedException {
+        PackedProject fixed = fixedCopy();
+        return withPackages
+                .or(() -> Optional.of(Path.of(interpreter)).filter(own -> fixed.environment().lock().isEmpty() && Files.isExecutable(own)))
+                .map(fixed::withInterpreter)
+                .orElse(fixed)
+                .prepare();
     }
 
     @Override
     public void copyTo(Path copy) throws IOException, InterruptedException {
         project.orElseThrow().copyTo(copy);
+        Optional<ProjectLayout> layout = ProjectLayout.in(copy);
+        if (layout.isPresent()) layout.get().addData(copy, view().map(here -> Path.of(here.top())));
     }
 }

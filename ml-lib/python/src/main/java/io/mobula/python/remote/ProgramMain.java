@@ -71,11 +71,12 @@ public final class ProgramMain implements Connection.Requests {
     @Override
     public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
         if (name.equals("address")) return Providers.get().runningCluster().orElse(null);
+        if (name.equals("describe_cluster")) return Providers.get().describeRunningCluster();
         if (!name.equals("connect")) return peer.answer(name, arguments);
         var opened = new ProgramStart(new Fields(arguments.getFirst()));
         start = opened;
         peer.workFor(new Peer.Scope(opened.session, Optional.empty(), Optional.empty()), opened.program);
-        return null;
+        return opened.remedyForVariables().orElse(null);
     }
 
     /** Python writes the lines to its own streams, which a notebook shows in the running cell. */

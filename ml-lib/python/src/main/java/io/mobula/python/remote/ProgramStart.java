@@ -1,5 +1,10 @@
 package io.mobula.python.remote;
 
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramEnvironment;
+import io.mobula.python.project.ProgramPack;
+import io.mobula.api.spi.ProgramRoot;
+import java.util.Set;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
@@ -30,34 +35,47 @@ final class ProgramStart implements AutoCloseable {
 
     ProgramStart(Fields settings) throws IOException, InterruptedException {
         this.settings = settings;
-        setup = ProgramSetup.ofThisMachine(settings.mapOf("setup", String.class));
         folder = Path.of(settings.text("folder"));
+        ProgramSetup told = ProgramSetup.ofThisMachine(settings.mapOf("setup", String.class));
+        Path working = path("workingFolder").orElseThrow();
+        setup = told.withFolders(ProgramRoot.of(offer(told)), working.toRealPath());
         LiveProgram live = LiveProgram.register(setup);
         Optional<String> address = settings.findText("address");
         boolean followsFiles =
                 address.isPresent() && !FileOffer.Mode.in(System.getenv()).equals(Optional.of(FileOffer.Mode.OFF));
         boolean sendsPackages =
                 followsFiles && RequirementsCheck.isMet(folder, path("script"), settings.text("interpreter"));
+        Optional<PackedProject> fixed = Optional.empty();
+        if (address.isPresent() && !followsFiles)
+            fixed = Optional.of(PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
+        else if (followsFiles && !sendsPackages)
+            fixed = Optional.of(new ProgramPack(live.places(folder, setup.ownFolders()), Set.of()).pack(Optional.empty(), setup.files()));
         program = new Program(
                 setup.id(),
                 settings.text("namespace"),
                 settings.text("interpreter"),
                 settings.text("python"),
-                folder.toString(),
-                address.isEmpty() || sendsPackages ? Optional.empty() : Optional.of(live.packed(folder)),
+                (address.isPresent() ? folder : working).toString(),
+                fixed,
                 settings.mapOf("variables", String.class),
                 followsFiles,
                 sendsPackages ? Optional.of(setup.installation()) : Optional.empty());
         settings.findText("name").ifPresent(name -> ThisProgram.setProperty(ThisProgram.NAME, name));
         session = address.isPresent()
-                ? Providers.get().connectWithStore(ConnectOptions.to(address.get()), offer())
+                ? Providers.get().connectWithStore(ConnectOptions.to(address.get()), offer(setup))
                 : Providers.get()
                         .embeddedWithStore(
                                 Options.resources(settings.mapOf("resources", Double.class)),
                                 Bytes.of(settings.number("storeBytes")));
     }
 
-    private FileOffer offer() {
+    /** Empty if every node may have the program's environment variables. */
+    Optional<String> remedyForVariables() {
+        if (program.isEmbedded()) return Optional.empty();
+        return program.followsFiles() ? Providers.get().remedyForVariables(session) : Optional.of("Remove MOBULA_FILES=off");
+    }
+
+    private FileOffer offer(ProgramSetup setup) {
         return new FileOffer(
                 FileOffer.Language.OTHER,
                 path("namedFolder"),

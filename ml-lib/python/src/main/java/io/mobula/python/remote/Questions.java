@@ -52,7 +52,7 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "actor_names" -> Providers.get().actorNames(session);
             case "nodes" -> nodes();
             case "context" -> context();
-            case "script" -> new Held(ScriptSource.of(peer.program(), in.fields(), in.held()));
+            case "script" -> new Held(ScriptSource.of(session, peer.program(), in.fields(), in.held()));
             case "library" -> new LibraryQuestions(session).answer(in.text(), in.rest());
             case "copy_checkpoint" -> FolderAddress.copy(session, arguments);
             case "start", "find", "describe", "kill", "own_handle" -> new ActorQuestions(peer, scope).answer(name, in);

@@ -1,5 +1,8 @@
 package io.mobula.python.remote;
 
+import io.mobula.python.project.LiveProgram;
+import io.mobula.python.project.ProgramPack;
+import java.util.Set;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.python.PythonException;
@@ -37,8 +40,11 @@ public record ScriptSource(
         implements ProjectSource, ProgramSource, CapturedFiles, CacheIdentity {
 
     /** Packs the project anew, because the program may have written or edited files since it has connected. */
-    static ScriptSource of(Program program, Fields given, ObjectRef<Pickled> values) {
-        PackedProject project = pack(program, given).withPreload(given.texts("preload"));
+    static ScriptSource of(Mobula session, Program program, Fields given, ObjectRef<Pickled> values) throws IOException, InterruptedException {
+        Set<Path> leftOut = given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet());
+        PackedProject project = program.pack(new ProgramPack(places(program, given), leftOut), given.mapOf("files", byte[].class))
+                .withPreload(given.texts("preload"));
+        if (program.followsFiles() && given.flag("outlivesProgram")) LeaveOnNodes.run(session, program);
         var versions = new TreeMap<>(given.mapOf("versions", String.class));
         program.variables().forEach((name, value) -> {
             // An embedded program sets it to its own module path, which changes with its working folder.
@@ -50,22 +56,13 @@ public record ScriptSource(
                 UUID.randomUUID().toString(), program.with(project), values, versions, given.texts("paths"));
     }
 
-    /** If the program sends its packages, a lock only serves the nodes that cannot use them. */
-    private static PackedProject pack(Program program, Fields given) {
-        Function<Optional<String>, PackedProject> packFor = interpreter -> PackedProject.of(
-                Path.of(given.text("folder")),
-                interpreter,
-                given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet()),
-                ProgramEnvironment.of(given.mapOf("files", byte[].class)));
-        try {
-            return packFor.apply(program.isEmbedded() ? Optional.of(program.interpreter()) : Optional.empty());
-        } catch (PythonException failure) {
-            if (program.installation().isEmpty() || failure.code() != PythonException.Code.PYTHON_ENVIRONMENT_FAILED)
-                throw failure;
-            System.err.println("Only nodes that get this program's packages while it runs can do its work. "
-                    + failure.getMessage());
-            return packFor.apply(Optional.of("python3"));
-        }
+    /** A worker names the top of the folder in which it works. */
+    private static ProgramPack.Places places(Program program, Fields given) {
+        Path code = Path.of(given.text("folder"));
+        List<Path> imports = given.texts("imports").stream().map(Path::of).toList();
+        return given.findText("top")
+                .map(top -> new ProgramPack.Places(Path.of(top), code, code, imports))
+                .orElseGet(() -> LiveProgram.find(program.id()).orElseThrow().places(code, imports));
     }
 
     PackedProject project() {
@@ -79,7 +76,7 @@ public record ScriptSource(
 
     @Override
     public void copyTo(Path folder) throws IOException, InterruptedException {
-        project().copyTo(folder);
+        program.copyTo(folder);
     }
 
     @Override

@@ -154,10 +154,7 @@ public record FunctionTrainable(
     private PythonWorker worker(TrialAsks asks, Map<String, String> variables)
             throws IOException, InterruptedException {
         if (reusesProcesses && variables.isEmpty()) return PythonWorker.shared(function.source());
-        // In a shared folder, trials that save a file of one name would load each other's.
-        Path folder = asks.scratchFolder().resolve("work");
-        function.source().copyTo(folder);
-        return PythonWorker.startIn(folder, function.source(), variables);
+        return PythonWorker.startIn(asks.copy(function.source()), function.source(), variables);
     }
 
     private Map<String, String> variables() {

@@ -1,5 +1,12 @@
 package io.mobula.python.tune;
 
+import java.util.HashSet;
+import io.mobula.tune.setup.KeepsFiles;
+import io.mobula.api.spi.PrintableText;
+import io.mobula.python.worker.ProgramSource;
+import java.util.Set;
+import java.util.SortedMap;
+import io.mobula.python.project.WorkerSource;
 import io.mobula.api.Mobula;
 import io.mobula.python.PythonValue;
 import io.mobula.python.protocol.Asks;
@@ -27,6 +34,9 @@ final class TrialAsks implements Asks, AutoCloseable {
     private final Optional<TrackedTrial> tracked;
     private @Nullable TrialStopped stopped;
     private @Nullable ProcessGroup scratch;
+    private @Nullable TrialFolder own;
+    private boolean keepsFiles;
+    private final Set<Path> checkpoints = new HashSet<>();
 
     TrialAsks(Trial<Map<String, Object>> trial, Optional<TrackedTrial> tracked) {
         this.trial = trial;
@@ -54,9 +64,16 @@ final class TrialAsks implements Asks, AutoCloseable {
     }
 
     /** A private folder, which is deleted after the trial even if this JVM is killed. */
-    Path scratchFolder() throws IOException, InterruptedException {
+    private Path scratchFolder() throws IOException, InterruptedException {
         if (scratch == null) scratch = ProcessGroup.open();
         return scratch.folder();
+    }
+
+    /** Returns a private copy of the project. */
+    Path copy(WorkerSource source) throws IOException, InterruptedException {
+        own = new TrialFolder(scratchFolder().resolve("work"), source);
+        keepsFiles = source instanceof ProgramSource;
+        return own.path;
     }
 
     /** If the trial must end, the answer is the reason as a text. Any other answer is a map, a boolean or null. */
@@ -98,10 +115,11 @@ final class TrialAsks implements Asks, AutoCloseable {
     }
 
     /** Python sends a pickle, or the path of a folder. */
-    private static Object saved(Received checkpoint) throws IOException {
-        return checkpoint.value() instanceof String folder
-                ? SavedFolder.of(Mobula.current(), Path.of(folder))
-                : checkpoint.as(PythonValue.class);
+    private Object saved(Received checkpoint) throws IOException {
+        if (!(checkpoint.value() instanceof String folder)) return checkpoint.as(PythonValue.class);
+        SavedFolder saved = SavedFolder.of(Mobula.current(), Path.of(folder));
+        checkpoints.add(Path.of(folder).toRealPath());
+        return saved;
     }
 
     private Object suggest(String name, Map<?, ?> domain) {
@@ -118,6 +136,7 @@ final class TrialAsks implements Asks, AutoCloseable {
         @SuppressWarnings("unchecked") // Python has checked the keys
         var metrics =
                 (Map<String, Object>) Objects.requireNonNull(values.getFirst().value());
+        if (own != null) own.checkLinks();
         int before = trial.iteration();
         try {
             if (values.size() == 1) alone.accept(metrics);
@@ -133,6 +152,20 @@ final class TrialAsks implements Asks, AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (scratch != null) scratch.close();
+        try (var _ = scratch) {
+            if (own != null) keep(own.written(checkpoints));
+        }
+    }
+
+    private void keep(SortedMap<String, Path> files) throws IOException {
+        if (files.isEmpty()) return;
+        String loss = PrintableText.of("The files of " + trial.id() + " are not kept, such as " + files.firstKey() + ". ");
+        try {
+            if (keepsFiles && trial instanceof KeepsFiles sweep) sweep.keepFiles(files);
+            else System.err.println(loss + "Report their folder as the checkpoint, or use mobula.sweep in Python");
+        } catch (IOException | RuntimeException failure) {
+            System.err.println(loss + failure.getMessage()); // the exception of a stopped trial is not shown
+            throw failure;
+        }
     }
 }

@@ -54,17 +54,17 @@ public final class PythonWorker implements AutoCloseable {
         process.peer.workForThisThread(source);
     }
 
-    /** Starts a process that has run no call, in the {@link RunFolder} of its run or program. */
+    /** Starts a process that has run no call, in the folder of its Python program, or else in a {@link RunFolder}. */
     public static PythonWorker start(WorkerSource source, Map<String, String> variables) throws InterruptedException {
         return new PythonWorker(
-                WorkerStart.start(source, variables, true, worker -> WorkerStart.enterRunFolder(worker, source)),
+                WorkerStart.start(source, variables, true, worker -> WorkerStart.enterSharedFolder(worker, source)),
                 source);
     }
 
     /** Like {@link #start}, for the code between the steps of a workflow, which gets no secrets. */
     public static PythonWorker startForWorkflow(WorkerSource source) throws InterruptedException {
         return new PythonWorker(
-                WorkerStart.start(source, Map.of(), false, worker -> WorkerStart.enterRunFolder(worker, source)),
+                WorkerStart.start(source, Map.of(), false, worker -> WorkerStart.enterSharedFolder(worker, source)),
                 source);
     }
 

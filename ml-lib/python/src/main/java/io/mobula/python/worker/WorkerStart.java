@@ -1,5 +1,9 @@
 package io.mobula.python.worker;
 
+import java.io.File;
+import java.io.IOException;
+import io.mobula.python.project.NodeView;
+import io.mobula.python.remote.Program;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.PythonException;
@@ -38,15 +42,16 @@ final class WorkerStart {
         ofParent.keySet().removeIf(READ_AT_START.asMatchPredicate().negate());
         all.keySet().removeAll(ofParent.keySet());
         Launch launch = ParentProcesses.prepare(source);
+        String ofLaunch = launch.variables().get(Launch.MODULE_PATH);
+        if (source instanceof ProgramSource && ofLaunch != null)
+            ofParent.computeIfPresent(Launch.MODULE_PATH, (_, named) -> named + File.pathSeparator + ofLaunch);
         if (getsSecrets) secrets(launch).forEach(all::putIfAbsent);
 
         WorkerProcess process = ParentProcesses.of(launch, ofParent).fork();
         var worker = new PythonWorker(process, source);
         try {
-            Optional<Path> inPlace =
-                    source instanceof ProgramSource own ? own.program().workingFolder() : Optional.empty();
-            if (inPlace.isPresent()) use(worker, inPlace.get());
-            else move.moveIn(worker);
+            move.moveIn(worker);
+            if (source instanceof ProgramSource own) showProject(worker, own.program());
             if (launch.program().logLevel() > 0)
                 worker.call(
                         Void.class,
@@ -73,7 +78,21 @@ final class WorkerStart {
         return values;
     }
 
-    static void enterRunFolder(PythonWorker worker, WorkerSource source) throws Exception {
+    private static void showProject(PythonWorker worker, Program program) throws IOException, InterruptedException {
+        Optional<NodeView> view = program.view();
+        if (view.isPresent())
+            worker.call(Void.class, "mobula._worker.project:use_folder", view.get().original(), view.get().top(), view.get().withheld(), view.get().remedy());
+        if (!program.hasLiveCode())
+            worker.call(Void.class, "mobula._worker.project:use_fixed_code", worker.process.launch().folder().toString());
+    }
+
+    /** The workers of a program share its folder. All others share a copy with those of their run. */
+    static void enterSharedFolder(PythonWorker worker, WorkerSource source) throws Exception {
+        if (source instanceof ProgramSource own && own.program().hasFolderHere()) use(worker, worker.process.launch().folder());
+        else enterRunFolder(worker, source);
+    }
+
+    private static void enterRunFolder(PythonWorker worker, WorkerSource source) throws Exception {
         Path folder = RunFolder.of(worker.process.launch(), RunFolder.owner());
         Asks copy = (_, _) -> {
             source.copyTo(folder);

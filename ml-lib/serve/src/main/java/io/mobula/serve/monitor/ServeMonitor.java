@@ -1,5 +1,8 @@
 package io.mobula.serve.monitor;
 
+import io.mobula.api.spi.Providers;
+import io.mobula.api.TaskContext;
+import java.net.URI;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CodeException;
@@ -62,6 +65,14 @@ public record ServeMonitor(Mobula namespace) {
         return controller().map(found -> found.call(Controller::addresses).get()).orElse(List.of()).stream()
                 .filter(address -> namespace.find(Listener.class, address.actor).isPresent())
                 .toList();
+    }
+
+    /** The address at which this process reaches a listener. On a laptop, it may lead into an SSH tunnel. */
+    public URI reach(Address listener) {
+        return Providers.get().reach(namespace, URI.create(listener.uri), () -> namespace
+                .find(Listener.class, listener.actor)
+                .map(found -> found.call(_ -> TaskContext.current().node()).get())
+                .orElse(""));
     }
 
     public Optional<DeploymentDetails> details(String deployment) {

@@ -215,6 +215,12 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
     @Override
     public void requested(TaskId task, int call, SweepRequest.Action action) {
+        if (action instanceof SweepRequest.KeepFiles(Optional<SavedFolder> files)) {
+            running.replace(task, OptionalLong.empty());
+            if (journal != null && files.isPresent()) journal.writeFiles(task.trial(), task.run(), call, files.get());
+            runner.reply(task, call, Optional.of("its code has ended"));
+            return;
+        }
         if (!isCurrent(task)) {
             runner.reply(task, call, Optional.of("the sweep has ended this attempt"));
             return;

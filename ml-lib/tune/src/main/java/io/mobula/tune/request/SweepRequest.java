@@ -1,5 +1,7 @@
 package io.mobula.tune.request;
 
+import java.util.Optional;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Domain;
 
 /** A request to a running sweep. Its effect is saved before it gets its {@link SweepAnswer}. */
@@ -26,6 +28,9 @@ public sealed interface SweepRequest {
 
     /** @param metrics a single number stands for the objective, if that is a name */
     record Tell(Object metrics, boolean isLast) implements Action {}
+
+    /** @param files empty before the task begins to save them. The sweep then waits for it, even after a stop */
+    record KeepFiles(Optional<SavedFolder> files) implements Action {}
 
     record Prune() implements Action {}
 

@@ -43,7 +43,11 @@ public final class FolderParts {
     private FolderParts() {}
 
     public static SavedFolder save(RunStorage storage, Path folder) throws IOException {
-        Map<String, Path> files = LocalFiles.list(folder);
+        return save(storage, folder, LocalFiles.list(folder));
+    }
+
+    /** @param folder names the files in messages */
+    public static SavedFolder save(RunStorage storage, Path folder, Map<String, Path> files) throws IOException {
         long sizeBytes = 0;
         for (Path file : files.values()) sizeBytes += Files.size(file);
         if (files.isEmpty()) throw refusal(folder, "it has no files. Write them before the report");

@@ -72,6 +72,9 @@ public final class SweepHistory<C, M> {
     /** The saved text of each option that differs from this program's. If there are any, no configuration is known. */
     final Map<String, String> otherOptions = new LinkedHashMap<>();
 
+    /** The number of starts. */
+    int starts;
+
     /** The repeats of the last start. */
     int repeats = 1;
     /** Whether a trial has continued from the checkpoint of another. */
@@ -254,6 +257,7 @@ public final class SweepHistory<C, M> {
     }
 
     private void add(SweepEntry.Begun begun) {
+        starts++;
         started.forEach(SavedTrial::reopen);
         // The trials of an earlier release count as made by the first trainable that continues them.
         if (fingerprint.isEmpty() && begun.fingerprint().isPresent())

@@ -58,6 +58,7 @@ public final class SweepJournal<C, M> {
     /** The further parts of the next write. */
     private final List<Consumer<Transaction>> extras = new ArrayList<>();
 
+    private final int start;
     private Trials written;
 
     /** Continues from a history that {@link #begin} has brought up to date. */
@@ -66,6 +67,7 @@ public final class SweepJournal<C, M> {
 
         this.setup = setup;
         this.lease = lease;
+        this.start = history.starts;
         this.values = history.values;
         this.configFacts = new ConfigFacts<>(setup.mobula(), setup.options());
         Map<Integer, Checkpoint> checkpoints = history.loadCheckpoints();
@@ -126,6 +128,7 @@ public final class SweepJournal<C, M> {
             moveCheckpoints(change, history, how.reused());
         }
         write(setup, lease, change);
+        if (how.afresh() || !how.again().isEmpty()) deleteSlots(setup, lease, new TrialFiles(data).unused());
         history.refresh();
     }
 
@@ -160,6 +163,14 @@ public final class SweepJournal<C, M> {
         boolean hasFolder = newCheckpoints.values().stream().anyMatch(other -> other.value() instanceof SavedFolder);
         if (hasFolder || newCheckpoints.size() >= CHECKPOINTS_PER_WRITE) flush();
         newCheckpoints.put(trial, checkpoint);
+    }
+
+    /** Saves the files that one call of a task has brought. Their names may fill a third of a transaction. */
+    public void writeFiles(int trial, int run, int call, SavedFolder files) {
+        Value value = FolderParts.keptWith(values.save(files, "the files of " + records.id(trial)), files);
+        var change = new Transaction();
+        lease.data().put(change, TrialFiles.slot(start, trial, run, call), new RunData.OneValue(value));
+        write(setup, lease, change);
     }
 
     /** Notes that a trial has got another configuration. */
@@ -283,10 +294,14 @@ public final class SweepJournal<C, M> {
     }
 
     private static void deleteCheckpoints(SweepSetup<?, ?> setup, RunLease lease, List<Integer> trials) {
-        for (int from = 0; from < trials.size(); from += DELETES_PER_WRITE) {
+        deleteSlots(setup, lease, trials.stream().map(trial -> SweepHistory.CHECKPOINT + trial).toList());
+    }
+
+    private static void deleteSlots(SweepSetup<?, ?> setup, RunLease lease, List<String> slots) {
+        for (int from = 0; from < slots.size(); from += DELETES_PER_WRITE) {
             var change = new Transaction();
-            for (int trial : trials.subList(from, Math.min(trials.size(), from + DELETES_PER_WRITE)))
-                lease.data().remove(change, SweepHistory.CHECKPOINT + trial);
+            for (String slot : slots.subList(from, Math.min(slots.size(), from + DELETES_PER_WRITE)))
+                lease.data().remove(change, slot);
             write(setup, lease, change);
         }
     }

@@ -112,6 +112,8 @@ final class HostSettings {
         var text = new StringBuilder("""
                 # Each `mobula cluster up` replaces this file and cluster.conf.
                 mobula.node.data-dir = data
+                # Programs run on a laptop, which may lose its network.
+                mobula.driver.grace = 5 minutes
                 include "cluster.conf"
                 """);
         values.forEach((key, value) -> text.append("mobula." + key + " = " + hocon(value) + "\n"));

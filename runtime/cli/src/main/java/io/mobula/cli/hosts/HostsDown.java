@@ -53,5 +53,6 @@ public record HostsDown(ClusterFolder folder, Inventory inventory, Console conso
     private static void stop(HostGroup group) throws InterruptedException {
         group.logIn();
         group.each("stop the node", host -> host.run(List.of("stop", Long.toString(STOP_LIMIT.toSeconds()))));
+        group.each("remove the node from the crontab", host -> host.run(List.of("at_boot", "no")));
     }
 }

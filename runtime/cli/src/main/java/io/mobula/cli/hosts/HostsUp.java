@@ -49,6 +49,16 @@ public final class HostsUp {
         before = request.inventory(settings);
     }
 
+    /** Lets cron start each node after a reboot of its host, until {@code cluster down}. */
+    public void startAtBoot() throws InterruptedException {
+        try (var group = new HostGroup(folder, request.allHosts(before))) {
+            group.logIn();
+            group.each("add the node to the crontab", host -> host.run(List.of("at_boot", "yes")));
+            group.requireNoFailure(CONTINUE);
+        }
+        console.line("  Each host starts its node after a reboot, until `mobula cluster down`.");
+    }
+
     public void run(StatusSource status, StoredWorkWait stored) throws InterruptedException {
         settings.onHost().notes().forEach(note -> console.line("  " + note));
         try (var group = new HostGroup(folder, request.allHosts(before))) {

@@ -108,7 +108,7 @@ public record Inventory(List<Host> hosts, List<String> control, Ports ports) {
                 hosts.stream().filter(host -> !names.contains(host.name)).toList(), control, ports);
     }
 
-    Optional<Host> find(String name) {
+    public Optional<Host> find(String name) {
         return hosts.stream().filter(host -> host.name.equals(name)).findFirst();
     }
 

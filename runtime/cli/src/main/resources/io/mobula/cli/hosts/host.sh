@@ -80,6 +80,20 @@ start() {
   identify $! >process || { kill $! && fail "Cannot write $PWD/process. Check that the disk is not full."; }
 }
 
+# at_boot yes|no: adds or removes the line of the user's crontab that starts the node. The other lines stay.
+at_boot() {
+  [ "$1" = yes ] || [ -f at-boot ] || return 0
+  command -v crontab >/dev/null || fail "It lacks the program crontab. Install cron, or leave out --at-boot."
+  case $PWD in *[%\']*) fail "cron cannot name $PWD. Leave out --at-boot." ;; esac
+  line="@reboot sh '$PWD/start'"
+  if ! table=$(crontab -l 2>crontab.error); then
+    grep -qi 'no crontab\|no such file' crontab.error || fail "crontab -l says: $(cat crontab.error)"
+  fi
+  rm crontab.error
+  { printf %s "$table" | grep -vxF "$line" || true; [ "$1" = no ] || printf '%s\n' "$line"; } | crontab -
+  if [ "$1" = yes ]; then : >at-boot; else rm at-boot; fi
+}
+
 # stop SECONDS: ends the supervisor, which ends its node first.
 stop() {
   if runs; then kill "$pid"; fi

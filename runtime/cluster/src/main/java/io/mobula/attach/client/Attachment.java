@@ -57,7 +57,6 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread. Listeners of events share one thread; listeners for the loss run on another.
  */
 public final class Attachment implements AutoCloseable {
-    private static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
     private static final Logger LOG = LazyLogger.of(Attachment.class);
 
     private final Access access;
@@ -438,13 +437,10 @@ public final class Attachment implements AutoCloseable {
     }
 
     private void goodbye(Link last) {
-        try (last) {
-            if (!lost.isDone() && !last.broken().isDone()) last.ask(new ToNode.Goodbye(), GOODBYE_TIMEOUT);
-        } catch (ConnectionException e) {
-            LOG.info(
-                    "{} could not tell the cluster that it leaves: {}. The cluster will notice this by itself.",
-                    driver(),
-                    e.getMessage());
-        }
+ try (last) { if (!lost.isDone()) last.sayGoodbye(driver()); } }
+
+    /** Spares the cluster the grace if the program exits without {@link #close}. Its shutdown hooks can still work. */
+    public void tellExit() {
+        if (current().protocol() >= ToNode.Exiting.SINCE_PROTOCOL) current().tell(new ToNode.Exiting());
     }
 }

@@ -1,5 +1,7 @@
 package io.mobula.attach.client;
 
+import io.mobula.system.LazyLogger;
+import org.slf4j.Logger;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
@@ -46,6 +48,8 @@ import java.util.function.Consumer;
  * <p>Thread safety: any thread may ask. {@code events} is called in order by the link's reading thread.
  */
 final class Link implements AutoCloseable {
+    private static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Logger LOG = LazyLogger.of(Link.class);
     private final Address node;
     private final ProcessId process;
     private final int protocol;
@@ -331,6 +335,14 @@ final class Link implements AutoCloseable {
             connection.write(AttachCodec.encode(AttachCodec.NO_ID, message));
         } catch (IOException e) {
             connection.fail("writing to it failed: " + e.getMessage());
+        }
+    }
+
+    void sayGoodbye(ProcessId driver) {
+        try {
+            if (!broken().isDone()) ask(new ToNode.Goodbye(), GOODBYE_TIMEOUT);
+        } catch (ConnectionException e) {
+            LOG.info("{} could not tell the cluster that it leaves: {}. The cluster will notice this by itself.", driver, e.getMessage());
         }
     }
 

@@ -53,6 +53,7 @@ public final class AttachCodec {
             case ToNode.Show(ProjectName project) -> proto.setShow(project.text());
             case ToNode.Uses(var report) -> proto.setUses(ShareCodec.encode(report));
             case ToNode.Ping _ -> proto.setPing(true);
+            case ToNode.Exiting _ -> proto.setExiting(true);
             case ToNode.Goodbye _ -> proto.setGoodbye(true);
             case ToNode.AskDirectory ask -> proto.setDirectory(DirectoryCodec.encode(ask.request()));
             case ToNode.ListDirectory _ -> proto.setList(true);
@@ -104,7 +105,8 @@ public final class AttachCodec {
                 case PING -> new ToNode.Ping();
                 case SHOW -> new ToNode.Show(new ProjectName(proto.getShow()));
                 case USES -> new ToNode.Uses(ShareCodec.decode(proto.getUses()));
-                case GOODBYE -> new ToNode.Goodbye();
+                case EXITING -> new ToNode.Exiting();
+            case GOODBYE -> new ToNode.Goodbye();
                 case DIRECTORY -> new ToNode.AskDirectory(DirectoryCodec.decode(proto.getDirectory()));
                 case LIST -> new ToNode.ListDirectory();
                 case STATUS -> new ToNode.Status();

@@ -90,6 +90,11 @@ public sealed interface ToNode {
 
     record Goodbye() implements ToNode {}
 
+    /** The driver's JVM runs its shutdown hooks, so the end of this connection counts as a goodbye. There is no answer. */
+    record Exiting() implements ToNode {
+        public static final int SINCE_PROTOCOL = 7;
+    }
+
     /** A request to the directory. Answered by {@link ToDriver.Replied}. May be repeated at another home node. */
     record AskDirectory(DirectoryRequest request) implements ToNode {}
 

@@ -57,4 +57,7 @@ public interface Attached {
 
     /** Called when the connection is lost. */
     void connectionLost();
+
+    /** The process will not connect again. */
+    default void exits() {}
 }

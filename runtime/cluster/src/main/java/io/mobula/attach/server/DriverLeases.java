@@ -78,6 +78,7 @@ public final class DriverLeases implements AutoCloseable {
     final class Lease implements Attached {
         private final ProcessId driver;
         private final long holder;
+        private volatile boolean isExiting;
 
         private Lease(ProcessId driver, long holder) {
             this.driver = driver;
@@ -134,9 +135,15 @@ public final class DriverLeases implements AutoCloseable {
         }
 
         @Override
+        public void exits() {
+            isExiting = true;
+        }
+
+        @Override
         public void connectionLost() {
             synchronized (DriverLeases.this) {
                 if (!table.connectionLost(driver, holder, System.nanoTime())) return;
+                if (isExiting) report(new Verdict.Ended(driver, "its program has exited"));
                 forget(driver);
                 if (!table.outlastsConnection(driver)) control.release(driver);
                 look(); // check at once, because the process may have ended with its connection

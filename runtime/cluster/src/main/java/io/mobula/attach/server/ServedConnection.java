@@ -174,7 +174,8 @@ final class ServedConnection {
             case ToNode.Uses(var report) -> attached.ifPresent(who -> who.uses(report));
             case ToNode.GiveBack(Demand units) -> attached.ifPresent(who -> who.givesBack(units));
             case ToNode.Replace(String why) -> attached.ifPresent(who -> who.replace(why));
-            case ToNode.Goodbye _ -> {
+            case ToNode.Exiting _ -> attached.ifPresent(Attached::exits);
+ case ToNode.Goodbye _ -> {
                 goodbye();
                 answer(message.id(), new ToDriver.Done());
                 connection.close();

@@ -1,6 +1,5 @@
-package io.mobula.folders;
+package io.mobula.api.spi;
 
-import io.mobula.api.spi.FileOffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,19 +9,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the top of a program's files. */
-final class ProgramRoot {
+public final class ProgramRoot {
+    /** Marks the top, and holds the user's consent. */
+    public static final String FILE = ".mobulaproject";
+
     private static final List<String> MARKS =
             List.of(".git", "pyproject.toml", "setup.py", "pom.xml", "build.gradle", "build.gradle.kts");
 
     private ProgramRoot() {}
 
     /** The search begins at the working folder if the code lies within it, and otherwise at the code. */
-    static Path of(FileOffer offer) throws IOException {
+    public static Path of(FileOffer offer) throws IOException {
         if (offer.folder().isPresent()) return offer.folder().get().toRealPath();
         Path code = offer.codeFolder().toRealPath();
         Path working = offer.workingFolder().toRealPath();
         Path start = code.startsWith(working) && !isShared(working) ? working : code;
-        return nearest(start, List.of(Consent.FILE))
+        return nearest(start, List.of(FILE))
                 .or(() -> nearest(start, MARKS))
                 .orElse(start);
     }
@@ -34,7 +36,7 @@ final class ProgramRoot {
     }
 
     /** Whether the folder is the home folder or the one for temporary files, or lies above one of them. */
-    static boolean isShared(Path folder) {
+    public static boolean isShared(Path folder) {
         return Stream.of(
                         System.getenv("HOME"),
                         System.getProperty("user.home"),

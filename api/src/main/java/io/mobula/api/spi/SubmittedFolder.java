@@ -1,0 +1,182 @@
+package io.mobula.api.spi;
+
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.ArrayList;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.Properties;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import io.mobula.api.Task;
+import java.util.TreeSet;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
+/**
+ * The folder in which a node keeps the project of a submitted script. The commands {@code submit} and {@code fetch} are
+ * programs whose tasks copy between this folder and their own, so the files travel as those of any program do. The tasks
+ * lie here, because a job cannot load the classes of the commands.
+ */
+public record SubmittedFolder(Path path) {
+    private static final String FILES = "files";
+    private static final String INDEX = "index";
+    private static final String ORIGINAL = "original";
+
+    /** It deletes itself, because the variables may hold passwords. */
+    private static final String START = """
+            set -e
+            rm "$0"
+            basename "${0%%/*}" >"${0%%/*/*}/$MOBULA_JOB"
+            export CLASSPATH="${CLASSPATH#.:}"
+            cd %s
+            export %s
+            exec "$@"
+            """;
+
+    /** In the root of all these folders, a file with the id of a job names the job's folder. */
+    private static Path root() throws IOException {
+        return UserCache.folder()
+                .orElseThrow(() -> new IOException("The node has no cache folder. Set XDG_CACHE_HOME"))
+                .resolve("submitted");
+    }
+
+    /**
+     * @param home has a script {@code start}, which runs its arguments in the project
+     * @param top the project on the node
+     */
+    public record Staged(String home, String top) {}
+
+    /** Copies the project, unless this node sees it. */
+    public record Stage(String original, Map<String, String> variables) implements Task<Staged> {
+        @Override
+        public Staged call() throws IOException {
+            ProgramFiles program = program();
+            Path home = Files.createTempDirectory(Files.createDirectories(root()), "project-");
+            Files.writeString(home.resolve(ORIGINAL), original);
+            Path top = Path.of(original);
+            Path working = program.workingFolder();
+            if (program.copy().isPresent()) {
+                Path copy = program.copy().get().folder();
+                top = home.resolve(FILES);
+                working = top.resolve(copy.relativize(working));
+                new SubmittedFolder(home).fill(copy);
+            }
+            var all = new TreeMap<>(program.variables());
+            all.putAll(variables);
+            String exports = all.entrySet().stream()
+                    .filter(variable -> variable.getKey().matches("[A-Za-z_]\\w*") || variables.containsKey(variable.getKey()))
+                    .map(variable -> ShellWords.quote(variable.getKey() + "=" + variable.getValue()))
+                    .collect(Collectors.joining(" "));
+            Files.writeString(home.resolve("start"), START.formatted(ShellWords.quote(working.toString()), exports));
+            return new Staged(home.toString(), top.toString());
+        }
+    }
+
+    /**
+     * @param beside the paths that the user has changed too. The job's version has its id as a further ending
+     * @param deleted the paths that the job has deleted. The user keeps them
+     */
+    public record Fetched(List<String> copied, List<String> beside, List<String> deleted) {}
+
+    /** Finds the top of a job's project on the user's machine. Empty if this node has no files of the job. */
+    public record FindOriginal(String job) implements Task<Optional<String>> {
+        @Override
+        public Optional<String> call() throws IOException {
+            if (!Files.exists(root().resolve(job))) return Optional.empty();
+            Path home = of(job).path;
+            return Files.exists(home.resolve(INDEX)) ? Optional.of(Files.readString(home.resolve(ORIGINAL))) : Optional.empty();
+        }
+    }
+
+    /** Copies the job's changes into the folder of the calling program. */
+    public record Fetch(String job) implements Task<Fetched> {
+        @Override
+        public Fetched call() throws IOException {
+            return of(job).deliver(program().workingFolder(), job);
+        }
+    }
+
+    /** Deletes the folder. Call it when the job has ended, and its files have arrived. */
+    public record Discard(String job) implements Task<Boolean> {
+        @Override
+        public Boolean call() throws IOException {
+            Path home = of(job).path;
+            Files.delete(root().resolve(job));
+            for (Path entry : entries(home).reversed()) Files.delete(entry);
+            return true;
+        }
+    }
+
+    private static SubmittedFolder of(String job) throws IOException {
+        return new SubmittedFolder(root().resolve(Files.readString(root().resolve(job)).strip()));
+    }
+
+    private static ProgramFiles program() throws IOException {
+        return Providers.get()
+                .programFiles()
+                .orElseThrow(() -> new IOException("No files travel. Remove MOBULA_FILES=off, or finish the upgrade of the cluster"));
+    }
+
+    /** All that is here has left the user's machine already, so the other nodes may have it too. */
+    void fill(Path source) throws IOException {
+        Path top = path.resolve(FILES);
+        for (Path entry : entries(source)) Files.copy(entry, top.resolve(source.relativize(entry)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+        Files.writeString(top.resolve(ProgramRoot.FILE), "send = ignored-files, variables\n");
+        var index = new Properties();
+        for (Path file : files(top)) index.setProperty(top.relativize(file).toString(), stamp(file));
+        save(index);
+    }
+
+    /** The index has the first stamp of each file, and then those of the versions that were delivered. */
+    Fetched deliver(Path target, String job) throws IOException {
+        var index = new Properties();
+        try (var in = Files.newBufferedReader(path.resolve(INDEX))) {
+            index.load(in);
+        }
+        Path top = path.resolve(FILES);
+        var fetched = new Fetched(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (Path file : files(top)) {
+            String name = top.relativize(file).toString();
+            String known = index.getProperty(name, "");
+            Path own = target.resolve(name);
+            if (known.startsWith(stamp(file)) || (Files.isRegularFile(own) && Files.mismatch(own, file) < 0)) continue;
+            boolean isEdited = Files.exists(own, NOFOLLOW_LINKS) && !known.contains(stamp(own));
+            Path place = isEdited ? target.resolve(name + "." + job) : own;
+            Files.createDirectories(place.resolveSibling(""));
+            Files.copy(file, place, COPY_ATTRIBUTES, NOFOLLOW_LINKS, StandardCopyOption.REPLACE_EXISTING);
+            index.setProperty(name, (known.isEmpty() ? "()" : known) + stamp(place));
+            (isEdited ? fetched.beside : fetched.copied).add(name);
+        }
+        for (String name : new TreeSet<>(index.stringPropertyNames()))
+            if (!Files.exists(top.resolve(name), NOFOLLOW_LINKS) && Files.exists(target.resolve(name))) fetched.deleted.add(name);
+        save(index);
+        return fetched;
+    }
+
+    private void save(Properties index) throws IOException {
+        AtomicFile.at(path.resolve(INDEX)).write(out -> index.store(out, null));
+    }
+
+    private static String stamp(Path file) throws IOException {
+        BasicFileAttributes facts = Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS);
+        return "(" + facts.size() + " " + facts.lastModifiedTime().toMillis() + ")";
+    }
+
+    private static List<Path> files(Path folder) throws IOException {
+        return entries(folder).stream()
+                .filter(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS) && !entry.resolveSibling("").endsWith("__pycache__"))
+                .toList();
+    }
+
+    private static List<Path> entries(Path folder) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.sorted().toList();
+        }
+    }
+}

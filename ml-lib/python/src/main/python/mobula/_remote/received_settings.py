@@ -1,0 +1,173 @@
+"""Gives a worker the settings that have come with its code. Stored code names these classes and `use`."""
+
+import copy
+import functools
+import math
+import os
+import sys
+import threading
+import warnings
+from typing import Any, NamedTuple
+
+from mobula._protocol import packing
+from mobula._protocol.messages import Held
+from mobula._remote import variable_guard
+from mobula._settings import imports
+from mobula._settings.changes import MISSING, Place
+from mobula._settings.outline import is_own_class
+from mobula._values import pickles
+
+
+class SentChange(NamedTuple):
+    id: bytes
+    place: Place
+    epoch: int
+    is_inside: bool
+    pickle: bytes | None
+    held: list[Held]
+    """The refs and handles in the pickle. Without a pickle, the ref of the value, or nothing after a `del`."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return SentChange, (*self[:-1], [packing.Inside(one) for one in self.held])
+
+    def load(self) -> object:
+        if self.pickle is None:
+            from mobula._remote.refs import ObjectRef, get  # which imports this module
+
+            return get(ObjectRef(self.held[0])) if self.held else MISSING
+        with packing.holding(self.held):
+            return pickles.load(memoryview(bytearray(self.pickle)))
+
+
+class Settings(NamedTuple):
+    """Loading their pickle puts them to use, so that they hold for the imports of the code behind them."""
+
+    changes: list[SentChange]
+    epochs: dict[str, int]
+    path: list[str]
+    """The folders that the program has added to `sys.path` since `init`."""
+    variables: dict[str, str | None]
+    """Those that the program has set or removed since `init`."""
+    checksums: dict[str, str]
+    """Of all variables. They are too short to give away a password."""
+    remedy: str | None
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return use, (tuple(self),)
+
+    def for_storage(self) -> "Settings":
+        for change in self.changes:
+            if change.held:
+                text = f"This actor has {change.place} as its module defines it, because it is large or holds a ref"
+                warnings.warn(text, stacklevel=1)
+        return self._replace(changes=[one for one in self.changes if not one.held], checksums={})
+
+
+class _Patch:
+    """Holds whichever value its place does not have now. So taking it back and forth keeps a task's own changes."""
+
+    def __init__(self, change: SentChange) -> None:
+        self._change, self._other = change, change.load()
+
+    def swap(self) -> None:
+        *path, name = self._change.place.path
+        owner = functools.reduce(getattr, path, sys.modules[self._change.place.module])
+        old, new = vars(owner).get(name, MISSING), self._other
+        if self._change.is_inside and type(old) is type(new) and _swap_contents(old, new):
+            return  # other modules and default arguments may hold the object too
+        if new is not MISSING:
+            setattr(owner, name, new)
+        elif old is not MISSING:
+            delattr(owner, name)
+        self._other = old
+
+
+def _swap_contents(one: Any, other: Any) -> bool:
+    if isinstance(one, list):
+        one[:], other[:] = other[:], one[:]
+    elif type(one) in (dict, set):
+        for target, content in (one, copy.copy(other)), (other, copy.copy(one)):
+            target.clear()
+            target.update(content)
+    else:
+        is_record = is_own_class(type(one)) or type(one).__name__.endswith("Namespace")
+        has_only_fields = is_record and hasattr(one, "__dict__") and not isinstance(one, dict | set | tuple)
+        return has_only_fields and _swap_contents(vars(one), vars(other))
+    return True
+
+
+class _Globals(threading.local):
+    """Patches each module after its import. An import sees the patches that it has seen in the program."""
+
+    def __init__(self) -> None:
+        self._open: list[str] = []
+        self._loading: set[bytes] = set()
+
+    def begins(self, name: str) -> None:
+        self._open.append(name)
+        self.patch()
+
+    def ended(self, name: str) -> None:
+        del self._open[-1:]
+        self.patch()
+
+    def patch(self) -> None:
+        while missing := [one for one in self._wanted() if one.id not in _patches]:
+            self._loading.add(missing[0].id)  # loading it may import further modules
+            try:
+                _patches.setdefault(missing[0].id, _Patch(missing[0]))
+            finally:
+                self._loading.remove(missing[0].id)
+        with _lock:
+            wanted = dict.fromkeys(_patches[one.id] for one in self._wanted() if one.id in _patches)
+            while not wanted.keys() >= _applied.keys():
+                _applied.popitem()[0].swap()
+            for patch in wanted:
+                if patch not in _applied:
+                    patch.swap()
+                    _applied[patch] = None
+
+    def _wanted(self) -> list[SentChange]:
+        epoch = min((present.epochs.get(name, math.inf) for name in self._open), default=math.inf)
+        due = (one for one in present.changes if one.epoch <= epoch and imports.is_finished(one.place.module))
+        return [one for one in {one.place: one for one in due}.values() if one.id not in self._loading]
+
+
+NONE = present = Settings([], {}, [], {}, {}, None)
+_globals = _Globals()
+_lock = threading.RLock()
+_patches: dict[bytes, _Patch] = {}
+_applied: dict[_Patch, None] = {}
+_own_variables: dict[str, str | None] = {}
+"""This worker's values of the variables that the present settings replace."""
+
+
+def use(fields: tuple[Any, ...]) -> Settings:
+    global present
+    if fields is present or fields == present:
+        return present
+    before, present = present, fields if isinstance(fields, Settings) else Settings(*fields)
+    try:
+        sys.path[1:1] = [entry for entry in present.path if entry not in sys.path]
+        _set_variables()
+        for gone in _patches.keys() - {one.id for one in present.changes}:
+            del _patches[gone]
+        imports.listener = _globals
+        _globals.patch()
+    except BaseException:
+        present = before  # so the next call tries again
+        raise
+    return present
+
+
+def _set_variables() -> None:
+    variable_guard.expect({}, None)
+    wanted = {name: value for name, value in present.variables.items() if name not in variable_guard.named}
+    for name in wanted:
+        _own_variables.setdefault(name, os.environ.get(name))
+    for name, value in (_own_variables | wanted).items():
+        if value is None:
+            os.environ.pop(name, None)
+        else:
+            os.environ[name] = value
+    variable_guard.expect(present.checksums, present.remedy)

@@ -1,0 +1,73 @@
+"""Stops a worker that reads an environment variable of which it lacks the program's value."""
+
+import os
+import sys
+import traceback
+from typing import TYPE_CHECKING
+
+from mobula._settings.checksums import checksum_of_text
+from mobula._snapshot.module_path import is_own
+from mobula._values import moved_paths
+
+named: set[str] = set()
+"""The variables that this worker has from the options of its work. They may differ from the program's own."""
+
+_differing: dict[str, str] = {}
+_remedy: str | None = None
+_warned: set[str] = set()
+_READERS = ("os", "collections.abc", __name__)
+
+if TYPE_CHECKING:
+    _Environ = os._Environ[str]
+else:
+    _Environ = os._Environ
+
+
+class WithheldVariableError(ValueError):
+    """No `KeyError`, because `os.getenv` would swallow that."""
+
+
+def expect(checksums: dict[str, str], remedy: str | None) -> None:
+    """A worker that has all values keeps the plain `os.environ`."""
+    global _differing, _remedy
+    _differing, _remedy = {}, remedy
+    _differing = {name: one for name, one in checksums.items() if name not in named and one != _checksum(name)}
+    if _differing:
+        os.environ.__class__ = _GuardedEnviron
+
+
+def _checksum(name: str) -> str | None:
+    value = os.environb.get(os.fsencode(name))
+    return None if value is None else checksum_of_text(moved_paths.there(os.fsdecode(value)))
+
+
+class _GuardedEnviron(_Environ):
+    def __getitem__(self, name: str) -> str:
+        if name in _differing:
+            _report(name)
+        return super().__getitem__(name)
+
+    def __setitem__(self, name: str, value: str) -> None:
+        _differing.pop(name, None)
+        super().__setitem__(name, value)
+
+    def setdefault(self, key: str, value: str) -> str:
+        if _differing.get(key) == checksum_of_text(moved_paths.there(value)):
+            self[key] = value
+        return super().setdefault(key, value)
+
+
+def _report(name: str) -> None:
+    """A library may rightly use the node's own variable, such as `AWS_PROFILE`, unless the user's code names it."""
+    frames = (frame for frame, _ in traceback.walk_stack(sys._getframe()))
+    codes = [frame.f_code for frame in frames if frame.f_globals.get("__name__") not in _READERS]
+    is_named = any(name in code.co_consts for code in codes if is_own(code.co_filename))
+    lack = f"the environment variable {name}, and this worker lacks the program's value"
+    remedy = (
+        f"{_remedy}. Or send only this one" if _remedy else "Send it"
+    ) + f' with runtime_env={{"env_vars": {{"{name}": value}}}}. To use the node\'s value, remove it from the program'
+    if is_named or (codes and is_own(codes[0].co_filename) and _checksum(name) is None):
+        raise WithheldVariableError(f"The code reads {lack}. {remedy}")
+    if name not in _warned:
+        _warned.add(name)
+        print(f"mobula: A library reads {lack}. {remedy}", file=sys.stderr)

@@ -1,0 +1,158 @@
+"""Finds the globals that a program has changed in its own modules since their import (ADR 145)."""
+
+import contextlib
+import copy
+import gc
+import sys
+import threading
+from collections.abc import Iterator
+from types import ModuleType
+from typing import Any, NamedTuple
+
+from mobula._settings import imports
+from mobula._settings.outline import Outline, QuickCheck, is_own_class
+
+MISSING = object()
+_COPIED_LEVELS = 3
+_MAX_COPIED_ITEMS = 1000
+
+
+class Place(NamedTuple):
+    """A global, or an attribute of one of the module's classes. Stored code names this class."""
+
+    module: str
+    path: tuple[str, ...]
+
+    def __str__(self) -> str:
+        return ".".join((self.module, *self.path))
+
+
+class Change:
+    def __init__(self, place: Place, epoch: int, value: object, *, is_inside: bool) -> None:
+        self.place, self.epoch, self.value = place, epoch, value
+        self.is_inside = is_inside
+        """Whether the place still has the object that the import has made."""
+
+
+class _Module:
+    def __init__(self, name: str, module: ModuleType) -> None:
+        self._name, self._globals = name, vars(module)
+        self._assigned: set[Place] = set()
+        self._outlines, self._quick = self._look()
+
+    def changes(self, epoch: int) -> Iterator[Change]:
+        """Those since the last call."""
+        if self._quick.holds():
+            return
+        before, absent = self._outlines, Outline(MISSING)
+        self._outlines, self._quick = self._look()
+        for place in before | self._outlines:
+            old, new = before.get(place, absent), self._outlines.get(place, absent)
+            if old.value is not new.value:
+                self._assigned.add(place)
+            is_of_new_class = len(place.path) > 1 and Place(self._name, place.path[:1]) in self._assigned
+            if not (old.is_like(new) or is_of_new_class):
+                yield Change(place, epoch, new.value, is_inside=place not in self._assigned)
+
+    def _look(self) -> tuple[dict[Place, Outline], QuickCheck]:
+        owners: dict[tuple[str, ...], Any] = {(): self._globals}
+        for name, value in list(self._globals.items()):
+            if issubclass(type(value), type) and value.__module__ == self._name:
+                owners[name,] = gc.get_referents(vars(value))[0]
+        outlines = {
+            Place(self._name, (*path, name)): Outline(value)
+            for path, owner in owners.items()
+            for name, value in list(owner.items())
+            if not self._is_of_python(name, value)
+        }
+        return outlines, QuickCheck(list(owners.values()), list(outlines.values()))
+
+    def _is_of_python(self, name: str, value: object) -> bool:
+        return (name.startswith("_") and name.endswith("_")) or value is sys.modules.get(f"{self._name}.{name}", self)
+
+
+class ChangeLog:
+    """An epoch ends with each outermost import. A module has seen the changes up to its own epoch. For any thread."""
+
+    def __init__(self, early: list[str]) -> None:
+        self._lock = threading.RLock()
+        self._modules = {name: _Module(name, sys.modules[name]) for name in early}
+        self._early = early
+        self._open: set[str] = set()
+        self._epoch = 1
+        self._changes: dict[tuple[Place, int], Change] = {}
+        self._as_imported: dict[Place, tuple[Change, object]] = {}
+        """The values that imports have seen, in case that the same objects change again, as a registry does."""
+        self.epochs = dict.fromkeys(early, 0)
+
+    def begins(self, name: str) -> None:
+        with self._lock:
+            if not self._open:
+                self._collect()
+                for change in self._changes.values():
+                    if change.epoch == self._epoch:
+                        self._as_imported[change.place] = change, _copy(change.value, _COPIED_LEVELS)
+            self._open.add(name)
+
+    def ended(self, name: str) -> None:
+        with self._lock:
+            self._open.discard(name)
+            if isinstance(module := sys.modules.get(name), ModuleType):
+                self._modules[name], self.epochs[name] = _Module(name, module), self._epoch
+            self._epoch += not self._open
+
+    def all(self) -> list[Change]:
+        """The oldest first."""
+        with self._lock:
+            while self._early:
+                self._changes = {(one.place, 1): one for one in _unlike_literals(self._early.pop())} | self._changes
+            self._collect()
+            return list(self._changes.values())
+
+    def _collect(self) -> None:
+        for module in list(self._modules.values()):
+            for change in module.changes(self._epoch):
+                if change.place in self._as_imported:
+                    earlier, seen = self._as_imported.pop(change.place)
+                    earlier.value = seen
+                self._changes[change.place, change.epoch] = change
+
+
+def _copy(value: Any, levels: int) -> object:
+    """Leaves the objects of libraries alone, because they may be large."""
+    kind = type(value)
+    with contextlib.suppress(Exception):
+        if levels and issubclass(kind, dict | list | set) and len(value) <= _MAX_COPIED_ITEMS:
+            return {key: _copy(one, levels - 1) for key, one in value.items()} if kind is dict else copy.copy(value)
+        if levels and is_own_class(kind) and not hasattr(kind, "__del__"):
+            twin = object.__new__(kind)
+            vars(twin).update({name: _copy(one, levels - 1) for name, one in vars(value).items()})
+            return twin
+    return value
+
+
+def _unlike_literals(name: str) -> Iterator[Change]:
+    """The program may have changed this module before it has imported Mobula. Only a line such as `RATE = 1` tells."""
+    import ast  # slow to import, and few programs need it
+
+    own = getattr(sys.modules.get(name), "__dict__", {})
+    try:
+        with open(own["__file__"], "rb") as file:
+            body = ast.parse(file.read()).body
+    except (KeyError, OSError, SyntaxError, ValueError):
+        return
+    nodes = (node for one in body if not isinstance(one, ast.FunctionDef | ast.ClassDef) for node in ast.walk(one))
+    stored = [node.id for node in nodes if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)]
+    for statement in body:
+        match statement:
+            case ast.Assign([ast.Name(key)], value) | ast.AnnAssign(ast.Name(key), _, ast.expr() as value):
+                try:
+                    literal = ast.literal_eval(value)
+                    differs = type(own[key]) is not type(literal) or own[key] != literal
+                except (KeyError, TypeError, ValueError):
+                    continue
+                if differs and stored.count(key) == 1 and literal not in ([], {}) and not key.startswith("__"):
+                    yield Change(Place(name, (key,)), 1, own[key], is_inside=isinstance(literal, dict | list))
+
+
+log = imports.listener = ChangeLog(imports.watch())

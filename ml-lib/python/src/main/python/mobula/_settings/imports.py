@@ -1,0 +1,69 @@
+"""Tells one listener when the import of one of the user's own modules begins and ends."""
+
+import sys
+import threading
+from importlib.machinery import ModuleSpec
+from types import ModuleType
+from typing import Any, Protocol
+
+from mobula._snapshot.module_path import is_own
+
+_RUNNING = "_initializing"
+"""Python sets this attribute of a spec around the module's code. So even an import that has begun can be watched."""
+
+
+class Listener(Protocol):
+    def begins(self, name: str) -> None: ...
+
+    def ended(self, name: str) -> None:
+        """Also called after a failure. The module is then not in `sys.modules`."""
+
+
+listener: Listener | None = None
+shown_in: tuple[str, str] | None = None
+"""A folder of fixed code, and the project. Modules from the first get a `__file__` in the second, beside their data."""
+
+
+class _WatchedSpec(ModuleSpec):
+    def __setattr__(self, name: str, value: object) -> None:
+        super().__setattr__(name, value)
+        if name == _RUNNING and listener is not None:
+            (listener.begins if value else listener.ended)(self.name)
+
+
+class _Finder(threading.local):
+    """Lets the other finders search, and keeps their loaders."""
+
+    is_searching = False
+
+    def find_spec(self, name: str, path: Any = None, target: Any = None) -> ModuleSpec | None:
+        if self.is_searching:
+            return None
+        self.is_searching = True
+        try:
+            later = sys.meta_path[sys.meta_path.index(self) + 1 :]
+            specs = (one.find_spec(name, path, target) for one in later if hasattr(one, "find_spec"))
+            spec = next(filter(None, specs), None)
+        finally:
+            self.is_searching = False
+        if _watch_if_own(spec) and spec and shown_in and str(spec.origin).startswith(f"{shown_in[0]}/"):
+            spec.origin = str(spec.origin).replace(*shown_in, 1)
+        return spec
+
+
+def _watch_if_own(spec: object) -> bool:
+    if type(spec) is ModuleSpec and str(spec.origin).endswith(".py") and is_own(str(spec.origin)):
+        spec.__class__ = _WatchedSpec
+    return isinstance(spec, _WatchedSpec)
+
+
+def watch() -> list[str]:
+    """Returns the user's modules that are imported already."""
+    sys.meta_path.insert(0, _Finder())
+    modules = [(name, one) for name, one in list(sys.modules.items()) if type(one) is ModuleType]
+    own = [name for name, one in modules if _watch_if_own(vars(one).get("__spec__")) and one.__name__ != "__main__"]
+    return list(filter(is_finished, own))
+
+
+def is_finished(name: str) -> bool:
+    return name in sys.modules and not getattr(getattr(sys.modules[name], "__spec__", None), _RUNNING, False)

@@ -1,0 +1,11 @@
+package io.mobula.tune.setup;
+
+import java.io.IOException;
+import java.util.Map;
+import java.nio.file.Path;
+
+/** A trial whose saved sweep keeps the files that it has written. */
+public interface KeepsFiles {
+    /** Also works after the trial was stopped. The map has the files by their paths in the sweep. */
+    void keepFiles(Map<String, Path> files) throws IOException;
+}

@@ -1,0 +1,78 @@
+package io.mobula.tune.state;
+
+import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.nio.file.Path;
+import io.mobula.run.log.RunData;
+import io.mobula.tune.SavedFolder;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The files that the trials of a saved sweep have written. Each task and rank has a slot {@code files/START/TRIAL/ORDER}.
+ * A later start may give a trial another number, or repeat it. The log tells that, so no slot has to move.
+ */
+public final class TrialFiles {
+    private static final String PREFIX = "files/";
+
+    private final Map<String, List<String>> byStart;
+    private final Map<Integer, List<String>> byTrial = new TreeMap<>();
+    private Map<Integer, List<String>> discarded = Map.of();
+    private int starts;
+
+    public TrialFiles(RunData sweep) {
+        byStart = sweep.slots(PREFIX).stream().sorted().collect(Collectors.groupingBy(slot -> slot.split("/", -1)[0]));
+        if (byStart.isEmpty()) return;
+        var _ = sweep.read(0, SweepEntry.class, this::follow);
+        endStart();
+    }
+
+    /** @param start counted from 1 */
+    static String slot(int start, int trial, int run, int call) {
+        return String.format(Locale.ROOT, "%s%d/%d/%09d-%09d", PREFIX, start, trial, run, -call);
+    }
+
+    private void follow(SweepEntry entry) {
+        if (entry instanceof SweepEntry.Begun begun) {
+            endStart();
+            discarded = Map.copyOf(byTrial);
+            if (begun.afresh()) byTrial.clear();
+        } else if (entry instanceof SweepEntry.Retried(List<Integer> again)) again.forEach(byTrial::remove);
+        else if (entry instanceof SweepEntry.Reused(Map<Integer, Integer> earlier))
+            earlier.forEach((trial, before) -> byTrial.compute(trial, (_, _) -> discarded.get(before)));
+    }
+
+    private void endStart() {
+        for (String slot : byStart.getOrDefault(Integer.toString(starts++), List.of()))
+            byTrial.computeIfAbsent(Integer.valueOf(slot.split("/", -1)[1]), _ -> new ArrayList<>()).add(slot);
+    }
+
+    /** The slots of a trial, the oldest first. */
+    public List<String> of(int trial) {
+        return byTrial.getOrDefault(trial, List.of());
+    }
+
+    /** The slots of the trials that were discarded. */
+    List<String> unused() {
+        Set<String> used = byTrial.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        return byStart.values().stream().flatMap(List::stream).filter(slot -> !used.contains(slot)).map(PREFIX::concat).toList();
+    }
+
+    /** Writes the files of a slot into a new or empty folder. */
+    public static void copy(RunData sweep, String slot, Path folder) throws IOException {
+        Value saved = sweep.get(PREFIX + slot, RunData.OneValue.class)
+                .orElseThrow(() -> new NoSuchElementException(
+                        "Sweep " + sweep.id() + " no longer has these files. It has expired, was deleted, or has run again"))
+                .value();
+        var values = new Values(sweep.storage(), TrialFiles.class.getClassLoader());
+        FolderParts.copy(sweep.storage(), (SavedFolder) Objects.requireNonNull(values.load(saved)), folder);
+    }
+}

@@ -1,0 +1,63 @@
+package io.mobula.node;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.io.IOException;
+import io.mobula.api.spi.JavaSettings;
+import java.util.Locale;
+import java.util.Map;
+import io.mobula.api.spi.ProgramFiles;
+import java.util.TimeZone;
+
+/** Gives this executor the {@link JavaSettings} of its program until {@link #close}. One thread at a time may use it. */
+final class BorrowedSettings implements AutoCloseable {
+    private final Deque<Runnable> undo = new ArrayDeque<>();
+
+    void take(ProgramFiles program) throws IOException {
+        Map<String, String> own = JavaSettings.defaults();
+        if (!program.settings().entrySet().containsAll(own.entrySet())) setDefaults(program.settings());
+        program.settings().forEach((name, value) -> {
+            if (!own.containsKey(name)) put(System.getProperties(), name, value);
+        });
+        if (System.getenv().entrySet().containsAll(program.variables().entrySet())) return;
+        Map<String, String> variables = changeableVariables();
+        program.variables().forEach((name, value) -> put(variables, name, value));
+    }
+
+    private void setDefaults(Map<String, String> settings) {
+        TimeZone zone = TimeZone.getDefault();
+        Locale locale = Locale.getDefault();
+        Locale format = Locale.getDefault(Locale.Category.FORMAT);
+        undo.push(() -> setDefaults(zone, locale, format));
+        setDefaults(
+                TimeZone.getTimeZone(settings.getOrDefault(JavaSettings.TIME_ZONE, zone.getID())),
+                Locale.forLanguageTag(settings.getOrDefault(JavaSettings.LOCALE, locale.toLanguageTag())),
+                Locale.forLanguageTag(settings.getOrDefault(JavaSettings.FORMAT_LOCALE, format.toLanguageTag())));
+    }
+
+    private static void setDefaults(TimeZone zone, Locale locale, Locale format) {
+        TimeZone.setDefault(zone);
+        Locale.setDefault(locale);
+        Locale.setDefault(Locale.Category.FORMAT, format);
+    }
+
+    private <T> void put(Map<T, T> map, T name, T value) {
+        T before = map.put(name, value);
+        undo.push(before == null ? () -> map.remove(name) : () -> map.put(name, before));
+    }
+
+    /** The map behind {@code System.getenv()}. */
+    @SuppressWarnings("unchecked")
+    private static Map<String, String> changeableVariables() throws IOException {
+        try {
+            return (Map<String, String>) new JdkFields().get(System.getenv(), System.getenv().getClass().getDeclaredField("m"));
+        } catch (ReflectiveOperationException otherJdk) {
+            throw new IOException("the node's JVM cannot change its variables: " + otherJdk, otherJdk);
+        }
+    }
+
+    @Override
+    public void close() {
+        while (!undo.isEmpty()) undo.pop().run();
+    }
+}
