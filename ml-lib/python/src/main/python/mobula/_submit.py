@@ -2,28 +2,40 @@
 
 import os
 import shlex
-import shutil
 import sys
+from importlib import resources
 from pathlib import Path
+from typing import Any
 
 import mobula
 from mobula._launcher import ON_NODE
+from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._values import moved_paths
 from mobula.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
 
 def leave_interpreter(original: bytes, top: str, home: str) -> None:
     """Writes a script that starts Python as this worker was started. The path of the original must arrive unchanged."""
-    shutil.copytree(Path(mobula.__file__).parent, Path(home, "package", "mobula"))
+    for package in "mobula", "cloudpickle":
+        _copy(resources.files(package), Path(home, "package", package))
     folders = map(moved_paths.there, os.environ["PYTHONPATH"].split(os.pathsep))
     moved = (f"{one}/".replace(f"{os.fsdecode(original)}/", f"{top}/", 1) for one in folders)
-    variables = {name: os.environ[name] for name in ("LD_LIBRARY_PATH", "PYTHONNOUSERSITE") if name in os.environ}
-    variables["PYTHONPATH"] = os.pathsep.join([os.path.join(home, "package"), *moved])
-    variables |= {"PYTHONUNBUFFERED": "1", ON_NODE: "true"}
+    path = os.pathsep.join([os.path.join(home, "package"), *(one for one in moved if CLOUDPICKLE_FILE not in one)])
+    variables = {"PYTHONPATH": path, "PYTHONUNBUFFERED": "1", ON_NODE: "true"}
     Path(home, "python").write_text(
         f"export {shlex.join(f'{name}={value}' for name, value in variables.items())}\n"
         f'PATH={shlex.quote(os.path.dirname(sys.executable))}:$PATH exec {shlex.quote(sys.executable)} "$@"\n'
     )
+
+
+def _copy(source: Any, target: Path) -> None:
+    """The source may lie in a zip file."""
+    if source.is_dir():
+        target.mkdir(parents=True)
+        for entry in source.iterdir():
+            _copy(entry, target / entry.name)
+    else:
+        target.write_bytes(source.read_bytes())
 
 
 def main(script: str, node: str, original: str, top: str, home: str) -> None:

@@ -26,7 +26,7 @@ _TOOLS = {"mobula", "uv", "pip", "cloudpickle"}
 def setup() -> dict[str, str]:
     folders = module_path.package_folders()
     packages = sorted(one for folder in folders for one in folder.iterdir() if one.name.endswith(_OF_PACKAGE))
-    state = [sys.executable, sys.version, *((str(one), one.lstat().st_mtime_ns) for one in [*folders, *packages])]
+    state = [sys.prefix, sys.version, *((str(one), one.lstat().st_mtime_ns) for one in [*folders, *packages])]
     own = dict.fromkeys([*module_path.own_roots(), *module_path.editable_roots()])
     return {
         "installation": hashlib.sha256(ascii(state).encode()).hexdigest(),

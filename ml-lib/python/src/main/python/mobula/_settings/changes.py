@@ -1,4 +1,4 @@
-"""Finds the globals that a program has changed in its own modules since their import (ADR 145)."""
+"""Finds the globals that a program has changed in its own modules since their import (ADR 141)."""
 
 import contextlib
 import copy

@@ -1,5 +1,7 @@
 """Tells one listener when the import of one of the user's own modules begins and ends."""
 
+import functools
+import os
 import sys
 import threading
 from importlib.machinery import ModuleSpec
@@ -52,9 +54,24 @@ class _Finder(threading.local):
 
 
 def _watch_if_own(spec: object) -> bool:
-    if type(spec) is ModuleSpec and str(spec.origin).endswith(".py") and is_own(str(spec.origin)):
+    if type(spec) is ModuleSpec and _is_own(spec):
         spec.__class__ = _WatchedSpec
     return isinstance(spec, _WatchedSpec)
+
+
+def _is_own(spec: ModuleSpec) -> bool:
+    file = str(spec.origin)
+    depth = spec.name.count(".") + 1 + (spec.submodule_search_locations is not None)
+    return file.endswith(".py") and is_own(file) and not _holds_packages(file.rsplit(os.sep, depth)[0])
+
+
+@functools.cache
+def _holds_packages(root: str) -> bool:
+    """As an archive does, or the folder of `pip install --target`."""
+    try:
+        return any(name.endswith(".dist-info") or name == "cloudpickle" for name in os.listdir(root))
+    except OSError:
+        return True
 
 
 def watch() -> list[str]:

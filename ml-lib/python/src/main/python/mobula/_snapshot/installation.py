@@ -16,12 +16,15 @@ _NOT_FOR_WORKERS = re.compile(r"mobula(-.*\.dist-info)?")
 _OF_NODE = re.compile(r"lib(c|m|mvec|dl|rt|pthread|util|resolv|cuda|nvidia-.*)\.so.*|ld-.*")
 """The C library must fit the node's loader, and a GPU's library its driver."""
 _FILES_PER_COMMAND = 200
+_BINARY = os.path.realpath("/proc/self/exe" if sys.platform == "linux" else sys.executable)
+"""In a copy, `sys.executable` is the script below."""
 
 _LAUNCHER = """#!/bin/sh
 export LD_LIBRARY_PATH="${0%/bin/*}/lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" PYTHONNOUSERSITE=1
 exec "${0%/*}/python3" "$@"
 """
 _SITE = """import os, site, sys
+sys.executable = f"{sys.prefix}/bin/python"
 sys.path[:] = [one for one in sys.path if not one.endswith(("site-packages", "dist-packages"))]
 for name in sorted(os.listdir(f"{sys.prefix}/packages")):
     site.addsitedir(f"{sys.prefix}/packages/{name}/site-packages")
@@ -40,7 +43,7 @@ def collect(package_folders: list[Path], target: Path) -> None:
     for number, folder in enumerate(package_folders):
         wanted = (one for one in folder.iterdir() if not _NOT_FOR_WORKERS.fullmatch(one.name))
         _link(wanted, target / f"packages/{number:02}/site-packages")
-    (target / "bin/python3").symlink_to(os.path.realpath(sys.executable))
+    (target / "bin/python3").symlink_to(_BINARY)
     (target / "bin/python").write_text(_LAUNCHER)
     (target / "bin/python").chmod(0o755)
     _copy_scripts(target / "bin")
@@ -67,7 +70,7 @@ def _native_libraries(folders: list[Path]) -> Iterable[Path]:
     if sys.platform != "linux":
         return base.glob("lib/*.dylib")
     modules = [one for folder in folders for one in folder.rglob("*.so") if not one.is_relative_to(folder / "mobula")]
-    users = [os.path.realpath(sys.executable), *map(str, modules)]
+    users = [_BINARY, *map(str, modules)]
     names: set[str] = set()
     for start in range(0, len(users), _FILES_PER_COMMAND):
         listing = subprocess.run(["ldd", *users[start : start + _FILES_PER_COMMAND]], capture_output=True, text=True)

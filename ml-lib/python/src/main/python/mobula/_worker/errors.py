@@ -2,6 +2,7 @@
 
 import os
 import traceback
+from mobula._snapshot import code_hash
 
 from mobula._errors import JavaError, TargetError, UnfitValue
 from mobula._protocol.messages import Failed
@@ -26,7 +27,8 @@ def describe(call: int, error: BaseException) -> Failed:
     text = summary(error)
     if isinstance(error, ModuleNotFoundError) and error.name:
         text += ". If the name is right, add its package to the project's requirements"
-    if isinstance(error, FileNotFoundError) and not os.path.isabs(str(error.filename or os.sep)):
+    is_upload = not code_hash.known_roots
+    if is_upload and isinstance(error, FileNotFoundError) and not os.path.isabs(str(error.filename or os.sep)):
         text += ". The code has a copy of its project, without .env and the files that .gitignore names"
     return Failed(call, "PYTHON_FAILED", types, text, "".join(lines).rstrip() if len(lines) > 1 else "", cause)
 

@@ -25,6 +25,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
  */
 public record SubmittedFolder(Path path) {
     private static final String FILES = "files";
+    private static final String IN_USE = "in-use";
     private static final String INDEX = "index";
     private static final String ORIGINAL = "original";
 
@@ -102,11 +103,17 @@ public record SubmittedFolder(Path path) {
         }
     }
 
-    /** Deletes the folder. Call it when the job has ended, and its files have arrived. */
+    /** Notes that work which outlasts its program needs this top of a project. Does nothing unless it was submitted. */
+    public static void keep(Path top) throws IOException {
+        if (top.startsWith(root())) Files.writeString(top.resolveSibling(IN_USE), "");
+    }
+
+    /** Deletes the folder, unless lasting work needs it. Call it when the job has ended, and its files have arrived. */
     public record Discard(String job) implements Task<Boolean> {
         @Override
         public Boolean call() throws IOException {
             Path home = of(job).path;
+            if (Files.exists(home.resolve(IN_USE))) return false;
             Files.delete(root().resolve(job));
             for (Path entry : entries(home).reversed()) Files.delete(entry);
             return true;

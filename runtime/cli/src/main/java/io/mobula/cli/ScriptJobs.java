@@ -1,5 +1,8 @@
 package io.mobula.cli;
 
+import java.util.function.Predicate;
+import java.util.Set;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.job.JobList;
 import io.mobula.api.spi.JavaSettings;
@@ -32,7 +35,7 @@ import io.mobula.api.spi.ThisProgram;
 import java.util.TimeZone;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Sends the project of a Python script or a Java source file to the node of its job, and fetches its changes (ADR 147). */
+/** Sends the project of a Python script or a Java source file to the node of its job, and fetches its changes (ADR 14). */
 record ScriptJobs(TargetOption cluster, Console console) {
     private static final int MAX_SHOWN_PATHS = 10;
     private static final List<String> JAVA = List.of(
@@ -125,10 +128,12 @@ record ScriptJobs(TargetOption cluster, Console console) {
         try (Mobula session = Providers.get().connectWithStore(cluster.connectOptions(), offer(top, top.get(), top.get()))) {
             SubmittedFolder.Fetched fetched = run(session, node, new SubmittedFolder.Fetch(job.id()));
             if (fetched.copied().isEmpty() && fetched.beside().isEmpty()) console.err().println(job.id() + " has no new files");
-            report("Fetched ", fetched.copied());
+            List<String> missing = fetched.copied().stream().filter(name -> Files.notExists(top.get().resolve(name), NOFOLLOW_LINKS)).toList();
+            report("Fetched ", fetched.copied().stream().filter(Predicate.not(Set.copyOf(missing)::contains)).toList());
+            report("These do not travel, so " + node + " keeps the job's folder: ", missing);
             report("You have changed these too, so the job's versions end with ." + job.id() + ": ", fetched.beside());
             report("You still have these, which the job has deleted: ", fetched.deleted());
-            if (job.hasEnded()) {
+            if (job.hasEnded() && missing.isEmpty()) {
                 var _ = run(session, node, new SubmittedFolder.Discard(job.id()));
             }
         }

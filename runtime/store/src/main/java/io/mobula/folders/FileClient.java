@@ -24,7 +24,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     private final FileCache cache;
     private final Welcome welcome;
     private final Path original;
-    private final String key;
+    private final String user;
     private final boolean isInPlace;
     private final List<FolderIndex> served = new CopyOnWriteArrayList<>();
     private volatile Optional<FolderCopy> copy = Optional.empty();
@@ -37,7 +37,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         versions.follow(link.program());
         welcome = link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
         original = Path.of(welcome.getFolder());
-        key = String.join("\0", owner, welcome.getUser(), welcome.getFolder());
+        user = owner + "\0" + welcome.getUser();
         isInPlace = seesOriginal();
     }
 
@@ -65,7 +65,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     /** Returns when the program's folder is here. */
     public void fetchFolder() throws IOException {
         if (isInPlace) return;
-        var opened = new FolderCopy(link, versions, cache, key);
+        var opened = new FolderCopy(link, versions, cache, user + "\0" + original);
         copy = Optional.of(opened);
         served.add(opened.index);
         opened.fill();
@@ -169,7 +169,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     private void copyOther(String name, Path target) throws IOException {
         var index = new FolderIndex(Files.createDirectories(target));
-        Path saved = cache.index(key + "\0" + name);
+        Path saved = cache.index(user + "\0" + name);
         served.add(index);
         FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
         var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, FolderIndex.read(saved), cache))

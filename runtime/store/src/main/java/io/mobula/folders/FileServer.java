@@ -287,7 +287,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 offer.installation().get().call(),
                 Selection.Everything::new,
                 FolderScan.Links.FOLLOW_ALL,
-                settings.cache.index(name + root));
+                settings.cache.index(name));
     }
 
     private ServedFolder.Source byRules(Path folder) throws IOException {

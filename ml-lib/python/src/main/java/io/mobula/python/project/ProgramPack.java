@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.TreeMap;
 
 /**
- * Makes the fixed copy of a running program's project (ADR 146). Its archive has the code and the small files. A
+ * Makes the fixed copy of a running program's project (ADR 145). Its archive has the code and the small files. A
  * {@link ProjectLayout} lists the others.
  */
 public final class ProgramPack {

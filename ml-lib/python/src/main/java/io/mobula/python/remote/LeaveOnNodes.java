@@ -1,5 +1,7 @@
 package io.mobula.python.remote;
 
+import java.nio.file.Path;
+import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.api.resource.Resources;
 import java.io.IOException;
 import io.mobula.api.error.JobException;
@@ -30,7 +32,9 @@ record LeaveOnNodes(Program program) implements Task<Boolean> {
 
     @Override
     public Boolean call() throws IOException, InterruptedException {
-        program.view().orElseThrow().save(program.id());
+        NodeView view = program.view().orElseThrow();
+ view.save(program.id());
+ SubmittedFolder.keep(Path.of(view.top()));
         return true;
     }
 }

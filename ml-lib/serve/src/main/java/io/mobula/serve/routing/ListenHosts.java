@@ -106,7 +106,7 @@ public final class ListenHosts {
         Optional<Cluster.Node> here = nodes.stream().filter(ListenHosts::isHere).findFirst();
         if (here.isPresent()) return anywhere.preferNode(here.get().name());
         LOG.warn(
-                "This machine will not reach the listener: it listens on the loopback address of a node. For clients on other machines, use http(Serve.NODE_HOST, port).");
+                "The listener uses the loopback address of a node, so this machine reaches it only through an SSH tunnel. For other clients, give it the host Serve.NODE_HOST or 0.0.0.0.");
         return anywhere;
     }
 }
