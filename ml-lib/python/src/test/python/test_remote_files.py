@@ -99,7 +99,7 @@ def facts():
 def fit(config):
     Path("results/model").write_text(f"{facts()} {config['n']}")
     (ROOT / f"results/shared-{config['n']}").touch()
-    Path("data/big").write_text("own")
+    Path("data/big").resolve().write_text("own")
     return {"score": config["n"]}
 
 search = mobula.sweep(NAME, fit, space={"n": {"choice": [1, 2]}}, search="grid", maximize="score", quiet=True)

@@ -1,6 +1,9 @@
 """Whole scripts that use the libraries. Their functions and classes belong to `__main__`."""
 
+import os
+
 import pytest
+from remote_tools import CLUSTER
 from scripts import lines
 
 pytestmark = pytest.mark.usefixtures("time_limit", "unnamed_cluster")
@@ -71,3 +74,17 @@ def test_a_trial_starts_a_sweep_of_other_code(start):
         print(int(mobula.sweep("outer", outer, **ONE).best.metrics["score"]))
     """
     assert lines(start(script)) == ["10"]
+
+
+@pytest.mark.skipif(bool(CLUSTER) or os.geteuid() != 0, reason="mounts a /dev/shm of its own")
+def test_large_values_arrive_whole_after_another_program_has_filled_shared_memory(start):
+    script = """
+        import numpy as np
+
+        mobula.init(object_store_memory=100 << 20)
+        os.system("cat /dev/zero >/dev/shm/other")
+        print(os.statvfs("/dev/shm").f_bavail, get(call.remote(np.negative, put(np.ones(4_000_000)))).sum())
+    """
+    small = ["unshare", "--mount", "sh", "-c", 'mount -t tmpfs -o size=128m shm /dev/shm && exec "$@"', "sh"]
+    again = f"import os, sys; os.execvp('unshare', [*{small!r}, sys.executable, sys.argv[1]])"
+    assert lines(start(script, "-c", again)) == ["0 -4000000.0"]

@@ -70,6 +70,14 @@ class Options:
 
 OPTIONS = Options()
 NAMES = []
+UNSET = object()
+CHOICES = {"depth": UNSET}
+VERSION, MODEL = 1, None
+
+def model():
+    global MODEL
+    MODEL = MODEL or VERSION
+    return MODEL
 TABLE = LOCK = None
 
 def epochs(options=OPTIONS):
@@ -138,6 +146,16 @@ case("object", lambda: remote(lambda function: function()).remote(tasks.epochs))
 case("large", remote(lambda: [tasks.TABLE.sum(), tasks.LOCK]))
 case("nested", remote(lambda: get(rate.remote())))
 case("own process", remote(lambda mine=os.getpid(): config.PID != mine))
+from tasks import CHOICES
+CHOICES["width"] = 1
+case("marker", remote(lambda: tasks.CHOICES["depth"] is tasks.UNSET))
+case("alias", remote(lambda: CHOICES.update(width=2) or tasks.CHOICES["width"]))
+model, real = remote(lambda: tasks.model()), tasks.model
+case("first model", model)
+tasks.model = lambda: 0
+case("mock", model)
+tasks.VERSION, tasks.model = 2, real
+case("second model", model)
 case("map", lambda: mobula.map([1], scale))
 case("actor", lambda: get(Scaler.remote().scale.remote()))
 case("inner", rows)
@@ -192,6 +210,11 @@ def outcomes(tmp_path_factory):
         ("large", [1_000_000, None]),
         ("nested", 7),
         ("own process", True),
+        ("marker", True),
+        ("alias", 2),
+        ("first model", 1),
+        ("mock", 0),
+        ("second model", 2),
         ("map", [7]),
         ("actor", 14),
         ("inner", [1, 2]),

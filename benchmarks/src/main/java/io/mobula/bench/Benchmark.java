@@ -129,7 +129,7 @@ record Benchmark(String name, Unit unit, String description) {
                         TableCase.BENCHMARKS,
                         PythonRuns.ALL,
                         RemoteRuns.ALL,
-                        KeyRuns.ALL,
+                        KeyRuns.ALL, HostRuns.ALL,
                         ALL,
                         EmbeddingService.ALL,
                         ServerReplicas.ALL)

@@ -17,6 +17,7 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
         TABLES("<!-- figures of mobula bench, tables -->"),
         PYTHON("<!-- figures of mobula bench, python -->"),
         REMOTE("<!-- figures of mobula bench, remote functions -->"),
+        HOSTS("<!-- figures of mobula bench, hosts -->"),
         KEYS("<!-- figures of mobula bench, keys -->");
 
         private final String marker;
@@ -74,6 +75,7 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
                     Kind.REAL, RealPrograms.ALL, peers.stream().filter(runsOne).toList()));
         }
         if (selection.names(GrowthRuns.PREFIX)) offered.add(new Section(Kind.GROWTH, GrowthRuns.ALL, List.of()));
+        if (selection.names(HostRuns.PREFIX)) offered.add(new Section(Kind.HOSTS, HostRuns.ALL, List.of()));
         boolean tables = selection.names(TableCase.PREFIX) || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);
         if (tables)
             offered.add(new Section(

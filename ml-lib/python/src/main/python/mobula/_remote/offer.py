@@ -29,8 +29,10 @@ def setup() -> dict[str, str]:
     state = [sys.prefix, sys.version, *((str(one), one.lstat().st_mtime_ns) for one in [*folders, *packages])]
     own = dict.fromkeys([*module_path.own_roots(), *module_path.editable_roots()])
     return {
-        "installation": hashlib.sha256(ascii(state).encode()).hexdigest(),
-        "collect": _list([sys.executable, "-I", Path(module_path.__file__).with_name("installation.py"), *folders]),
+        "installation": _copied_installation() or hashlib.sha256(ascii(state).encode()).hexdigest(),
+        "interpreter": sys.executable,
+        "collect": str(Path(module_path.__file__).with_name("installation.py")),
+        "package folders": _list(folders),
         "packages": _list([PYTHON, *(one.name for one in packages if one.name.partition("-")[0] not in _TOOLS)]),
         "describe": _DESCRIBE,
         "path": _list(map(os.path.abspath, sys.path)),
@@ -38,6 +40,11 @@ def setup() -> dict[str, str]:
         **{f"file {name}": base64.b64encode(content).decode() for name, content in environment.files().items()},
         **({"zone": zone} if (zone := _time_zone()) else {}),
     }
+
+
+def _copied_installation() -> str | None:
+    """A submitted script may run in a node's copy of an installation, which other nodes have under the same name."""
+    return sys.prefix.rpartition("-")[2] if os.path.exists(f"{sys.prefix}/node-packages.txt") else None
 
 
 def terminal() -> str | None:

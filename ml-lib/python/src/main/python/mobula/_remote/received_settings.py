@@ -14,7 +14,8 @@ from mobula._protocol.messages import Held
 from mobula._remote import variable_guard
 from mobula._settings import imports
 from mobula._settings.changes import MISSING, Place
-from mobula._settings.outline import is_own_class
+from mobula._settings.outline import is_refillable
+from mobula._snapshot.reader import CACHED_FUNCTION
 from mobula._values import pickles
 
 
@@ -24,6 +25,7 @@ class SentChange(NamedTuple):
     epoch: int
     is_inside: bool
     pickle: bytes | None
+    """Empty if the place has the value of its import again."""
     held: list[Held]
     """The refs and handles in the pickle. Without a pickle, the ref of the value, or nothing after a `del`."""
 
@@ -44,6 +46,8 @@ class Settings(NamedTuple):
 
     changes: list[SentChange]
     epochs: dict[str, int]
+    aliases: dict[str, Place]
+    """The globals of the script that are objects of its modules, as after `from config import OPTIONS`."""
     path: list[str]
     """The folders that the program has added to `sys.path` since `init`."""
     variables: dict[str, str | None]
@@ -73,7 +77,8 @@ class _Patch:
         *path, name = self._change.place.path
         owner = functools.reduce(getattr, path, sys.modules[self._change.place.module])
         old, new = vars(owner).get(name, MISSING), self._other
-        if self._change.is_inside and type(old) is type(new) and _swap_contents(old, new):
+        if self._change.is_inside and type(old) is type(new) and is_refillable(type(old)):
+            _swap_contents(old, new)
             return  # other modules and default arguments may hold the object too
         if new is not MISSING:
             setattr(owner, name, new)
@@ -82,7 +87,7 @@ class _Patch:
         self._other = old
 
 
-def _swap_contents(one: Any, other: Any) -> bool:
+def _swap_contents(one: Any, other: Any) -> None:
     if isinstance(one, list):
         one[:], other[:] = other[:], one[:]
     elif type(one) in (dict, set):
@@ -90,10 +95,7 @@ def _swap_contents(one: Any, other: Any) -> bool:
             target.clear()
             target.update(content)
     else:
-        is_record = is_own_class(type(one)) or type(one).__name__.endswith("Namespace")
-        has_only_fields = is_record and hasattr(one, "__dict__") and not isinstance(one, dict | set | tuple)
-        return has_only_fields and _swap_contents(vars(one), vars(other))
-    return True
+        _swap_contents(vars(one), vars(other))
 
 
 class _Globals(threading.local):
@@ -109,6 +111,7 @@ class _Globals(threading.local):
 
     def ended(self, name: str) -> None:
         del self._open[-1:]
+        _unset[name] = [key for key, one in getattr(sys.modules.get(name), "__dict__", {}).items() if one is None]
         self.patch()
 
     def patch(self) -> None:
@@ -130,14 +133,18 @@ class _Globals(threading.local):
     def _wanted(self) -> list[SentChange]:
         epoch = min((present.epochs.get(name, math.inf) for name in self._open), default=math.inf)
         due = (one for one in present.changes if one.epoch <= epoch and imports.is_finished(one.place.module))
-        return [one for one in {one.place: one for one in due}.values() if one.id not in self._loading]
+        return [
+            one for one in {one.place: one for one in due}.values() if one.pickle != b"" and one.id not in self._loading
+        ]
 
 
-NONE = present = Settings([], {}, [], {}, {}, None)
+NONE = present = Settings([], {}, {}, [], {}, {}, None)
 _globals = _Globals()
 _lock = threading.RLock()
 _patches: dict[bytes, _Patch] = {}
 _applied: dict[_Patch, None] = {}
+_unset: dict[str, list[str]] = {}
+"""For each module, the globals that its import has left as None."""
 _own_variables: dict[str, str | None] = {}
 """This worker's values of the variables that the present settings replace."""
 
@@ -154,10 +161,34 @@ def use(fields: tuple[Any, ...]) -> Settings:
             del _patches[gone]
         imports.listener = _globals
         _globals.patch()
+        _empty_caches(before)
     except BaseException:
         present = before  # so the next call tries again
         raise
     return present
+
+
+def _empty_caches(before: Settings) -> None:
+    """A module with new settings forgets what tasks have made from the old ones. The program's own reset is unseen."""
+    old, new = ({(one.id, one.place) for one in settings.changes} for settings in (before, present))
+    patched = {place for _, place in new}
+    for module in {place.module for _, place in old ^ new} & _unset.keys() & sys.modules.keys():
+        own = vars(sys.modules[module])
+        own.update({name: None for name in _unset[module] if Place(module, (name,)) not in patched})
+        for value in list(own.values()):
+            if type(value) is CACHED_FUNCTION:
+                value.cache_clear()
+
+
+def join_aliases(of_script: dict[str, Any]) -> None:
+    """Makes one object of a global that has travelled with the script's code, and its twin in an imported module."""
+    for name, place in present.aliases.items():
+        if name in of_script and imports.is_finished(place.module):
+            sent, own = of_script[name], place.read()
+            if type(sent) is type(own) and sent is not own:
+                if type(own) is not object:
+                    _swap_contents(own, copy.copy(sent))
+                of_script[name] = own
 
 
 def _set_variables() -> None:

@@ -1,18 +1,22 @@
 """Collects the settings that travel with a program's code. `received_settings` is the other side."""
 
+import functools
 import os
 import sys
 import threading
 import warnings
 from pathlib import Path
+from typing import Any
 
+from mobula._names import MAIN
 from mobula._protocol.connection import Connection
+from mobula._protocol.packing import Packed
 from mobula._remote import received_settings
 from mobula._remote.received_settings import SentChange, Settings
-from mobula._remote.values import pack
 from mobula._settings import changes
 from mobula._settings.checksums import checksum_of_text
 from mobula._settings.starter import travels
+from mobula._snapshot.by_value import Pickler
 
 _MAX_INLINE_BYTES = 64 << 10
 _MAX_STORED_BYTES = 16 << 20
@@ -45,7 +49,13 @@ class ProgramSettings:
     def now(self) -> Settings:
         with self._lock:
             found = changes.log.all()
-            state = found, found and len(changes.log.epochs), vars(os.environ)["_data"].copy(), sys.path.copy()
+            state = (
+                found,
+                found and len(changes.log.epochs),
+                vars(os.environ)["_data"].copy(),
+                sys.path.copy(),
+                _aliases(),
+            )
             if self._last is None or self._last[0] != state:
                 self._sent = {one: self._sent[one] if one in self._sent else self._pack(one) for one in found}
                 self._last = state, self._with(list(filter(None, self._sent.values())))
@@ -61,6 +71,7 @@ class ProgramSettings:
         return Settings(
             sent,
             dict(changes.log.epochs) if sent else {},
+            _aliases(),
             [os.path.abspath(entry) for entry in sys.path if entry not in self._path],
             {} if self._remedy else later,
             {name: checksum_of_text(value) for name, value in now.items()},
@@ -69,16 +80,38 @@ class ProgramSettings:
 
     def _pack(self, change: changes.Change, max_inline_bytes: int = _MAX_INLINE_BYTES) -> SentChange | None:
         sent = SentChange(os.urandom(8), change.place, change.epoch, change.is_inside, None, [])
+        if change.value is changes.AS_IMPORTED:
+            return sent._replace(pickle=b"")
         if change.value is changes.MISSING:
             return sent
         try:
-            packed = pack(change.value, "It")
+            packed = Packed(change.value, "It", functools.partial(_ChangePickler, change))
         except Exception as error:  # mostly a connection or a lock, which each process makes for itself
             warnings.warn(f"Workers have {change.place} as its module defines it. {error}", stacklevel=1)
             return None
         if packed.size > max_inline_bytes:
             return sent._replace(held=[packed.put(self._connection)])
         return sent._replace(pickle=b"".join(packed.pieces), held=packed.inside)
+
+
+class _ChangePickler(Pickler):
+    """Only names the other objects of the modules, such as a marker that code compares with `is`."""
+
+    def __init__(self, change: changes.Change, *arguments: Any, **keywords: Any) -> None:
+        super().__init__(*arguments, **keywords)
+        self._change, self._objects = change, changes.log.objects()
+
+    def reducer_override(self, part: Any) -> Any:
+        place = self._objects.get(id(part))
+        if place is None or (part is self._change.value and (self._change.is_inside or place == self._change.place)):
+            return super().reducer_override(part)
+        return changes.Place.read, (place,)
+
+
+def _aliases() -> dict[str, changes.Place]:
+    objects = changes.log.objects()
+    of_script = list(vars(sys.modules[MAIN]).items()) if objects else []
+    return {name: objects[id(value)] for name, value in of_script if id(value) in objects}
 
 
 def variables() -> dict[str, str]:

@@ -2,7 +2,9 @@
 
 import contextlib
 import copy
+import functools
 import gc
+import importlib
 import sys
 import threading
 from collections.abc import Iterator
@@ -10,9 +12,11 @@ from types import ModuleType
 from typing import Any, NamedTuple
 
 from mobula._settings import imports
-from mobula._settings.outline import Outline, QuickCheck, is_own_class
+from mobula._settings.outline import Outline, QuickCheck, is_own_class, is_refillable
 
 MISSING = object()
+AS_IMPORTED = object()
+"""The value of a change that takes the earlier ones back."""
 _COPIED_LEVELS = 3
 _MAX_COPIED_ITEMS = 1000
 
@@ -25,6 +29,9 @@ class Place(NamedTuple):
 
     def __str__(self) -> str:
         return ".".join((self.module, *self.path))
+
+    def read(self) -> Any:
+        return functools.reduce(getattr, self.path, importlib.import_module(self.module))
 
 
 class Change:
@@ -39,6 +46,15 @@ class _Module:
         self._name, self._globals = name, vars(module)
         self._assigned: set[Place] = set()
         self._outlines, self._quick = self._look()
+        self._code: dict[Place, object] = {
+            place: one.value for place, one in self._outlines.items() if callable(one.value)
+        }
+        """A pickle only names code, so it could not undo a patch."""
+
+    def objects(self) -> dict[int, Place]:
+        """The globals that the import has made and whose identity matters, by their ids."""
+        kept = ((place, one.value) for place, one in self._outlines.items() if place not in self._assigned)
+        return {id(value): place for place, value in kept if type(value) is object or is_refillable(type(value))}
 
     def changes(self, epoch: int) -> Iterator[Change]:
         """Those since the last call."""
@@ -51,8 +67,11 @@ class _Module:
             if old.value is not new.value:
                 self._assigned.add(place)
             is_of_new_class = len(place.path) > 1 and Place(self._name, place.path[:1]) in self._assigned
+            is_restored = old.value is not new.value and self._code.get(place, self) is new.value
             if not (old.is_like(new) or is_of_new_class):
-                yield Change(place, epoch, new.value, is_inside=place not in self._assigned)
+                yield Change(
+                    place, epoch, AS_IMPORTED if is_restored else new.value, is_inside=place not in self._assigned
+                )
 
     def _look(self) -> tuple[dict[Place, Outline], QuickCheck]:
         owners: dict[tuple[str, ...], Any] = {(): self._globals}
@@ -83,6 +102,7 @@ class ChangeLog:
         self._changes: dict[tuple[Place, int], Change] = {}
         self._as_imported: dict[Place, tuple[Change, object]] = {}
         """The values that imports have seen, in case that the same objects change again, as a registry does."""
+        self._objects: dict[int, Place] | None = None
         self.epochs = dict.fromkeys(early, 0)
 
     def begins(self, name: str) -> None:
@@ -99,6 +119,7 @@ class ChangeLog:
             self._open.discard(name)
             if isinstance(module := sys.modules.get(name), ModuleType):
                 self._modules[name], self.epochs[name] = _Module(name, module), self._epoch
+            self._objects = None
             self._epoch += not self._open
 
     def all(self) -> list[Change]:
@@ -109,9 +130,18 @@ class ChangeLog:
             self._collect()
             return list(self._changes.values())
 
+    def objects(self) -> dict[int, Place]:
+        """Each worker has its own twin of these objects, at the first place that has got them."""
+        with self._lock:
+            if self._objects is None:
+                modules = reversed(self._modules.values())
+                self._objects = {key: place for one in modules for key, place in one.objects().items()}
+            return self._objects
+
     def _collect(self) -> None:
         for module in list(self._modules.values()):
             for change in module.changes(self._epoch):
+                self._objects = None
                 if change.place in self._as_imported:
                     earlier, seen = self._as_imported.pop(change.place)
                     earlier.value = seen

@@ -1,5 +1,6 @@
 """Notices a change within a value, without copying or pickling it."""
 
+import enum
 import functools
 import gc
 import operator
@@ -86,6 +87,13 @@ class QuickCheck:
 def is_own_class(kind: type) -> bool:
     file = getattr(sys.modules.get(kind.__module__), "__file__", None)
     return kind.__module__ == "__main__" or (file is not None and is_own(file))
+
+
+def is_refillable(kind: type) -> bool:
+    """Whether an object of this class can take the whole state of another, and keep its identity."""
+    if issubclass(kind, (*_COLLECTIONS, *_WITHOUT_PARTS, enum.Enum)):
+        return kind in (dict, list, set)
+    return bool(kind.__dictoffset__) and (is_own_class(kind) or kind.__name__.endswith("Namespace"))
 
 
 def _are_same(some: list[object], others: list[object]) -> bool:

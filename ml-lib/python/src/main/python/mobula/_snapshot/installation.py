@@ -69,6 +69,8 @@ def _native_libraries(folders: list[Path]) -> Iterable[Path]:
     base = Path(sys.base_prefix)
     if sys.platform != "linux":
         return base.glob("lib/*.dylib")
+    if (base / "node-packages.txt").exists():  # a copy, as a submitted script has
+        return base.glob("lib/*.so*")
     modules = [one for folder in folders for one in folder.rglob("*.so") if not one.is_relative_to(folder / "mobula")]
     users = [_BINARY, *map(str, modules)]
     names: set[str] = set()
@@ -88,4 +90,5 @@ def _link(entries: Iterable[Path], folder: Path) -> None:
 
 
 if __name__ == "__main__":
-    collect([Path(name).resolve() for name in sys.argv[1:-1]], Path(sys.argv[-1]))
+    named = sys.argv[1:-1] or [entry for entry in sys.path if entry.endswith("-packages")]
+    collect([Path(name).resolve() for name in named], Path(sys.argv[-1]))

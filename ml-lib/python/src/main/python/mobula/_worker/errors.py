@@ -2,11 +2,11 @@
 
 import os
 import traceback
-from mobula._snapshot import code_hash
 
 from mobula._errors import JavaError, TargetError, UnfitValue
 from mobula._protocol.messages import Failed
 from mobula._raised import summary, type_name
+from mobula._snapshot import code_hash
 
 _OWN_FOLDERS = tuple(
     os.path.join(os.path.dirname(os.path.dirname(__file__)), name, "") for name in ("_worker", "_protocol", "_values")

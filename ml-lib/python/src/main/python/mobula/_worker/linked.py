@@ -3,7 +3,9 @@
 import functools
 import os
 import shutil
+import stat
 import sys
+from collections.abc import Callable
 from typing import Any
 
 from mobula._worker.ignored import IgnoredFileError
@@ -13,22 +15,44 @@ _EVENTS = frozenset(("open", "os.listdir", "os.scandir"))
 
 
 def guard(folder: str, remedy: str) -> None:
-    sys.addaudithook(functools.partial(_check, os.path.realpath(folder) + os.sep, remedy))
+    folder = os.path.realpath(folder) + os.sep
+    sys.addaudithook(functools.partial(_check, folder, remedy))
+    os.lstat = functools.partial(_lstat, folder, os.lstat)
+
+
+def _lstat(folder: str, plain: Callable[..., os.stat_result], path: Any, **options: Any) -> os.stat_result:
+    """Shows such a link as a file. Otherwise `resolve()` would leave the folder, and an archive would lack the data."""
+    found = plain(path, **options)
+    if stat.S_ISLNK(found.st_mode) and not any(options.values()) and _target(folder, path) and os.path.isfile(path):
+        return os.stat(path)
+    return found
+
+
+def _target(folder: str, path: Any) -> str | None:
+    """None unless the path is a link that leaves the folder, or lies in a folder that this node lacks."""
+    parent, name = os.path.split(os.path.abspath(os.fsdecode(path)))
+    if not f"{parent}/".startswith(folder):
+        return None
+    try:
+        target = os.readlink(f"{parent}/{name}")
+    except OSError:
+        return None if os.path.isdir(parent) else _target(folder, parent)
+    return target if os.path.isabs(target) and not target.startswith(folder) else None
 
 
 def _check(folder: str, remedy: str, event: str, arguments: tuple[Any, ...]) -> None:
     if event not in _EVENTS or not isinstance(arguments[0], str | bytes | os.PathLike):
         return
-    path = os.path.abspath(os.fsdecode(arguments[0]))
-    if not path.startswith(folder) or (target := os.path.realpath(path)).startswith(folder[:-1]):
+    if (target := _target(folder, arguments[0])) is None:
         return
+    path = os.path.abspath(os.fsdecode(arguments[0]))
     flags = arguments[2] if event == "open" else os.O_RDONLY
     is_own_link = os.path.realpath(os.path.dirname(path)).startswith(folder[:-1])
     if flags & (os.O_WRONLY | os.O_RDWR) and is_own_link and (flags & os.O_CREAT or os.path.exists(target)):
         os.unlink(path)  # the write must not reach the file that others read
         if not flags & os.O_TRUNC and os.path.exists(target):
             shutil.copy2(target, path)
-    elif target.startswith(_NOT_SENT):
+    elif target == _NOT_SENT:
         raise IgnoredFileError(f"The code looks for {path.removeprefix(folder)}, which this node lacks. {remedy}")
     elif target == _CHANGED:
         raise IgnoredFileError(

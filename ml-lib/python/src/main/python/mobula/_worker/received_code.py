@@ -3,8 +3,10 @@
 import functools
 import linecache
 from collections.abc import Callable
+from types import FunctionType
 from typing import Any
 
+from mobula._names import MAIN
 from mobula._protocol import packing
 from mobula._protocol.messages import Code, Value
 from mobula._remote import received_settings
@@ -45,6 +47,9 @@ class _ReceivedCode:
         if not isinstance(parts[0], Settings):  # the code of release bab90e384
             parts = received_settings.NONE, *parts[:3]
         settings, target, sources, log_level = parts
+        for function in vars(target).values() if isinstance(target, type) else [target]:
+            if isinstance(function, FunctionType) and function.__globals__.get("__name__") == MAIN:
+                received_settings.join_aliases(function.__globals__)
         linecache.cache.update({file: (0, None, lines, file) for file, lines in sources.items()})
         logs.set_level(log_level)
         return settings, target

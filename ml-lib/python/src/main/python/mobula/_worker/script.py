@@ -26,7 +26,7 @@ def receive(program: str, namespace: str, named_variables: list[str], sent: dict
     logs.set_level(sent["log_level"])
     sys.argv[1:] = map(moved_paths.here, sys.argv[1:])
     reader.offer(Path(str(folders.current)), functools.partial(_load, sent))
-    targets.prepared[sent["target"]] = functools.partial(_with_arguments, sent)
+    targets.prepared[sent["target"]] = _with_arguments
 
 
 def _load(sent: dict[str, Any]) -> Any:
@@ -42,9 +42,10 @@ def _load(sent: dict[str, Any]) -> Any:
     return values
 
 
-def _with_arguments(sent: dict[str, Any], code: Any) -> Any:
+def _with_arguments(code: Any) -> Any:
     with libraries.watching():
         positional, named = getattr(sys.modules[MAIN], WORK)
+    received_settings.join_aliases(reader.main_globals())
     if not (positional or named):
         return code
     return functools.partial(code, *map(_argument, positional), **{key: _argument(one) for key, one in named.items()})

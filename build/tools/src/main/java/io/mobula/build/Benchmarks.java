@@ -39,6 +39,7 @@ final class Benchmarks {
                                    --only remote runs a Python program with remote functions, in the environment of Ray.
                                    --only real runs a Monte Carlo simulation, a parameter server and a sweep of XGBoost. It
                                    adds XGBoost to the environment of Ray, and its peers are ignite and ray.
+                                   --only hosts measures how a program's files reach three hosts. It needs root.
                                    --only growth measures rates on 1 to 16 nodes with limited links. It needs the user
                                    namespaces of Linux, and the commands ip, tc, unshare and nsenter.
                   --systems NAME,...
@@ -53,6 +54,7 @@ final class Benchmarks {
                                      <!-- figures of mobula bench, whole programs -->
                                      <!-- figures of mobula bench, real programs -->
                                      <!-- figures of mobula bench, growth -->
+                                     <!-- figures of mobula bench, hosts -->
                                      <!-- figures of mobula bench, durable steps -->   with peers that have durable steps
                                      <!-- figures of mobula bench, tables -->
                                      <!-- figures of mobula bench, python -->

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs programs of the manual on two hosts. One has only sshd, and the other also a Python without packages. */
-@Timeout(300)
+@Timeout(480)
 class ProgramsOnHostsProcessIT {
     /** Each program makes four tasks and four calls of its actor. */
     private static final int CALLS = 8;
@@ -39,7 +39,8 @@ class ProgramsOnHostsProcessIT {
         lab.succeeds("""
                 python3 -m venv --without-pip venv
                 packages=$(python3 -c 'import site; print(site.getsitepackages()[0])')
-                cp -r $packages/{cloudpickle,numpy}* venv/lib/*/site-packages
+                cp -r $packages/{cloudpickle,joblib,narwhals,numpy,scikit_learn,scipy,sklearn,threadpoolctl}* venv/lib/*/site-packages
+                find venv -name tests -prune -exec rm -r {} +
                 """);
         lab.succeeds("mkdir clone; ln -s $PRODUCT/mobula clone");
         // The settings only make the cluster patient with a busy machine.
@@ -97,7 +98,18 @@ class ProgramsOnHostsProcessIT {
         lab.save("mill/Copy.java", """
                 import io.mobula.api.Mobula;
 
+                static String settings() throws Exception {
+                    try (var pool = Executors.newWorkStealingPool()) {
+                        return "%s %s %s %.1f %b %b".formatted(
+                                System.getenv("COLOUR"), System.getProperty("rate"), ZoneId.systemDefault(), 0.5,
+                                ClassLoader.getSystemResource("sales.csv"),
+                                CompletableFuture.supplyAsync(
+                                        () -> Thread.currentThread().getContextClassLoader().getResource("sales.csv"), pool).get());
+                    }
+                }
+
                 void main() throws IOException {
+                    Locale.setDefault(Locale.GERMANY);
                     try (Mobula mobula = Mobula.connect()) {
                         Files.createDirectory(Path.of("results"));
                         var written = mobula.submit(() -> {
@@ -107,12 +119,40 @@ class ProgramsOnHostsProcessIT {
                         });
                         IO.println(mobula.submit(() -> written.get() == new File("results/copy").length()).get());
                         IO.println(Files.readString(Path.of("results/copy")));
+                        IO.println(mobula.submit(() -> settings()).get());
                     }
                 }
                 """);
-        assertEquals("true\nhello\n", outputOf("mill", "mobula run Copy.java"));
+        assertEquals("true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n", outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
                 "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
+    }
+
+    @Test
+    void aProjectOfScikitLearnHasTheResultsThatItHasOnTheLaptop() throws IOException {
+        lab.succeeds("cp -r $PRODUCT/examples/src/test/resources/churn .");
+        lab.save("churn/.gitignore", "data/\nresults/\n");
+        lab.save("churn/.mobulaproject", CONSENT);
+        String train = "CHURN_SEED=1 python scripts/train.py 2000";
+        outputOf("churn", "python scripts/make_data.py; MOBULA_DIR=~/embedded " + train + "; mv results ~/expected");
+        outputOf("churn", train + " 2>~/notes");
+        lab.succeeds("mobula serve remove churn; cat notes", "runs on the hosts at 10.78.0.1");
+        lab.succeeds("diff -r expected churn/results; cat expected/answer.txt", "{'depth': 5} 0.9");
+    }
+
+    @Test
+    void aSubmittedScriptDeliversItsFilesAndKeepsAnEditOfTheUser() throws IOException {
+        saveData("night");
+        lab.save("night/count.py", """
+                import pathlib, sys, mobula, numpy
+
+                def add(name):
+                    pathlib.Path(name).write_text(f"{numpy.loadtxt('data/sales.csv').sum()} {sys.argv[1]}")
+
+                mobula.map(["total", "notes"], add)
+                """);
+        outputOf("night", "mobula submit count.py --detach -- '$HOME'; echo mine >notes; mobula logs count --follow");
+        assertEquals("6.0 $HOMEmine\n6.0 $HOME", outputOf("night", "mobula fetch count; cat total notes notes.job-*"));
     }
 
     private static void saveData(String project) throws IOException {

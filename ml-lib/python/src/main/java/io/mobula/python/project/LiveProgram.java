@@ -92,12 +92,15 @@ public final class LiveProgram {
     /**
      * @param own the program's interpreter
      * @param installation empty if the workers do not use its packages
+     * @param lock as in {@link Environment}
      */
-    public NodeView view(Path own, Optional<String> installation) throws IOException, InterruptedException {
+    public NodeView view(Path own, Optional<String> installation, Optional<String> lock) throws IOException, InterruptedException {
         String top = setup.top().toString();
         if (files.isEmpty()) return new NodeView(installation.map(_ -> own.toString()), top, top, Map.of(), List.of(), "");
         Optional<Path> interpreter =
                 installation.isPresent() ? new ProgramInterpreter(own, installation.get()).find(setup, files.get()) : Optional.empty();
+        if (installation.isEmpty() && lock.isPresent())
+ interpreter = new ProgramInterpreter(own, new HashInput().text(lock.get()).text(setup.packages().getFirst()).sha256()).copyIfWithoutUv(setup, files.get());
         Optional<ProgramFiles.Copy> copy = copy();
         Path topHere = here(setup.top());
         var variables = new TreeMap<>(files.get().variables());

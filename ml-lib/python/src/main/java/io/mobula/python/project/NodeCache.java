@@ -60,17 +60,9 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
         turn.acquire();
         try (var lock = openLock(folder)) {
-            for (long polls = 1; !tryLock(lock); polls++) {
-                if (polls == QUIET_WAIT.dividedBy(POLL))
-                    progress.accept("Waiting for another process to build " + folder);
-                Thread.sleep(POLL);
-            }
-            isNew = !Files.exists(mark(folder)) || !Files.exists(folder.resolve(within));
-            if (isNew) {
-                delete(folder);
-                builder.build(folder);
-                Files.createFile(mark(folder));
-            }
+            for (long polls = 1; !tryLock(lock); polls++) pause(folder, polls);
+            isNew = !isComplete(folder, within);
+            if (isNew) build(folder, within, builder);
             keep(folder);
         } finally {
             turn.release();
@@ -79,10 +71,30 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         return folder.resolve(within);
     }
 
+    private void build(Path folder, String within, Builder builder) throws IOException, InterruptedException {
+        Optional<BuildClaim> claim;
+        for (long polls = 1; (claim = BuildClaim.tryTake(folder)).isEmpty(); polls++) pause(folder, polls);
+        try (var _ = claim.get()) {
+            if (isComplete(folder, within)) return;
+            delete(folder);
+            builder.build(folder);
+            Files.createFile(mark(folder));
+        }
+    }
+
+    private void pause(Path folder, long polls) throws InterruptedException {
+        if (polls == QUIET_WAIT.dividedBy(POLL)) progress.accept("Waiting for another process to build " + folder);
+        Thread.sleep(POLL);
+    }
+
+    private static boolean isComplete(Path folder, String within) {
+        return Files.exists(mark(folder)) && Files.exists(folder.resolve(within));
+    }
+
     /** Like {@link #get}, but builds nothing. */
     Optional<Path> find(String kind, String hash, String within) {
         Path folder = folderOf(kind, hash);
-        if (!Files.exists(mark(folder)) || !Files.exists(folder.resolve(within))) return Optional.empty();
+        if (!isComplete(folder, within)) return Optional.empty();
         keep(folder);
         return Optional.of(folder.resolve(within));
     }
@@ -117,8 +129,8 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
                 continue;
             Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
             if (!turn.tryAcquire()) continue;
-            try (var lock = openLock(folder)) {
-                if (tryLock(lock) && isUnused(folder)) delete(folder);
+            try (var lock = openLock(folder); var claim = tryLock(lock) ? BuildClaim.tryTake(folder).orElse(null) : null) {
+                if (claim != null && isUnused(folder)) delete(folder);
             } catch (IOException failure) {
                 progress.accept("Could not delete the unused folder " + folder + ": " + failure);
             } finally {

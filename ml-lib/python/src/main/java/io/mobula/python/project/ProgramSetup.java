@@ -23,9 +23,17 @@ public record ProgramSetup(Map<String, String> texts) {
         return text("installation");
     }
 
-    /** The command that fills a folder with links to the interpreter and its packages. It takes that folder last. */
-    List<String> collectingCommand() {
-        return list("collect");
+    String interpreter() {
+        return text("interpreter");
+    }
+
+    /** The script that fills a folder with links to its interpreter and its packages. */
+    String collectingScript() {
+        return text("collect");
+    }
+
+    List<String> packageFolders() {
+        return list("package folders");
     }
 
     /** The lines that {@link #describingCode} prints in the program's interpreter: its version and its packages. */

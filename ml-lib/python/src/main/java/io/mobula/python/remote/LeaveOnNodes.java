@@ -1,5 +1,6 @@
 package io.mobula.python.remote;
 
+import io.mobula.python.project.NodeView;
 import java.nio.file.Path;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.api.resource.Resources;

@@ -105,7 +105,8 @@ public record Program(
     /** Empty on a node that has had no part in the program. */
     public Optional<NodeView> view() throws IOException, InterruptedException {
         Optional<LiveProgram> live = followsFiles ? Optional.of(live()) : LiveProgram.find(id);
-        return live.isPresent() ? Optional.of(live.get().view(Path.of(interpreter), installation)) : NodeView.saved(id);
+        Optional<String> lock = project.flatMap(fixed -> fixed.environment().lock());
+        return live.isPresent() ? Optional.of(live.get().view(Path.of(interpreter), installation, lock)) : NodeView.saved(id);
     }
 
     /** Whether the workers import from the program's folder itself, and not from a fixed copy. */

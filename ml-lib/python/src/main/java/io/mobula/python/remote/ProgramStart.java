@@ -90,7 +90,7 @@ final class ProgramStart implements AutoCloseable {
 
     private Path collectInstallation() throws IOException, InterruptedException {
         scratch.add(ProcessGroup.open());
-        return ProgramInterpreter.collect(setup, scratch.getLast().folder().resolve("installation"));
+        return ProgramInterpreter.collect(setup, program.project(), scratch.getLast().folder().resolve("installation"));
     }
 
     private Optional<Path> path(String name) {

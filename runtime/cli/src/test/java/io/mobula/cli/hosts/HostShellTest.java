@@ -22,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs host.sh in the shell of this machine. */
 @EnabledOnOs(OS.LINUX)
 class HostShellTest {
+    /** Keeps the table in the test's folder. */
+    private static final String CRONTAB = "crontab() { if [ $1 = -l ]; then cat table; else cat >table; fi; }\n";
+
     @TempDir
     private Path dir;
 
@@ -56,6 +59,16 @@ class HostShellTest {
     }
 
     @Test
+    void addsItsLineToTheCrontabOnceAndRemovesOnlyThatOne() throws Exception {
+        Path table = Files.writeString(dir.resolve("table"), "@daily backup\n");
+        call("at_boot", "yes");
+        call("at_boot", "yes");
+        assertEquals("@daily backup\n@reboot sh '" + dir.toRealPath() + "/start'\n", Files.readString(table));
+        call("at_boot", "no");
+        assertEquals("@daily backup\n", Files.readString(table));
+    }
+
+    @Test
     void aSlowAnswerIsNoWrongClock() throws Exception {
         Map<String, String> answers = call("inspect");
         Instant there = Instant.ofEpochSecond(Long.parseLong(answers.get("seconds")));
@@ -67,7 +80,7 @@ class HostShellTest {
 
     private Map<String, String> call(String... words) throws IOException, InterruptedException {
         Path script = Files.writeString(
-                dir.resolve("script"), "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
+                dir.resolve("script"), CRONTAB + "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
         Process shell = new ProcessBuilder("sh")
                 .redirectInput(script.toFile())
                 .redirectErrorStream(true)

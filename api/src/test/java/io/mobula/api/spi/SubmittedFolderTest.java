@@ -1,0 +1,32 @@
+package io.mobula.api.spi;
+
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class SubmittedFolderTest {
+    @TempDir
+    Path project;
+
+    @TempDir
+    Path home;
+
+    @Test
+    void repeatedFetchesFollowTheJobAndDestroyNothingOfTheUser() throws IOException {
+        for (String name : List.of("both", "user", "gone")) Files.writeString(project.resolve(name), "");
+        var folder = new SubmittedFolder(home);
+        folder.fill(project);
+        for (String name : List.of("both", "user")) Files.writeString(project.resolve(name), "an edit");
+        Files.delete(home.resolve("files/gone"));
+        for (String text : List.of("1", "12")) {
+            for (String name : List.of("both", "grüße")) Files.writeString(home.resolve("files/" + name), text);
+            assertEquals(new SubmittedFolder.Fetched(List.of("grüße"), List.of("both"), List.of("gone")), folder.deliver(project, "job-1"));
+            for (String name : List.of("both.job-1", "grüße")) assertEquals(text, Files.readString(project.resolve(name)));
+            for (String name : List.of("both", "user")) assertEquals("an edit", Files.readString(project.resolve(name)));
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.mobula.bench;
+
+import java.util.ArrayList;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Measures how a program's files reach three hosts, which {@code ssh-lab} makes. It needs root, git and rsync. */
+record HostRuns(List<Benchmark> chosen, Timing timing, Folders folders, ShutdownGuard guard) {
+    static final String PREFIX = "hosts";
+
+    private static final String LAB = "runtime/cli/src/test/resources/io/mobula/cli/hosts/ssh-lab";
+
+    /** The names that the script has for {@link #ALL}. */
+    private static final List<String> WORDS = List.of("data", "edit", "tasks");
+
+    static final List<Benchmark> ALL = List.of(
+            new Benchmark(PREFIX + ": 2 GB", Unit.SECONDS, "whole program, at 400 Mbit/s; `rsync` serves one host"),
+            new Benchmark(PREFIX + ": second start", Unit.SECONDS, "whole program, after an edit among 50,000 files"),
+            new Benchmark(PREFIX + ": tasks without files", Unit.SECONDS, "100,000 empty ones"));
+
+    List<Results> measure() throws InterruptedException {
+        var mobula = new Results("Mobula", Results.Role.MOBULA, System.err);
+        var off = new Results("`MOBULA_FILES=off`", Results.Role.LIMIT, System.err);
+        var tool = new Results("`rsync` or `git status`", Results.Role.LIMIT, System.err);
+        var log = new LogFile(folders.work().resolve("hosts.log"));
+        try (ChildProcess lab = ChildProcess.isolated(command(), Map.of("JAVA_HOME", System.getProperty("java.home")), folders.work(), log)) {
+            for (String line; !(line = lab.lineWith("")).equals("end"); ) {
+                String[] parts = line.split("[- ]", 3);
+                Map.of("mobula", mobula, "off", off)
+                        .getOrDefault(parts[1], tool)
+                        .add(ALL.get(WORDS.indexOf(parts[0])).name(), Double.parseDouble(parts[2]));
+            }
+            lab.finish();
+        } catch (IOException failure) {
+            guard.check();
+            mobula.failed(PREFIX, new IOException(failure.getMessage() + " " + log.lastLines(), failure));
+        }
+        return List.of(mobula, off, tool);
+    }
+
+    private List<String> command() {
+        var command = new ArrayList<>(List.of("bash", folders.root().resolve(LAB).toString(), folders.root().toString()));
+        command.addAll(List.of("bash", folders.programs().resolve("hosts/measure").toString(), Integer.toString(Math.min(3, timing.repeats()))));
+        chosen.forEach(row -> command.add(WORDS.get(ALL.indexOf(row))));
+        return command;
+    }
+}

@@ -1,0 +1,28 @@
+package io.mobula.python.project;
+
+import java.nio.file.attribute.FileTime;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class BuildClaimTest {
+    @Test
+    void theFolderThatAnotherMachineFillsStaysUntilItsClaimIsOld(@TempDir Path root) throws Exception {
+        Path half = Files.createDirectory(root.resolve("environment-0"));
+        Path claim = Files.writeString(root.resolve("environment-0.building"), "another machine\n7");
+        var cache = new NodeCache(root, Map.of(), _ -> {});
+        var _ = cache.get("code", "1".repeat(32), "", Files::createDirectory);
+        assertTrue(Files.exists(half));
+        assertEquals(Optional.empty(), BuildClaim.tryTake(half));
+
+        Files.setLastModifiedTime(claim, FileTime.fromMillis(0));
+        var _ = cache.get("code", "2".repeat(32), "", Files::createDirectory);
+        assertFalse(Files.exists(half));
+    }
+}

@@ -1,0 +1,49 @@
+package io.mobula.python.project;
+
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class ProgramPackTest {
+    @TempDir
+    Path project;
+
+    @TempDir
+    Path copy;
+
+    private ProjectLayout unpack() throws Exception {
+        PackedProject packed = new ProgramPack(new ProgramPack.Places(project, project, project, List.of()), Set.of())
+                .pack(Optional.of("python3"), Map.of());
+        Archive.write(Archive.read(packed.archive().bytes()), copy);
+        return ProjectLayout.in(copy).orElseThrow();
+    }
+
+    @Test
+    void ignoredFilesAreNotSavedAndAChangedOneCannotBeRead() throws Exception {
+        Files.writeString(project.resolve(".gitignore"), "model");
+        for (String name : List.of(".env", "model", "main.py")) Files.writeString(project.resolve(name), "1");
+        ProjectLayout layout = unpack();
+        assertFalse(Files.exists(copy.resolve(".env")));
+        for (String name : List.of("model", "main.py")) Files.writeString(project.resolve(name), "22");
+        layout.addData(copy, Optional.of(project));
+        for (String name : List.of(".env", "main.py")) assertEquals("1", Files.readString(copy.resolve(name)));
+        assertThrows(NoSuchFileException.class, () -> Files.readString(copy.resolve("model")));
+    }
+
+    @Test
+    void aFolderWithVeryManyFilesIsOneLink() throws Exception {
+        Path images = Files.createDirectories(project.resolve("data/images"));
+        for (int number = 0; number <= 10_000; number++) Files.createFile(images.resolve(number + ".png"));
+        unpack().addData(copy, Optional.of(project));
+        assertEquals(project.resolve("data"), Files.readSymbolicLink(copy.resolve("data")));
+    }
+}
