@@ -18,7 +18,9 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 sys.path += [str(ROOT / "src"), str(ROOT.parent / "library")]
 import far, mobula, tariff
+import joblib
 from mobula import get, remote
+from mobula.util.joblib.ray_backend import MobulaBackend
 
 call = remote(lambda function, *arguments: function(*arguments))
 
@@ -62,6 +64,9 @@ def settings():
 
 print(*get(call.remote(settings)))
 print(*get([call.remote(read, one) for one in ("data/größe", ROOT / "data/größe", str(ROOT / "data/größe"))]))
+with joblib.parallel_config(MobulaBackend()):
+    assert joblib.Parallel(2)([joblib.delayed(lambda path: os.path.samefile(path, "data"))(ROOT / "data")]) == [True]
+assert mobula.map([ROOT / "data"], lambda path: path.samefile("data") and path) == [ROOT / "data"]
 write("note", "late")
 one, other = Clerk.remote(), Clerk.remote()
 print(*get([one.first_note.remote(), other.first_note.remote()]))
@@ -138,7 +143,7 @@ FILES = {
 def run(project, tmp_path):
     def run(files, mode):
         folder = project(FILES | files)
-        (folder / "results").mkdir()
+        (folder / "results").mkdir(exist_ok=True)
         variables = os.environ | {"MOBULA_FILES": mode, "COLOUR": "blue", "TZ": "JST-9"}
         variables |= {"MOBULA_DIR": CLUSTER or str(tmp_path), "PYTHONPATH": str(Path(mobula.__file__).parents[1])}
         variables.pop("MOBULA_ADDRESS", None)
@@ -169,6 +174,26 @@ def test_trials_ranks_steps_and_replicas_have_the_whole_project_with_fixed_code(
     facts = "19 2 far blue 70"
     wanted = [f"own|{facts} 2|{facts}", f"{facts}|{facts}|{facts}", "rank shared-1 shared-2 step"]
     assert [line for line in ended.stdout.splitlines() if "|" in line or "shared" in line] == wanted, ended.stderr
+
+
+def test_a_later_start_collects_the_file_that_a_step_has_written_meanwhile(run):
+    script = """
+        import os, pathlib, mobula
+
+        @mobula.workflow
+        def late(w):
+            w.signal("go")
+            w.task("write", lambda: pathlib.Path("late").write_text("here"))
+
+        run = mobula.start_once("key", late)
+        if os.path.exists("again"):
+            run.signal("go")
+            run.result()
+            print(pathlib.Path("late").read_text())
+    """
+    assert run({"scripts/main.py": script}, "copy").returncode == 0
+    ended = run({"again": ""}, "copy")
+    assert ended.stdout == "here\n", ended.stderr
 
 
 @pytest.mark.skipif(not CLUSTER, reason="embedded, nothing is sent")

@@ -159,7 +159,8 @@ public final class Bench {
 
     private TableMeasurement install(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.REMOTE) return RemoteRuns.install(options, folders, guard);
-        if (section.kind() == Section.Kind.HOSTS) return new HostRuns(section.benchmarks(), options.timing(), folders, guard)::measure;
+        if (section.kind() == Section.Kind.HOSTS)
+            return new HostRuns(section.benchmarks(), options.timing(), folders, guard)::measure;
         List<Measurement> columns = installColumns(section);
         return () -> {
             List<Results> all = new ArrayList<>();

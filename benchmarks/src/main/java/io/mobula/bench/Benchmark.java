@@ -129,7 +129,8 @@ record Benchmark(String name, Unit unit, String description) {
                         TableCase.BENCHMARKS,
                         PythonRuns.ALL,
                         RemoteRuns.ALL,
-                        KeyRuns.ALL, HostRuns.ALL,
+                        KeyRuns.ALL,
+                        HostRuns.ALL,
                         ALL,
                         EmbeddingService.ALL,
                         ServerReplicas.ALL)

@@ -1,7 +1,7 @@
 package io.mobula.bench;
 
-import java.util.ArrayList;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +24,8 @@ record HostRuns(List<Benchmark> chosen, Timing timing, Folders folders, Shutdown
         var off = new Results("`MOBULA_FILES=off`", Results.Role.LIMIT, System.err);
         var tool = new Results("`rsync` or `git status`", Results.Role.LIMIT, System.err);
         var log = new LogFile(folders.work().resolve("hosts.log"));
-        try (ChildProcess lab = ChildProcess.isolated(command(), Map.of("JAVA_HOME", System.getProperty("java.home")), folders.work(), log)) {
+        try (ChildProcess lab = ChildProcess.isolated(
+                command(), Map.of("JAVA_HOME", System.getProperty("java.home")), folders.work(), log)) {
             for (String line; !(line = lab.lineWith("")).equals("end"); ) {
                 String[] parts = line.split("[- ]", 3);
                 Map.of("mobula", mobula, "off", off)
@@ -40,8 +41,12 @@ record HostRuns(List<Benchmark> chosen, Timing timing, Folders folders, Shutdown
     }
 
     private List<String> command() {
-        var command = new ArrayList<>(List.of("bash", folders.root().resolve(LAB).toString(), folders.root().toString()));
-        command.addAll(List.of("bash", folders.programs().resolve("hosts/measure").toString(), Integer.toString(Math.min(3, timing.repeats()))));
+        var command = new ArrayList<>(List.of(
+                "bash", folders.root().resolve(LAB).toString(), folders.root().toString()));
+        command.addAll(List.of(
+                "bash",
+                folders.programs().resolve("hosts/measure").toString(),
+                Integer.toString(Math.min(3, timing.repeats()))));
         chosen.forEach(row -> command.add(WORDS.get(ALL.indexOf(row))));
         return command;
     }

@@ -6,7 +6,7 @@ from typing import Any
 
 from mobula._flow import inputs
 from mobula._libraries.results import SweepResults
-from mobula._libraries.script import Code, Needs, Script
+from mobula._libraries.script import Code, Needs, Script, collect_files
 from mobula._libraries.settings import StepStart, note
 from mobula._remote.options import text as checked_text
 
@@ -62,6 +62,8 @@ def sweep(
     except KeyboardInterrupt:
         note(f"The reports of {name} so far are saved. Repeat the call to get the rest")
         raise
+    if detached:
+        collect_files()
     if any(trial["files"] for trial in answer["trials"]):
         note(f'The sweep {name} keeps the files that its trials have written. Get them with .copy_files("trials")')
     maximizes = options.get("maximize") is not None

@@ -18,6 +18,7 @@ from mobula._remote.code import Constant
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.watch import VariableWatch
 from mobula._snapshot.by_value import Pickler
+from mobula._values import moved_paths
 
 _OBJECT_BYTES = 48
 _SHARED = (type, types.FunctionType, Constant, Inside)
@@ -42,7 +43,7 @@ def freeze(value: Any) -> tuple[Any, int]:
         pickler.dump(value)
     except (TypeError, pickle.PicklingError) as error:
         raise cannot_travel(f"A {kind.__name__}", error) from None
-    return (stream.getvalue(), pickler.shared), 3 * _OBJECT_BYTES + stream.tell()
+    return (moved_paths.leaving(stream.getvalue()), pickler.shared), 3 * _OBJECT_BYTES + stream.tell()
 
 
 def thaw(frozen: Any) -> Any:
@@ -51,7 +52,7 @@ def thaw(frozen: Any) -> Any:
         return frozen
     token = _shared.set(frozen[1])
     try:
-        return pickle.loads(frozen[0])
+        return pickle.loads(moved_paths.arriving(memoryview(frozen[0])))
     finally:
         _shared.reset(token)
 

@@ -12,6 +12,7 @@ from typing import Any
 import cloudpickle
 
 import mobula
+from mobula._values import moved_paths
 from mobula.actor import ActorHandle, ActorMethod
 from mobula.util.placement_group import PlacementGroup
 
@@ -44,7 +45,7 @@ class BatchPacker:
             while self._stored_bytes > limit:
                 _, (_, size) = self._stored.popitem(last=False)
                 self._stored_bytes -= size
-        return stream.getvalue(), pickler.others, *refs
+        return moved_paths.leaving(stream.getvalue()), pickler.others, *refs
 
     def _store(self, buffer: Any) -> mobula.ObjectRef[Any]:
         content = pickle.PickleBuffer(buffer).raw()
@@ -86,6 +87,6 @@ class _Unpickler(pickle.Unpickler):
 
 
 def run_batch(pickled: bytes, others: list[Any], *buffers: Any) -> Any:
-    unpickler = _Unpickler(io.BytesIO(pickled))
+    unpickler = _Unpickler(io.BytesIO(moved_paths.arriving(memoryview(pickled))))
     unpickler.buffers, unpickler.others = buffers, others
     return unpickler.load()()

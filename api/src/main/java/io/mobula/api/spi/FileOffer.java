@@ -63,7 +63,8 @@ public record FileOffer(
                 workingFolder,
                 List.of(),
                 Optional.empty(),
-                JavaSettings.variables(), JavaSettings.properties(),
+                JavaSettings.variables(),
+                JavaSettings.properties(),
                 terminal);
     }
 }

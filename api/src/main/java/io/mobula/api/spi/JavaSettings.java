@@ -3,8 +3,8 @@ package io.mobula.api.spi;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.TimeZone;
+import java.util.regex.Pattern;
 
 /** Chooses the settings of this JVM that its work on a cluster should have too. The others describe a machine, or Mobula. */
 public final class JavaSettings {
@@ -19,8 +19,8 @@ public final class JavaSettings {
                     + "|(TERM|ITERM|TMUX|VIRTUAL_ENV|PYTHON).*|.*_NUM_THREADS|(LD|CONDA|SLURM|KUBERNETES)_.*"
                     + "|(MOBULA|UV|LC|XDG|SSH|DBUS|JAVA|JDK|SSL_CERT|GNOME|VSCODE|PYCHARM|PYTEST|KMP)_.*");
 
-    private static final Pattern PROPERTY_OF_MACHINE = Pattern.compile(
-            "(javax?|jdk|(com\\.)?sun|apple|os|user|file|line|path|native|std(in|out|err)|https?|ftp"
+    private static final Pattern PROPERTY_OF_MACHINE =
+            Pattern.compile("(javax?|jdk|(com\\.)?sun|apple|os|user|file|line|path|native|std(in|out|err)|https?|ftp"
                     + "|(io\\.)?mobula|io\\.netty|pekko|picocli|logback|(org\\.)?slf4j)\\..*|socks.*");
 
     private JavaSettings() {}
@@ -35,7 +35,8 @@ public final class JavaSettings {
     public static Map<String, String> properties() {
         var properties = new HashMap<>(defaults());
         for (String name : System.getProperties().stringPropertyNames())
-            if (!name.isEmpty() && !PROPERTY_OF_MACHINE.matcher(name).matches()) properties.put(name, System.getProperty(name, ""));
+            if (!name.isEmpty() && !PROPERTY_OF_MACHINE.matcher(name).matches())
+                properties.put(name, System.getProperty(name, ""));
         return properties;
     }
 

@@ -1,7 +1,5 @@
 package io.mobula.api.spi;
 
-import java.util.function.Supplier;
-import java.net.URI;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -13,6 +11,7 @@ import io.mobula.api.StreamBuffer;
 import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
+import java.net.URI;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -38,6 +38,9 @@ public interface ProgramFiles {
 
     Map<String, String> settings();
 
+    /** Sends the files that the work of ended programs of this folder has written on this node. Returns their paths. */
+    List<String> collectLeft();
+
     /** Fills a new folder from one of {@link FileOffer#otherFolders}. Needs the program to run. */
     void copyFolder(Path original, Path target) throws IOException;
 

@@ -24,9 +24,7 @@ public final class ProgramRoot {
         Path code = offer.codeFolder().toRealPath();
         Path working = offer.workingFolder().toRealPath();
         Path start = code.startsWith(working) && !isShared(working) ? working : code;
-        return nearest(start, List.of(FILE))
-                .or(() -> nearest(start, MARKS))
-                .orElse(start);
+        return nearest(start, List.of(FILE)).or(() -> nearest(start, MARKS)).orElse(start);
     }
 
     private static Optional<Path> nearest(Path start, List<String> marks) {

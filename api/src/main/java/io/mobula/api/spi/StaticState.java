@@ -1,6 +1,5 @@
 package io.mobula.api.spi;
 
-import java.util.function.BiPredicate;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -90,7 +90,8 @@ public final class StaticState {
     /** @param travels takes a name and a value, and tells whether the nodes have that value too */
     public static void warnOfSettings(Body body, BiPredicate<String, String> travels, Consumer<String> warning) {
         for (SettingUse use : SettingUse.read(body.resolved().owner, body.code()))
-            if (use.isSetHere() && !travels.test(use.name(), use.value())) warning.accept(CaptureErrors.title(body) + use.worded());
+            if (use.isSetHere() && !travels.test(use.name(), use.value()))
+                warning.accept(CaptureErrors.title(body) + use.worded());
         forHeldBodies(body, inner -> warnOfSettings(inner, travels, warning));
     }
 

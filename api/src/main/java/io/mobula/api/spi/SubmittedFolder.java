@@ -1,22 +1,23 @@
 package io.mobula.api.spi;
 
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Properties;
-import java.nio.file.StandardCopyOption;
-import java.util.stream.Stream;
-import io.mobula.api.Task;
-import java.util.TreeSet;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
+import io.mobula.api.Task;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The folder in which a node keeps the project of a submitted script. The commands {@code submit} and {@code fetch} are
@@ -71,7 +72,8 @@ public record SubmittedFolder(Path path) {
             var all = new TreeMap<>(program.variables());
             all.putAll(variables);
             String exports = all.entrySet().stream()
-                    .filter(variable -> variable.getKey().matches("[A-Za-z_]\\w*") || variables.containsKey(variable.getKey()))
+                    .filter(variable ->
+                            variable.getKey().matches("[A-Za-z_]\\w*") || variables.containsKey(variable.getKey()))
                     .map(variable -> ShellWords.quote(variable.getKey() + "=" + variable.getValue()))
                     .collect(Collectors.joining(" "));
             Files.writeString(home.resolve("start"), START.formatted(ShellWords.quote(working.toString()), exports));
@@ -91,7 +93,9 @@ public record SubmittedFolder(Path path) {
         public Optional<String> call() throws IOException {
             if (!Files.exists(root().resolve(job))) return Optional.empty();
             Path home = of(job).path;
-            return Files.exists(home.resolve(INDEX)) ? Optional.of(Files.readString(home.resolve(ORIGINAL))) : Optional.empty();
+            return Files.exists(home.resolve(INDEX))
+                    ? Optional.of(Files.readString(home.resolve(ORIGINAL)))
+                    : Optional.empty();
         }
     }
 
@@ -121,19 +125,22 @@ public record SubmittedFolder(Path path) {
     }
 
     private static SubmittedFolder of(String job) throws IOException {
-        return new SubmittedFolder(root().resolve(Files.readString(root().resolve(job)).strip()));
+        return new SubmittedFolder(
+                root().resolve(Files.readString(root().resolve(job)).strip()));
     }
 
     private static ProgramFiles program() throws IOException {
         return Providers.get()
                 .programFiles()
-                .orElseThrow(() -> new IOException("No files travel. Remove MOBULA_FILES=off, or finish the upgrade of the cluster"));
+                .orElseThrow(() -> new IOException(
+                        "No files travel. Remove MOBULA_FILES=off, or finish the upgrade of the cluster"));
     }
 
     /** All that is here has left the user's machine already, so the other nodes may have it too. */
     void fill(Path source) throws IOException {
         Path top = path.resolve(FILES);
-        for (Path entry : entries(source)) Files.copy(entry, top.resolve(source.relativize(entry)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+        for (Path entry : entries(source))
+            Files.copy(entry, top.resolve(source.relativize(entry)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
         Files.writeString(top.resolve(ProgramRoot.FILE), "send = ignored-files, variables\n");
         var index = new Properties();
         for (Path file : files(top)) index.setProperty(top.relativize(file).toString(), stamp(file));
@@ -161,7 +168,8 @@ public record SubmittedFolder(Path path) {
             (isEdited ? fetched.beside : fetched.copied).add(name);
         }
         for (String name : new TreeSet<>(index.stringPropertyNames()))
-            if (!Files.exists(top.resolve(name), NOFOLLOW_LINKS) && Files.exists(target.resolve(name))) fetched.deleted.add(name);
+            if (!Files.exists(top.resolve(name), NOFOLLOW_LINKS) && Files.exists(target.resolve(name)))
+                fetched.deleted.add(name);
         save(index);
         return fetched;
     }
@@ -177,7 +185,8 @@ public record SubmittedFolder(Path path) {
 
     private static List<Path> files(Path folder) throws IOException {
         return entries(folder).stream()
-                .filter(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS) && !entry.resolveSibling("").endsWith("__pycache__"))
+                .filter(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS)
+                        && !entry.resolveSibling("").endsWith("__pycache__"))
                 .toList();
     }
 

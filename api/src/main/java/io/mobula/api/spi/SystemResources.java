@@ -1,10 +1,10 @@
 package io.mobula.api.spi;
 
-import java.util.Enumeration;
 import java.io.IOException;
 import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
 import java.net.URL;
+import java.util.Enumeration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the methods of {@link ClassLoader} with these names in the classes of a job. On a node, the system class loader

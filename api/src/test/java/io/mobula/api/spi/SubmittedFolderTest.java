@@ -1,12 +1,13 @@
 package io.mobula.api.spi;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SubmittedFolderTest {
     @TempDir
@@ -24,9 +25,13 @@ class SubmittedFolderTest {
         Files.delete(home.resolve("files/gone"));
         for (String text : List.of("1", "12")) {
             for (String name : List.of("both", "grüße")) Files.writeString(home.resolve("files/" + name), text);
-            assertEquals(new SubmittedFolder.Fetched(List.of("grüße"), List.of("both"), List.of("gone")), folder.deliver(project, "job-1"));
-            for (String name : List.of("both.job-1", "grüße")) assertEquals(text, Files.readString(project.resolve(name)));
-            for (String name : List.of("both", "user")) assertEquals("an edit", Files.readString(project.resolve(name)));
+            assertEquals(
+                    new SubmittedFolder.Fetched(List.of("grüße"), List.of("both"), List.of("gone")),
+                    folder.deliver(project, "job-1"));
+            for (String name : List.of("both.job-1", "grüße"))
+                assertEquals(text, Files.readString(project.resolve(name)));
+            for (String name : List.of("both", "user"))
+                assertEquals("an edit", Files.readString(project.resolve(name)));
         }
     }
 }

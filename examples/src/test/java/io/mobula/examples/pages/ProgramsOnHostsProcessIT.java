@@ -123,7 +123,9 @@ class ProgramsOnHostsProcessIT {
                     }
                 }
                 """);
-        assertEquals("true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n", outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
+        assertEquals(
+                "true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n",
+                outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
                 "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
     }

@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Cluster;
@@ -13,6 +12,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
+import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
 import io.mobula.serve.util.Waits;
@@ -311,7 +311,8 @@ final class Serving implements Serve {
         if (own.isPresent() && isClosed) return URI.create(own.get().uri());
         Listener last = own.or(() -> Listener.all(mobula).reversed().stream().findFirst())
                 .orElseThrow(() -> new IllegalStateException("The cluster has no listener: call http(port) first"));
-        return new ServeMonitor(mobula.withNamespace(NAMESPACE)).reach(new ServeMonitor.Address(last.actor(), last.uri()));
+        return new ServeMonitor(mobula.withNamespace(NAMESPACE))
+                .reach(new ServeMonitor.Address(last.actor(), last.uri()));
     }
 
     @Override

@@ -1,11 +1,5 @@
 package io.mobula.tune;
 
-import io.mobula.tune.state.FolderParts;
-import java.io.IOException;
-import io.mobula.tune.setup.KeepsFiles;
-import java.util.Map;
-import java.nio.file.Path;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
@@ -15,12 +9,18 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.train.Worker;
 import io.mobula.train.group.Drains;
 import io.mobula.tune.exec.CheckpointIgnored;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
+import io.mobula.tune.setup.KeepsFiles;
+import io.mobula.tune.state.FolderParts;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -203,8 +203,9 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
         int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
         var message = new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
         // As in ask, the names of this method and this variable are a part of the name of the lambda.
- Reply reply = untilAnswered(() -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
- return reply;
+        Reply reply = untilAnswered(
+                () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
+        return reply;
     }
 
     private void throwIfStopped() {

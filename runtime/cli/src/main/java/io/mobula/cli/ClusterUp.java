@@ -54,7 +54,9 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
                     "Linux machines, separated by commas, each as [USER@]HOST[=ADDRESS]. The other hosts reach it at ADDRESS, by default the address at which SSH arrives. DIR remembers the hosts.")
     private Optional<String> hosts = Optional.empty();
 
-    @Option(names = "--at-boot", description = "For hosts: add a line to each crontab that starts the node after a reboot.")
+    @Option(
+            names = "--at-boot",
+            description = "For hosts: add a line to each crontab that starts the node after a reboot.")
     private boolean startsAtBoot;
 
     @Option(
@@ -122,8 +124,8 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
         List<HostEntry> named = hosts.map(HostEntry::parseAll).orElse(List.of());
         keepLastOptions(new LastOptions(chosen));
         var up = new HostsUp(new HostsRequest(chosen, named, keepers(), cpus(), overrides), console);
- up.run(services.status().get(), storedWork(chosen));
- if (startsAtBoot) up.startAtBoot();
+        up.run(services.status().get(), storedWork(chosen));
+        if (startsAtBoot) up.startAtBoot();
     }
 
     private void startHere(ClusterFolder chosen) throws InterruptedException {

@@ -34,7 +34,8 @@ final class CommandGroups {
             new Group(
                     "Programs on a cluster",
                     "jobs",
-                    "stop", "fetch",
+                    "stop",
+                    "fetch",
                     "actors",
                     "keys",
                     "list",

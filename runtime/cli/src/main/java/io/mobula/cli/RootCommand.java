@@ -45,7 +45,7 @@ final class RootCommand implements Runnable {
             JobsCommand.class,
             LogsCommand.class,
             StopCommand.class,
- FetchCommand.class,
+            FetchCommand.class,
             ActorsCommand.class,
             KeysCommand.class,
             ListCommand.class,

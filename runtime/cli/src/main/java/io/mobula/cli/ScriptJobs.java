@@ -1,39 +1,41 @@
 package io.mobula.cli;
 
-import java.util.function.Predicate;
-import java.util.Set;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import io.mobula.cli.text.Console;
-import io.mobula.cli.job.JobList;
+
+import io.mobula.api.Mobula;
+import io.mobula.api.Task;
+import io.mobula.api.spi.EachNode;
+import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.JavaSettings;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.Task;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.api.spi.FileOffer;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import io.mobula.report.Job;
-import io.mobula.cli.job.JobNames;
-import io.mobula.cli.job.JobService;
-import java.util.List;
-import java.util.Map;
-import io.mobula.api.Mobula;
-import java.util.Optional;
-import java.nio.file.Path;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Providers;
-import io.mobula.cli.job.ShellRequest;
 import io.mobula.api.spi.ShellWords;
-import java.util.stream.Stream;
-import io.mobula.cli.job.SubmitRequest;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.cli.job.JobList;
+import io.mobula.cli.job.JobNames;
+import io.mobula.cli.job.JobService;
+import io.mobula.cli.job.ShellRequest;
+import io.mobula.cli.job.SubmitRequest;
+import io.mobula.cli.text.Console;
+import io.mobula.report.Job;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TimeZone;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends the project of a Python script or a Java source file to the node of its job, and fetches its changes (ADR 14). */
 record ScriptJobs(TargetOption cluster, Console console) {
@@ -63,12 +65,15 @@ record ScriptJobs(TargetOption cluster, Console console) {
     private Job stageAndSubmit(JobService jobs, SubmitRequest request) throws IOException, InterruptedException {
         if (!Files.isRegularFile(request.jar())) throw new CommandFailed("There is no file " + request.jar() + ".");
         Path script = request.jar().toRealPath();
-        JobList.Node node = node(jobs.jobs(cluster.target()).nodes(), request.jvm().node());
-        FileOffer offer = offer(Optional.empty(), script.resolveSibling(""), Path.of("").toAbsolutePath());
+        JobList.Node node =
+                node(jobs.jobs(cluster.target()).nodes(), request.jvm().node());
+        FileOffer offer =
+                offer(Optional.empty(), script.resolveSibling(""), Path.of("").toAbsolutePath());
         Path top = ProgramRoot.of(offer);
         if (ProgramRoot.isShared(top))
             throw new CommandFailed(top + " holds much more than this program. Give it a folder of its own.");
-        var variables = new HashMap<>(Map.of("TZ", System.getenv().getOrDefault("TZ", TimeZone.getDefault().getID())));
+        var variables = new HashMap<>(Map.of(
+                "TZ", System.getenv().getOrDefault("TZ", TimeZone.getDefault().getID())));
         variables.putAll(request.jvm().environment());
         SubmittedFolder.Staged staged;
         try (Mobula session = Providers.get().connectWithStore(cluster.connectOptions(), offer)) {
@@ -77,11 +82,14 @@ record ScriptJobs(TargetOption cluster, Console console) {
         var words = new ArrayList<>(isPython(script) ? python(script, node, top, staged) : JAVA);
         request.jvm().heapBytes().ifPresent(bytes -> words.add("-Xmx" + bytes));
         Stream.concat(Stream.of(script.toString()), request.arguments().stream())
-                .map(word -> (word + "/").startsWith(top + "/") ? staged.top() + word.substring(top.toString().length()) : word)
+                .map(word -> (word + "/").startsWith(top + "/")
+                        ? staged.top() + word.substring(top.toString().length())
+                        : word)
                 .forEach(words::add);
         String command = "exec sh " + ShellWords.quote(staged.home() + "/start") + " "
                 + words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
-        String name = request.name().orElseGet(() -> JobNames.from(script.getFileName().toString().replaceFirst("\\.\\w+$", "")));
+        String name = request.name()
+                .orElseGet(() -> JobNames.from(script.getFileName().toString().replaceFirst("\\.\\w+$", "")));
         return jobs.submit(
                 cluster.target().at(node.address()),
                 new ShellRequest(name, command, Optional.empty(), Map.of(), Optional.empty(), Map.of()));
@@ -91,14 +99,22 @@ record ScriptJobs(TargetOption cluster, Console console) {
         return nodes.stream()
                 .filter(node -> name.orElse(node.name()).equals(node.name()))
                 .findFirst()
-                .orElseThrow(() -> new CommandFailed("The cluster has no node %s. `mobula status` lists its nodes.".formatted(name.orElse(""))));
+                .orElseThrow(() -> new CommandFailed(
+                        "The cluster has no node %s. `mobula status` lists its nodes.".formatted(name.orElse(""))));
     }
 
     /** Only Python knows its packages, so a program of its own sends them. Returns the command of the interpreter. */
     private List<String> python(Path script, JobList.Node node, Path top, SubmittedFolder.Staged staged)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder(
-                        "python3", "-m", "mobula._submit", script.toString(), node.name(), top.toString(), staged.top(), staged.home())
+                        "python3",
+                        "-m",
+                        "mobula._submit",
+                        script.toString(),
+                        node.name(),
+                        top.toString(),
+                        staged.top(),
+                        staged.home())
                 .redirectErrorStream(true);
         builder.environment().put("MOBULA_ADDRESS", cluster.target().address());
         builder.environment().put("MOBULA_DIR", cluster.folder().dir().toString());
@@ -108,7 +124,9 @@ record ScriptJobs(TargetOption cluster, Console console) {
             printed.lines().forEach(console.err()::println);
         }
         if (process.waitFor() != 0)
-            throw new CommandFailed("Python could not send its packages. Activate the environment in which `python3 %s` works.".formatted(script.getFileName()));
+            throw new CommandFailed(
+                    "Python could not send its packages. Activate the environment in which `python3 %s` works."
+                            .formatted(script.getFileName()));
         return List.of("sh", staged.home() + "/python");
     }
 
@@ -124,12 +142,21 @@ record ScriptJobs(TargetOption cluster, Console console) {
         }
         if (top.isEmpty()) return false;
         if (!within.startsWith(top.get()) || ProgramRoot.isShared(top.get()))
-            throw new CommandFailed(PrintableText.of("The files of %s belong in %s. Run `mobula fetch` there.".formatted(job.id(), top.get())));
-        try (Mobula session = Providers.get().connectWithStore(cluster.connectOptions(), offer(top, top.get(), top.get()))) {
+            throw new CommandFailed(PrintableText.of(
+                    "The files of %s belong in %s. Run `mobula fetch` there.".formatted(job.id(), top.get())));
+        try (Mobula session =
+                Providers.get().connectWithStore(cluster.connectOptions(), offer(top, top.get(), top.get()))) {
             SubmittedFolder.Fetched fetched = run(session, node, new SubmittedFolder.Fetch(job.id()));
-            if (fetched.copied().isEmpty() && fetched.beside().isEmpty()) console.err().println(job.id() + " has no new files");
-            List<String> missing = fetched.copied().stream().filter(name -> Files.notExists(top.get().resolve(name), NOFOLLOW_LINKS)).toList();
-            report("Fetched ", fetched.copied().stream().filter(Predicate.not(Set.copyOf(missing)::contains)).toList());
+            if (fetched.copied().isEmpty() && fetched.beside().isEmpty())
+                console.err().println(job.id() + " has no new files");
+            List<String> missing = fetched.copied().stream()
+                    .filter(name -> Files.notExists(top.get().resolve(name), NOFOLLOW_LINKS))
+                    .toList();
+            report(
+                    "Fetched ",
+                    fetched.copied().stream()
+                            .filter(Predicate.not(Set.copyOf(missing)::contains))
+                            .toList());
             report("These do not travel, so " + node + " keeps the job's folder: ", missing);
             report("You have changed these too, so the job's versions end with ." + job.id() + ": ", fetched.beside());
             report("You still have these, which the job has deleted: ", fetched.deleted());
@@ -140,10 +167,23 @@ record ScriptJobs(TargetOption cluster, Console console) {
         return true;
     }
 
+    /** Fetches the files that lasting work of this project has written after the end of its program. */
+    void fetchLeft(Path within) {
+        try (Mobula session =
+                Providers.get().connectWithStore(cluster.connectOptions(), offer(Optional.empty(), within, within))) {
+            List<String> paths = EachNode.collectLeftFiles(session);
+            if (paths.isEmpty())
+                console.err().println("No work has left files of this project. For a submitted script, name its job");
+            report("Fetched ", paths);
+        }
+    }
+
     private void report(String heading, List<String> paths) {
         if (paths.isEmpty()) return;
         String more = paths.size() > MAX_SHOWN_PATHS ? " and " + (paths.size() - MAX_SHOWN_PATHS) + " more" : "";
-        console.err().println(PrintableText.of(heading + paths.stream().limit(MAX_SHOWN_PATHS).collect(Collectors.joining(", ")) + more));
+        console.err()
+                .println(PrintableText.of(
+                        heading + paths.stream().limit(MAX_SHOWN_PATHS).collect(Collectors.joining(", ")) + more));
     }
 
     private static <T> T run(Mobula session, String node, Task<T> task) {
@@ -152,6 +192,14 @@ record ScriptJobs(TargetOption cluster, Console console) {
 
     private static FileOffer offer(Optional<Path> top, Path code, Path working) {
         return new FileOffer(
-                FileOffer.Language.OTHER, top, code, working, List.of(), Optional.empty(), JavaSettings.variables(), Map.of(), ThisProgram.terminal());
+                FileOffer.Language.OTHER,
+                top,
+                code,
+                working,
+                List.of(),
+                Optional.empty(),
+                JavaSettings.variables(),
+                Map.of(),
+                ThisProgram.terminal());
     }
 }

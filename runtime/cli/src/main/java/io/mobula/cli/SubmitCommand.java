@@ -1,6 +1,5 @@
 package io.mobula.cli;
 
-import java.io.IOException;
 import io.mobula.cli.job.ForegroundJob;
 import io.mobula.cli.job.ForegroundJob.Audience;
 import io.mobula.cli.job.ForegroundJob.Outcome;
@@ -15,6 +14,7 @@ import io.mobula.cli.text.Sizes;
 import io.mobula.config.Quantities;
 import io.mobula.report.Job;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "",
             "  mobula submit train.py --detach -- --epochs 10",
-"  mobula submit app.jar",
+            "  mobula submit app.jar",
             "  mobula submit app.jar --main com.acme.Train --driver-heap 2g -- --epochs 10",
             "  mobula submit app.jar --class-path 'lib/a.jar:lib/b.jar' --env MODE=fast",
             "  mobula submit app.jar --detach --name nightly && mobula logs nightly --follow",
@@ -74,10 +74,7 @@ final class SubmitCommand extends ProjectTargetedCommand {
             description = "The class with the main method. Default: Main-Class of the jar's manifest.")
     private Optional<String> main = Optional.empty();
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            description = "Name of the job in lists. Default: the name of APP.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the job in lists. Default: the name of APP.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -115,7 +112,7 @@ final class SubmitCommand extends ProjectTargetedCommand {
         JobService jobs = services.jobs().get();
         Target target = cluster.target();
         var scripts = new ScriptJobs(cluster, console);
- Job job = ScriptJobs.isScript(jar) ? scripts.submit(jobs, request) : jobs.submit(target, request);
+        Job job = ScriptJobs.isScript(jar) ? scripts.submit(jobs, request) : jobs.submit(target, request);
         changes().record(target, "submitJob", job.id());
         if (detach) {
             console.line(job.id());
@@ -158,9 +155,10 @@ final class SubmitCommand extends ProjectTargetedCommand {
     }
 
     private String nextCommands(Job job) {
- String files = ScriptJobs.isScript(jar) ? ". To get its files, run: mobula fetch " + job.id() : "";
+        String files = ScriptJobs.isScript(jar) ? ". To get its files, run: mobula fetch " + job.id() : "";
         return "To see its output, run: mobula logs %s --follow. To stop it, run: mobula stop %s"
-                .formatted(job.id(), job.id()) + files;
+                        .formatted(job.id(), job.id())
+                + files;
     }
 
     private void remark(String text) {

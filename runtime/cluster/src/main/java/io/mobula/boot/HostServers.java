@@ -1,19 +1,19 @@
 package io.mobula.boot;
 
-import io.mobula.cli.hosts.Inventory;
-import io.mobula.ssh.Tunnel;
-import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.api.error.ErrorCode;
-import java.io.IOException;
-import java.net.InetAddress;
 import io.mobula.api.Mobula;
-import java.util.Optional;
-import io.mobula.ssh.SshConnection;
-import java.util.function.Supplier;
-import io.mobula.ssh.Tunnels;
-import java.net.URI;
-import java.io.UncheckedIOException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cli.hosts.Inventory;
+import io.mobula.ssh.SshConnection;
+import io.mobula.ssh.Tunnel;
+import io.mobula.ssh.Tunnels;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Leads from the laptop to a server on one of the hosts of {@code cluster up --hosts}. */
 record HostServers(ClusterFolder folder) {
@@ -23,15 +23,19 @@ record HostServers(ClusterFolder folder) {
         if (inventory.isEmpty() || !isOf(session, inventory.get())) return server;
         try {
             Tunnels tunnels = new Tunnels(folder.dir());
-            if (!InetAddress.getByName(server.getHost()).isLoopbackAddress()) return URI.create(tunnels.reach(server.toString()));
+            if (!InetAddress.getByName(server.getHost()).isLoopbackAddress())
+                return URI.create(tunnels.reach(server.toString()));
             Optional<Inventory.Host> host = inventory.get().find(node.get());
             if (host.isEmpty()) return server;
             var connection = new SshConnection(folder.dir(), host.get().destination());
-            int port = new Tunnel(connection, server.getHost().replaceAll("[\\[\\]]", ""), server.getPort()).listenOnLoopback();
+            int port = new Tunnel(connection, server.getHost().replaceAll("[\\[\\]]", ""), server.getPort())
+                    .listenOnLoopback();
             return URI.create(server.getScheme() + "://" + Tunnel.LOOPBACK + ":" + port + server.getRawPath());
         } catch (IOException failure) {
             throw new UncheckedIOException(
-                    "ssh cannot open a tunnel to %s: %s. If it must ask you something, run `mobula cluster up`".formatted(server, failure.getMessage()), failure);
+                    "ssh cannot open a tunnel to %s: %s. If it must ask you something, run `mobula cluster up`"
+                            .formatted(server, failure.getMessage()),
+                    failure);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new WaitInterruptedException(ErrorCode.WAIT_INTERRUPTED, "The wait for ssh was interrupted", e);
@@ -41,6 +45,9 @@ record HostServers(ClusterFolder folder) {
     /** The program may be embedded, or use another cluster. */
     private static boolean isOf(Mobula session, Inventory inventory) {
         return session.cluster().nodes().stream()
-                .anyMatch(node -> inventory.find(node.name()).filter(host -> node.address().contains(host.address())).isPresent());
+                .anyMatch(node -> inventory
+                        .find(node.name())
+                        .filter(host -> node.address().contains(host.address()))
+                        .isPresent());
     }
 }

@@ -1,7 +1,5 @@
 package io.mobula.boot;
 
-import java.util.function.Supplier;
-import java.net.URI;
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions;
@@ -44,6 +42,7 @@ import io.mobula.session.host.Sessions;
 import io.mobula.session.keys.RuntimeKeys;
 import io.mobula.store.ObjectStore;
 import io.mobula.system.LazyLogger;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

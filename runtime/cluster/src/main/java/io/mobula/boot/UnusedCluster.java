@@ -23,7 +23,8 @@ final class UnusedCluster {
     /** The line for a program that has found this cluster by itself. */
     static String found(Path dir) {
         var folder = new ClusterFolder(dir);
-        String place = folder.hostsAddress().map(address -> "the hosts at " + address).orElse("the cluster of " + dir);
+        String place =
+                folder.hostsAddress().map(address -> "the hosts at " + address).orElse("the cluster of " + dir);
         return "This program's work runs on " + place + ". MOBULA_ADDRESS=embedded keeps it in the program";
     }
 

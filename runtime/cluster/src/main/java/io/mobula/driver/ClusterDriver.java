@@ -1,6 +1,5 @@
 package io.mobula.driver;
 
-import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.Cluster.Traffic;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CodeException;
@@ -8,6 +7,7 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.attach.client.Attachment;
 import io.mobula.attach.client.CapacityQuestions;

@@ -58,8 +58,7 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
     }
 
     FileServer serve(FileServer.Settings settings, FileVersions versions) {
-        boolean leavesMachine = settings.alwaysCopies()
-                || !areAllOnThisMachine();
+        boolean leavesMachine = settings.alwaysCopies() || !areAllOnThisMachine();
         return new FileServer(leavesMachine ? settings.withConsent() : settings, self, this, versions);
     }
 

@@ -1,12 +1,12 @@
 package io.mobula.node;
 
+import io.mobula.api.spi.JavaSettings;
+import io.mobula.api.spi.ProgramFiles;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.io.IOException;
-import io.mobula.api.spi.JavaSettings;
 import java.util.Locale;
 import java.util.Map;
-import io.mobula.api.spi.ProgramFiles;
 import java.util.TimeZone;
 
 /** Gives this executor the {@link JavaSettings} of its program until {@link #close}. One thread at a time may use it. */
@@ -50,7 +50,8 @@ final class BorrowedSettings implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private static Map<String, String> changeableVariables() throws IOException {
         try {
-            return (Map<String, String>) new JdkFields().get(System.getenv(), System.getenv().getClass().getDeclaredField("m"));
+            return (Map<String, String>) new JdkFields()
+                    .get(System.getenv(), System.getenv().getClass().getDeclaredField("m"));
         } catch (ReflectiveOperationException otherJdk) {
             throw new IOException("the node's JVM cannot change its variables: " + otherJdk, otherJdk);
         }

@@ -1,6 +1,5 @@
 package io.mobula.node;
 
-import java.util.concurrent.ForkJoinPool;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Sigterm;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -100,7 +100,11 @@ public final class ExecutorMain {
     private static void replaceThreadsOfOwnPools() {
         try {
             var _ = ForkJoinPool.commonPool(); // the start of the class would set the field again
-            new JdkFields().set(ForkJoinPool.class, ForkJoinPool.class.getField("defaultForkJoinWorkerThreadFactory"), new CommonPoolThreads());
+            new JdkFields()
+                    .set(
+                            ForkJoinPool.class,
+                            ForkJoinPool.class.getField("defaultForkJoinWorkerThreadFactory"),
+                            new CommonPoolThreads());
         } catch (ReflectiveOperationException otherJdk) {
             LOG.warn("The threads of a task's own ForkJoinPool will lack its class path: {}", otherJdk.toString());
         }

@@ -82,7 +82,9 @@ final class JobFolders implements AutoCloseable {
         boolean hasPrivateFolder = !node.role().isNode() && node.role().capacityMode() == CapacityMode.OWN;
         if (hasPrivateFolder) return;
         if (client.isOfJava() && node.role().isNode()) {
-            LOG.warn("The tasks of {} use this node's working folder and settings, because executor.mode is not per-job", job);
+            LOG.warn(
+                    "The tasks of {} use this node's working folder and settings, because executor.mode is not per-job",
+                    job);
             return;
         }
         client.fetchFolder();

@@ -1,7 +1,5 @@
 package io.mobula.session;
 
-import io.mobula.folders.JobFiles;
-import java.util.function.Supplier;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
@@ -9,6 +7,7 @@ import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.StaticState;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.id.ActorId;
+import io.mobula.folders.JobFiles;
 import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -63,7 +63,7 @@ final class BodyWarnings {
     private final Queue<CompletableFuture<Void>> checks = new ConcurrentLinkedQueue<>();
 
     BodyWarnings(boolean onCluster, Supplier<JobFiles> files) {
- this.files = files;
+        this.files = files;
         this.onCluster = onCluster;
     }
 
@@ -108,7 +108,8 @@ final class BodyWarnings {
         if (RunningTask.current() != null) return;
         checks.add(StaticState.warnSoon(body, LOG::warn));
         if (onCluster)
-            checks.add(CompletableFuture.runAsync(() -> StaticState.warnOfSettings(body, files.get()::sendsSetting, this::warnOfSetting)));
+            checks.add(CompletableFuture.runAsync(
+                    () -> StaticState.warnOfSettings(body, files.get()::sendsSetting, this::warnOfSetting)));
     }
 
     /** Warns once if the running actor has other code than the actor that this factory would create (ADR 142). */

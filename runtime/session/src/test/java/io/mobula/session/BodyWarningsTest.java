@@ -3,12 +3,12 @@ package io.mobula.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.folders.JobFiles;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.mobula.api.Task;
 import io.mobula.api.spi.Body;
+import io.mobula.folders.JobFiles;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;

@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProgramRoot;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * the copies are the cache, and no file is stored twice. A lock marks a copy that is in use.
  */
 public record FileCache(Path folder) {
-    /** The folder for files that work has written after the end of its program. They are never deleted. */
-    static final String LEFT = "left";
+    /** The folder of all {@link LeftFiles}, which are no cache. */
+    private static final String LEFT = "left";
 
     private static final Duration MAX_UNUSED = Duration.ofDays(7);
     private static final long MAX_UNUSED_BYTES = 50L << 30;
@@ -63,6 +63,11 @@ public record FileCache(Path folder) {
     /** The file in which to save the index of the folder with this description. */
     Path index(String description) throws IOException {
         return Path.of(pathOf(description) + INDEX);
+    }
+
+    LeftFiles left(String description) throws IOException {
+        Path named = pathOf(description);
+        return new LeftFiles(named.resolveSibling(LEFT).resolve(named.getFileName()));
     }
 
     private Path pathOf(String description) throws IOException {

@@ -158,6 +158,11 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     @Override
+    public List<String> collectLeft() {
+        return copy.map(FolderCopy::collectLeft).orElse(List.of());
+    }
+
+    @Override
     public void copyFolder(Path folder, Path target) throws IOException {
         copyOther(folder.toString(), target);
     }

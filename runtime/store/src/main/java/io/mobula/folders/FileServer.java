@@ -1,8 +1,8 @@
 package io.mobula.folders;
 
-import io.mobula.api.spi.ProgramRoot;
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.ProgramRoot;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
@@ -119,13 +119,16 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
 
     @Override
     public Optional<String> remedyForVariables() {
-        return sendsVariables(executors.areAllOnThisMachine()) ? Optional.empty() : Optional.of(settings.folder.remedy());
+        return sendsVariables(executors.areAllOnThisMachine())
+                ? Optional.empty()
+                : Optional.of(settings.folder.remedy());
     }
 
     @Override
     public boolean sendsSetting(String name, String value) {
         return value.equals(settings.offer.settings().get(name))
-                || (value.equals(settings.offer.variables().get(name)) && remedyForVariables().isEmpty());
+                || (value.equals(settings.offer.variables().get(name))
+                        && remedyForVariables().isEmpty());
     }
 
     private boolean sendsVariables(boolean isSameMachine) {
@@ -219,8 +222,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 .putAllSettings(offer.settings())
                 .setRemedy(settings.folder.remedy());
         if (!settings.alwaysCopies) FileStatus.of(root).ifPresent(status -> welcome.setInode(status.inode()));
-        if (sendsVariables(place.isSameMachine))
-            welcome.putAllVariables(offer.variables());
+        if (sendsVariables(place.isSameMachine)) welcome.putAllVariables(offer.variables());
         return welcome;
     }
 

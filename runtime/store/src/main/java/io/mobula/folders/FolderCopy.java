@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +55,8 @@ final class FolderCopy implements AutoCloseable {
     private final FileVersions versions;
     private final FileCache.Slot slot;
     private final Path sharedIndex;
+    private final LeftFiles left;
+    private final String name = "left-" + System.currentTimeMillis();
     private final FolderWatch watch = FolderWatch.open();
     private final FolderPull changes;
     private final ExecutorService worker =
@@ -78,6 +82,7 @@ final class FolderCopy implements AutoCloseable {
         this.link = link;
         this.versions = versions;
         sharedIndex = cache.index(key);
+        left = cache.left(key);
         slot = cache.take(key);
         try {
             Path drafts = slot.folder().resolve("drafts");
@@ -157,7 +162,10 @@ final class FolderCopy implements AutoCloseable {
 
     /** Returns when the program has the files that were closed so far (FILE-1). */
     void publish() {
-        if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) run(this::returnChanges);
+        if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) {
+            if (!link.hasEnded()) run(this::returnChanges);
+            if (link.hasEnded()) run(() -> leaveChanges(path -> !watch.isOpen(path)));
+        }
     }
 
     void throwConflict() {
@@ -239,7 +247,6 @@ final class FolderCopy implements AutoCloseable {
 
     /** Work that outlives its program goes on in the copy as it is. */
     private void run(Work work) {
-        if (link.hasEnded()) return;
         try {
             worker.submit(() -> {
                         work.run();
@@ -267,22 +274,39 @@ final class FolderCopy implements AutoCloseable {
         }
     }
 
-    /** Moves aside the files that could not be returned, because the next program would delete them. */
+    /** Keeps the files that could not be returned, because the next program would delete them. */
+    private void leaveChanges(Predicate<String> takes) throws IOException {
+        long news = watch.news();
+        Set<String> suspects = watch.take(takes);
+        try {
+            List<IndexedFile> files = changesAt(suspects).values().stream()
+                    .filter(file -> file.getEntry().getKind() == FileKind.FILE)
+                    .toList();
+            if (!files.isEmpty()) left.add(name, index, files);
+            files.forEach(index::put);
+        } catch (IOException failure) {
+            suspects.forEach(watch::suspect);
+            throw failure;
+        }
+        hasOpenFiles = false;
+        publishedNews = news;
+    }
+
+    /** Sends the files that the work of earlier programs has left on this node, and returns their paths. */
+    List<String> collectLeft() {
+        await(Long.MAX_VALUE);
+        var paths = new ArrayList<String>();
+        run(() -> paths.addAll(left.deliver(index, () -> {
+            returnChanges();
+            throwConflict();
+        })));
+        return paths;
+    }
+
     private void release() {
         try (slot;
                 watch) {
-            var _ = watch.news();
-            Path left = slot.folder()
-                    .resolveSibling(FileCache.LEFT)
-                    .resolve(link.program() + "-" + System.currentTimeMillis());
-            for (IndexedFile file : changesAt(watch.take(_ -> true)).values()) {
-                if (file.getEntry().getKind() != FileKind.FILE) continue;
-                Path kept = left.resolve(file.getEntry().getPath());
-                Files.createDirectories(kept.resolveSibling(""));
-                Files.move(index.root().resolve(file.getEntry().getPath()), kept);
-            }
-            if (Files.exists(left))
-                LOG.warn("Files that did not reach {} before its end are in {}", link.program(), left);
+            leaveChanges(_ -> true);
             index.save(slot.index());
         } catch (IOException failure) {
             LOG.warn("Could not close the copy {}: {}", slot.folder(), failure.toString());

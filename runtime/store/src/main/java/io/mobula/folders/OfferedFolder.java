@@ -1,7 +1,7 @@
 package io.mobula.folders;
 
-import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.ProgramRoot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

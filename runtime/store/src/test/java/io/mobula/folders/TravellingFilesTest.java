@@ -30,7 +30,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -278,11 +277,14 @@ class TravellingFilesTest {
         cluster.hasEnded = true;
         write(node.workingFolder(), "late", "1");
         var _ = node.publish();
+        write(node.workingFolder(), "both", "2");
         start();
-        assertEquals(Map.of(), contents(cluster.node(1).workingFolder()));
-        try (Stream<Path> files = Files.walk(base.resolve("node-1"))) {
-            assertEquals(1, files.filter(file -> file.endsWith("late")).count());
-        }
+        FileClient later = cluster.node(1);
+        assertEquals(Map.of(), contents(later.workingFolder()));
+        write(base.resolve("project"), "both", "mine");
+        String beside = later.collectLeft().getFirst();
+        assertEquals(Map.of("late", "1", "both", "mine", beside, "2"), contents(base.resolve("project")));
+        assertEquals(List.of(), later.collectLeft());
     }
 
     @Test

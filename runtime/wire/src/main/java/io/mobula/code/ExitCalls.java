@@ -1,8 +1,7 @@
 package io.mobula.code;
 
-import java.util.Set;
-import io.mobula.api.spi.SystemResources;
 import io.mobula.api.spi.Exits;
+import io.mobula.api.spi.SystemResources;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
@@ -22,7 +21,7 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
  * Replaces calls in a class file that would end the process, including method references. The new calls throw an
@@ -39,7 +38,8 @@ final class ExitCalls {
             MethodTypeDesc.of(ConstantDescs.CD_void, RUNTIME, ConstantDescs.CD_int);
     private static final String REFUSE = "refuse";
     private static final ClassDesc RESOURCES = ClassDesc.of(SystemResources.class.getName());
- private static final Set<String> NAMES = Set.of("exit", "halt", "getSystemResource", "getSystemResources", "getSystemResourceAsStream");
+    private static final Set<String> NAMES =
+            Set.of("exit", "halt", "getSystemResource", "getSystemResources", "getSystemResourceAsStream");
 
     private ExitCalls() {}
 
@@ -128,6 +128,7 @@ final class ExitCalls {
     }
 
     private static boolean readsSystemResource(InvokeInstruction call) {
-        return call.owner().name().equalsString("java/lang/ClassLoader") && call.name().stringValue().startsWith("getSystemResource");
+        return call.owner().name().equalsString("java/lang/ClassLoader")
+                && call.name().stringValue().startsWith("getSystemResource");
     }
 }

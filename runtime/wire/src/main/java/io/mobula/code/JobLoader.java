@@ -1,6 +1,5 @@
 package io.mobula.code;
 
-import java.util.Set;
 import io.mobula.code.SuppliedLibraries.Driver;
 import io.mobula.code.SuppliedLibraries.Shipped;
 import io.mobula.reuse.JvmState;
@@ -18,6 +17,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

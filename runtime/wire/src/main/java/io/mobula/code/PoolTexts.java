@@ -1,8 +1,8 @@
 package io.mobula.code;
 
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import java.lang.classfile.constantpool.PoolEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /**
  * Steps through the texts in the constant pool of a class file, which hold all its names (JVMS 4.4). It reads only tags
@@ -32,7 +32,8 @@ final class PoolTexts {
             for (var texts = new PoolTexts(file); texts.next(); )
                 if (texts.length() < Long.SIZE
                         && (lengths >> texts.length() & 1) != 0
-                        && wanted.contains(new String(file, texts.start(), texts.length(), StandardCharsets.ISO_8859_1)))
+                        && wanted.contains(
+                                new String(file, texts.start(), texts.length(), StandardCharsets.ISO_8859_1)))
                     return true;
         } catch (IndexOutOfBoundsException damaged) {
             // The JVM reports that with a better message.

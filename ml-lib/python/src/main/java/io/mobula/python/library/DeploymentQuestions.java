@@ -26,7 +26,10 @@ record DeploymentQuestions(Mobula session) implements Asks {
                         arguments.get(2).as(byte[].class));
             case "listeners" -> {
                 var monitor = new ServeMonitor(session.withNamespace(Serve.NAMESPACE));
-                yield monitor.listeners().stream().map(monitor::reach).map(Object::toString).toList();
+                yield monitor.listeners().stream()
+                        .map(monitor::reach)
+                        .map(Object::toString)
+                        .toList();
             }
             case "status" ->
                 Serve.status(session).stream()

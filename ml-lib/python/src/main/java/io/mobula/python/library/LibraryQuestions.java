@@ -1,10 +1,7 @@
 package io.mobula.python.library;
 
-import java.nio.file.Path;
-import io.mobula.run.log.RunData;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.tune.state.TrialFiles;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.PythonProject;
 import io.mobula.python.flow.FlowEntry;
 import io.mobula.python.project.ProjectSource;
@@ -12,9 +9,12 @@ import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Fields;
 import io.mobula.python.values.Held;
 import io.mobula.python.values.Received;
+import io.mobula.run.log.RunData;
 import io.mobula.run.record.DryStart;
+import io.mobula.tune.state.TrialFiles;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Workflows;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,10 @@ public record LibraryQuestions(Mobula session) implements Asks {
             case "sweep" -> new ProgramSweep(session, entry(name, arguments)).run(new Fields(arguments.get(1)));
             case "trial_files" -> {
                 var sweep = new RunData(RunStorage.of(session), arguments.get(0).as(String.class));
-                TrialFiles.copy(sweep, arguments.get(1).as(String.class), Path.of(arguments.get(2).as(String.class)));
+                TrialFiles.copy(
+                        sweep,
+                        arguments.get(1).as(String.class),
+                        Path.of(arguments.get(2).as(String.class)));
                 yield null;
             }
             case "train" -> {

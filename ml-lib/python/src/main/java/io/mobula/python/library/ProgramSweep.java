@@ -1,15 +1,14 @@
 package io.mobula.python.library;
 
-import io.mobula.run.log.RunData;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.tune.state.TrialFiles;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.flow.FlowEntry;
 import io.mobula.python.tune.PlainParameters;
 import io.mobula.python.values.Fields;
 import io.mobula.python.worker.FolderAddress;
+import io.mobula.run.log.RunData;
 import io.mobula.tune.Display;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
@@ -18,6 +17,7 @@ import io.mobula.tune.SweepException;
 import io.mobula.tune.exec.SweepClient;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.setup.Parameter;
+import io.mobula.tune.state.TrialFiles;
 import io.mobula.workflow.library.NamedRun;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,8 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
         var trials = new ArrayList<Map<String, Object>>();
         for (var result : results.all()) trials.add(trial(id, trials.size(), result, sweep.parameters(trials.size())));
         var files = new TrialFiles(new RunData(RunStorage.of(session), id));
-        for (int number = 0; number < trials.size(); number++) trials.get(number).put("files", files.of(number));
+        for (int number = 0; number < trials.size(); number++)
+            trials.get(number).put("files", files.of(number));
         var space = new HashMap<String, Object>();
         tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
         List<String> best = results.best(1).stream().map(Result::id).toList();

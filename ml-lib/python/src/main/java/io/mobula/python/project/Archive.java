@@ -98,7 +98,8 @@ public final class Archive implements Serializable {
         if (folder.isEmpty()) return files;
         var inner = new TreeMap<String, File>();
         files.forEach((name, file) -> {
-            if (name.startsWith(folder + "/") && !name.equals(folder + "/")) inner.put(name.substring(folder.length() + 1), file);
+            if (name.startsWith(folder + "/") && !name.equals(folder + "/"))
+                inner.put(name.substring(folder.length() + 1), file);
         });
         return inner;
     }

@@ -1,15 +1,15 @@
 package io.mobula.python.project;
 
-import java.time.Duration;
+import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.regex.Matcher;
 import java.nio.file.NoSuchFileException;
-import java.util.Optional;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Tells other machines that this process fills a folder of a shared home, where a lock may hold only on its own machine.
@@ -37,7 +37,8 @@ record BuildClaim(Path file, Thread renewer) implements AutoCloseable {
 
     private static boolean isAbandoned(Path file) throws IOException {
         Matcher local = Pattern.compile(Pattern.quote(machine()) + "(\\d+)").matcher(Files.readString(file));
-        return (local.matches() && ProcessHandle.of(Long.parseLong(local.group(1))).isEmpty())
+        return (local.matches()
+                        && ProcessHandle.of(Long.parseLong(local.group(1))).isEmpty())
                 || Files.getLastModifiedTime(file).toMillis() < System.currentTimeMillis() - MAX_AGE.toMillis();
     }
 

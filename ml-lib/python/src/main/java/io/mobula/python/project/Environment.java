@@ -75,14 +75,21 @@ public record Environment(String python, Optional<String> lock) implements Seria
         try (var scratch = ProcessGroup.open()) {
             Path top = scratch.folder().resolve("project");
             project.copyTo(top, cache);
-            String packages = ProjectLayout.in(top).map(ProjectLayout::packagesFolder).orElse("");
-        var logins = new PackageLogins(
-                Requirements.declared(Archive.below(packages, Archive.read(project.archive().bytes()))),
-                name -> Optional.ofNullable(cache.variables().get(name)).or(() -> secret(name)));
-        var uv = new Uv(cache.variables(), "Could not build the Python environment on " + thisNode(), cache.progress())
-                .with(logins, "Set it on each node, or store it under that name with `mobula secret set`");
-Path copy = top.resolve(packages);
-            Files.writeString(copy.resolve(LOCK), logins.reveal(Files.readString(top.resolve(LOCK)).replace(PROJECT_URL, url(copy))));
+            String packages =
+                    ProjectLayout.in(top).map(ProjectLayout::packagesFolder).orElse("");
+            var logins = new PackageLogins(
+                    Requirements.declared(Archive.below(
+                            packages, Archive.read(project.archive().bytes()))),
+                    name -> Optional.ofNullable(cache.variables().get(name)).or(() -> secret(name)));
+            var uv = new Uv(
+                            cache.variables(),
+                            "Could not build the Python environment on " + thisNode(),
+                            cache.progress())
+                    .with(logins, "Set it on each node, or store it under that name with `mobula secret set`");
+            Path copy = top.resolve(packages);
+            Files.writeString(
+                    copy.resolve(LOCK),
+                    logins.reveal(Files.readString(top.resolve(LOCK)).replace(PROJECT_URL, url(copy))));
             var _ = uv.run(copy, "venv", "--no-project", "--python", python, folder.toString());
             var _ = uv.run(copy, "pip", "sync", "--python", folder.toString(), LOCK);
             hideTokens(folder, logins);

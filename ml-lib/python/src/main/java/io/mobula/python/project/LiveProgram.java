@@ -1,6 +1,5 @@
 package io.mobula.python.project;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.Providers;
 import io.mobula.run.log.HashInput;
@@ -12,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +65,11 @@ public final class LiveProgram {
 
     /** Takes paths of this machine, or of the program's. */
     public ProgramPack.Places places(Path code, List<Path> imports) {
-        return new ProgramPack.Places(here(setup.top()), workingFolder(), here(code), imports.stream().map(this::here).toList());
+        return new ProgramPack.Places(
+                here(setup.top()),
+                workingFolder(),
+                here(code),
+                imports.stream().map(this::here).toList());
     }
 
     private Path here(Path ofProgram) {
@@ -94,20 +97,33 @@ public final class LiveProgram {
      * @param installation empty if the workers do not use its packages
      * @param lock as in {@link Environment}
      */
-    public NodeView view(Path own, Optional<String> installation, Optional<String> lock) throws IOException, InterruptedException {
+    public NodeView view(Path own, Optional<String> installation, Optional<String> lock)
+            throws IOException, InterruptedException {
         String top = setup.top().toString();
-        if (files.isEmpty()) return new NodeView(installation.map(_ -> own.toString()), top, top, Map.of(), List.of(), "");
-        Optional<Path> interpreter =
-                installation.isPresent() ? new ProgramInterpreter(own, installation.get()).find(setup, files.get()) : Optional.empty();
+        if (files.isEmpty())
+            return new NodeView(installation.map(_ -> own.toString()), top, top, Map.of(), List.of(), "");
+        Optional<Path> interpreter = installation.isPresent()
+                ? new ProgramInterpreter(own, installation.get()).find(setup, files.get())
+                : Optional.empty();
         if (installation.isEmpty() && lock.isPresent())
- interpreter = new ProgramInterpreter(own, new HashInput().text(lock.get()).text(setup.packages().getFirst()).sha256()).copyIfWithoutUv(setup, files.get());
+            interpreter = new ProgramInterpreter(
+                            own,
+                            new HashInput()
+                                    .text(lock.get())
+                                    .text(setup.packages().getFirst())
+                                    .sha256())
+                    .copyIfWithoutUv(setup, files.get());
         Optional<ProgramFiles.Copy> copy = copy();
         Path topHere = here(setup.top());
         var variables = new TreeMap<>(files.get().variables());
-        variables.replaceAll((_, value) -> (value + "/").startsWith(top + "/") ? topHere + value.substring(top.length()) : value);
+        variables.replaceAll(
+                (_, value) -> (value + "/").startsWith(top + "/") ? topHere + value.substring(top.length()) : value);
         setup.timeZone().ifPresent(zone -> variables.put("TZ", zone));
-        List<Path> folders = copy.isEmpty() && interpreter.equals(Optional.of(own)) ? setup.modulePath() : ownFoldersHere();
-        variables.put(Launch.MODULE_PATH, folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+        List<Path> folders =
+                copy.isEmpty() && interpreter.equals(Optional.of(own)) ? setup.modulePath() : ownFoldersHere();
+        variables.put(
+                Launch.MODULE_PATH,
+                folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         return new NodeView(
                 interpreter.map(Path::toString),
                 top,

@@ -129,7 +129,8 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
                 continue;
             Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
             if (!turn.tryAcquire()) continue;
-            try (var lock = openLock(folder); var claim = tryLock(lock) ? BuildClaim.tryTake(folder).orElse(null) : null) {
+            try (var lock = openLock(folder);
+                    var claim = tryLock(lock) ? BuildClaim.tryTake(folder).orElse(null) : null) {
                 if (claim != null && isUnused(folder)) delete(folder);
             } catch (IOException failure) {
                 progress.accept("Could not delete the unused folder " + folder + ": " + failure);

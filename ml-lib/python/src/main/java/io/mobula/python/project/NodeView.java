@@ -1,15 +1,15 @@
 package io.mobula.python.project;
 
-import java.nio.file.Files;
 import io.mobula.run.log.HashInput;
 import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.TreeMap;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The things that this node has of a Python program. A node saves this record for work that outlasts the program.
@@ -20,7 +20,12 @@ import java.util.TreeMap;
  * @param withheld as in {@link ProgramFiles.Copy}
  */
 public record NodeView(
-        Optional<String> interpreter, String original, String top, Map<String, String> variables, List<String> withheld, String remedy) {
+        Optional<String> interpreter,
+        String original,
+        String top,
+        Map<String, String> variables,
+        List<String> withheld,
+        String remedy) {
     private static final String FILE = "view.json";
 
     public boolean isCopy() {
@@ -39,13 +44,16 @@ public record NodeView(
     /** Only this user can read the file, because variables may hold passwords. */
     public void save(String program) throws IOException, InterruptedException {
         var _ = NodeCache.ofUser().get("code", key(program), FILE, folder -> {
-            Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Files.write(folder.resolve(FILE), JsonMapper.shared().writeValueAsBytes(this));
         });
     }
 
     public static Optional<NodeView> saved(String program) throws IOException {
-        return NodeCache.ofUser().find("code", key(program), FILE).map(file -> JsonMapper.shared().readValue(file, NodeView.class));
+        return NodeCache.ofUser()
+                .find("code", key(program), FILE)
+                .map(file -> JsonMapper.shared().readValue(file, NodeView.class));
     }
 
     private static String key(String program) {

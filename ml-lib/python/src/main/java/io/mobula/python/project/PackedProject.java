@@ -101,8 +101,10 @@ public record PackedProject(String code, Environment environment, List<String> p
         PackedProject finish(Optional<String> interpreter, Map<String, String> variables, ProgramEnvironment program)
                 throws IOException, InterruptedException {
             files.remove(Environment.LOCK);
-            SortedMap<String, Archive.File> near = Archive.below(project.relativize(packages).toString(), files);
-            Optional<Requirements> wanted = interpreter.isEmpty() ? Requirements.find(packages, near) : Optional.empty();
+            SortedMap<String, Archive.File> near =
+                    Archive.below(project.relativize(packages).toString(), files);
+            Optional<Requirements> wanted =
+                    interpreter.isEmpty() ? Requirements.find(packages, near) : Optional.empty();
             Optional<Path> outer = interpreter.isEmpty() && wanted.isEmpty()
                     ? Surroundings.of(project, variables).requirements()
                     : Optional.empty();
@@ -110,11 +112,13 @@ public record PackedProject(String code, Environment environment, List<String> p
             Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
             added.forEach((name, bytes) -> {
                 // The user may choose the version.
-                if (name.equals(ProgramEnvironment.VERSION_FILE)) near.putIfAbsent(name, new Archive.File(bytes, false));
+                if (name.equals(ProgramEnvironment.VERSION_FILE))
+                    near.putIfAbsent(name, new Archive.File(bytes, false));
                 else files.put(name, new Archive.File(bytes, false));
             });
             if (wanted.isEmpty()) return withoutLock(interpreter);
-            String place = outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + packages : "";
+            String place =
+                    outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + packages : "";
             String file = wanted.get().name() + place;
             System.err.println("Resolving the packages of " + file + " with uv");
             var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
@@ -127,7 +131,8 @@ public record PackedProject(String code, Environment environment, List<String> p
         private PackedProject withoutLock(Optional<String> interpreter) throws IOException {
             Archive archive = Archive.of(files);
             Optional<String> named = interpreter.or(ProgramSettings.read(files.get(ProgramSettings.FILE))::interpreter);
-            return new PackedProject(archive.sha256(), new Environment(named.orElse("python3"), Optional.empty()), List.of(), archive);
+            return new PackedProject(
+                    archive.sha256(), new Environment(named.orElse("python3"), Optional.empty()), List.of(), archive);
         }
     }
 

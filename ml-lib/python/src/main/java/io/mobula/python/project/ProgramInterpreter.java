@@ -39,13 +39,17 @@ public record ProgramInterpreter(Path own, String installation) {
      *
      * @param locked the project, if its requirements decide. Its environment is then built here
      */
-    public static Path collect(ProgramSetup setup, Optional<PackedProject> locked, Path folder) throws IOException, InterruptedException {
+    public static Path collect(ProgramSetup setup, Optional<PackedProject> locked, Path folder)
+            throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(
-                locked.isPresent() ? locked.get().prepare().interpreter().toString() : setup.interpreter(), "-I", setup.collectingScript()));
+                locked.isPresent() ? locked.get().prepare().interpreter().toString() : setup.interpreter(),
+                "-I",
+                setup.collectingScript()));
         if (locked.isEmpty()) command.addAll(setup.packageFolders());
         command.add(folder.toString());
         Output output = run(command);
-        if (!output.hasSucceeded) throw new IOException("the program's packages cannot be listed:\n" + String.join("\n", output.lines));
+        if (!output.hasSucceeded)
+            throw new IOException("the program's packages cannot be listed:\n" + String.join("\n", output.lines));
         return folder;
     }
 
@@ -59,7 +63,8 @@ public record ProgramInterpreter(Path own, String installation) {
 
     /** For a lock in the place of the installation. A node with uv builds the environment itself, which spares the laptop's link. */
     Optional<Path> copyIfWithoutUv(ProgramSetup setup, ProgramFiles files) throws IOException, InterruptedException {
-        boolean needsCopy = Uv.onPath("uv", System.getenv()).isEmpty() && setup.platform().equals(Environment.platform());
+        boolean needsCopy =
+                Uv.onPath("uv", System.getenv()).isEmpty() && setup.platform().equals(Environment.platform());
         return needsCopy ? copy(files, List.of()) : Optional.empty();
     }
 

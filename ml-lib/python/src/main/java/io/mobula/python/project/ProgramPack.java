@@ -1,22 +1,22 @@
 package io.mobula.python.project;
 
-import java.util.ArrayList;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Comparator;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
 import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.ProgramRoot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.NoSuchFileException;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.mobula.api.spi.ProgramRoot;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Makes the fixed copy of a running program's project (ADR 145). Its archive has the code and the small files. A
@@ -88,7 +88,8 @@ public final class ProgramPack {
 
     /** Only an outermost folder of data is shared, because a walk through a folder does not follow the links in it. */
     private void addInner(Path folder, IgnoreRules rules, boolean isPrivate, int limit) throws IOException {
-        boolean mayShare = limit == Integer.MAX_VALUE && !places.needs(folder) && !Files.exists(folder.resolve("__init__.py"));
+        boolean mayShare =
+                limit == Integer.MAX_VALUE && !places.needs(folder) && !Files.exists(folder.resolve("__init__.py"));
         int before = found.size();
         int ownLimit = mayShare ? before + (holdsOtherThings ? 0 : MAX_FILES_OF_FOLDER) : limit;
         add(folder, isPrivate);
@@ -101,7 +102,10 @@ public final class ProgramPack {
     private void add(Path entry, boolean isPrivate) throws IOException {
         try {
             BasicFileAttributes facts = Files.readAttributes(entry, BasicFileAttributes.class);
-            found.add(new Found(ProjectLayout.DataFile.of(places.relative(entry), facts), facts.isDirectory(), isPrivate || !Files.isReadable(entry)));
+            found.add(new Found(
+                    ProjectLayout.DataFile.of(places.relative(entry), facts),
+                    facts.isDirectory(),
+                    isPrivate || !Files.isReadable(entry)));
         } catch (NoSuchFileException deleted) {
             // Running work has removed it since the listing.
         }
@@ -111,11 +115,14 @@ public final class ProgramPack {
      * @param interpreter empty if uv should resolve the requirements
      * @param own the files that Mobula adds
      */
-    public PackedProject pack(Optional<String> interpreter, Map<String, byte[]> own) throws IOException, InterruptedException {
+    public PackedProject pack(Optional<String> interpreter, Map<String, byte[]> own)
+            throws IOException, InterruptedException {
         var files = new TreeMap<String, Archive.File>();
         var data = new ArrayList<ProjectLayout.DataFile>();
         long bytes = 0;
-        for (Found one : found.stream().sorted(Comparator.comparingLong(each -> each.file.sizeBytes())).toList()) {
+        for (Found one : found.stream()
+                .sorted(Comparator.comparingLong(each -> each.file.sizeBytes()))
+                .toList()) {
             Path path = places.top.resolve(one.file.path());
             if (!one.isPrivate && !one.isFolder) bytes += one.file.sizeBytes();
             boolean fits = !one.isPrivate && bytes <= MAX_ARCHIVED_BYTES && files.size() < MAX_ARCHIVED_FILES;
@@ -125,17 +132,29 @@ public final class ProgramPack {
             else data.add(one.file);
         }
         Path packages = interpreter.isPresent() ? places.top : packagesFolder(files);
-        List<String> imports = places.imports.stream().filter(one -> one.startsWith(places.top)).map(places::relative).distinct().toList();
+        List<String> imports = places.imports.stream()
+                .filter(one -> one.startsWith(places.top))
+                .map(places::relative)
+                .distinct()
+                .toList();
         files.put(
                 ProjectLayout.FILE,
-                new ProjectLayout(places.relative(places.working), imports, places.relative(packages), data, sharedFolders).toFile());
-        return new PackedProject.Draft(places.top, packages, files).finish(interpreter, System.getenv(), ProgramEnvironment.of(own));
+                new ProjectLayout(
+                                places.relative(places.working),
+                                imports,
+                                places.relative(packages),
+                                data,
+                                sharedFolders)
+                        .toFile());
+        return new PackedProject.Draft(places.top, packages, files)
+                .finish(interpreter, System.getenv(), ProgramEnvironment.of(own));
     }
 
     /** The nearest folder above the script that names packages. */
     private Path packagesFolder(SortedMap<String, Archive.File> files) {
         return Stream.iterate(places.code, folder -> !places.relative(folder).isEmpty(), Path::getParent)
-                .filter(folder -> Requirements.find(folder, Archive.below(places.relative(folder), files)).isPresent())
+                .filter(folder -> Requirements.find(folder, Archive.below(places.relative(folder), files))
+                        .isPresent())
                 .findFirst()
                 .orElse(places.top);
     }

@@ -1,14 +1,15 @@
 package io.mobula.python.project;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
-import java.nio.file.Files;
-import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
 import java.util.List;
 import java.util.Optional;
-import java.nio.file.Path;
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The shape of a program's project, in a file of its fixed copy. Lasting work stores that file, so these names stay. All
@@ -19,7 +20,11 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
  * @param sharedFolders the folders with too many files to list
  */
 public record ProjectLayout(
-        String workingFolder, List<String> importFolders, String packagesFolder, List<DataFile> data, List<String> sharedFolders) {
+        String workingFolder,
+        List<String> importFolders,
+        String packagesFolder,
+        List<DataFile> data,
+        List<String> sharedFolders) {
     static final String FILE = ".mobula-layout.json";
 
     /** The targets of the links that stand for unusable files. {@code mobula._worker.linked} explains them. */
@@ -58,7 +63,9 @@ public record ProjectLayout(
     public void addData(Path copy, Optional<Path> source) throws IOException {
         long bytesLeft = MAX_COPIED_BYTES;
         int filesLeft = MAX_COPIED_FILES;
-        for (DataFile file : data.stream().sorted(Comparator.comparingLong(DataFile::modifiedMillis).reversed()).toList()) {
+        for (DataFile file : data.stream()
+                .sorted(Comparator.comparingLong(DataFile::modifiedMillis).reversed())
+                .toList()) {
             Path target = targetOf(file, source);
             if (filesLeft > 0 && file.sizeBytes <= bytesLeft && Files.isReadable(target)) {
                 Files.copy(target, copy.resolve(file.path), COPY_ATTRIBUTES);
@@ -73,7 +80,8 @@ public record ProjectLayout(
     private static Path targetOf(DataFile file, Optional<Path> source) throws IOException {
         Optional<Path> found = find(file.path, source);
         if (found.isEmpty()) return NOT_SENT;
-        boolean isSame = file.equals(DataFile.of(file.path, Files.readAttributes(found.get(), BasicFileAttributes.class)));
+        boolean isSame =
+                file.equals(DataFile.of(file.path, Files.readAttributes(found.get(), BasicFileAttributes.class)));
         return isSame ? found.get() : CHANGED;
     }
 

@@ -21,7 +21,8 @@ public final class RequirementsCheck {
         if (file.isEmpty()) file = Surroundings.of(folder, System.getenv()).requirements();
         if (file.isEmpty()) return true;
         if (Uv.onPath("uv", System.getenv()).isEmpty()) {
-            System.err.println("mobula: Workers get this program's packages. To compare them with " + file.get() + ", install uv");
+            System.err.println(
+                    "mobula: Workers get this program's packages. To compare them with " + file.get() + ", install uv");
             return true;
         }
         var uv = new Uv(System.getenv(), "The requirements are not met", _ -> {});

@@ -1,9 +1,9 @@
 package io.mobula.python.remote;
 
-import java.io.IOException;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorNameTakenException;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,8 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
 
     private Map<String, ?> start(Options options, Code code, Inputs inputs) throws IOException, InterruptedException {
         var factory = new RemoteActor.Factory(
-                (options.flag("isDetached") ? peer.program().lasting(scope.session()) : peer.program()).with(options.variables()),
+                (options.flag("isDetached") ? peer.program().lasting(scope.session()) : peer.program())
+                        .with(options.variables()),
                 code,
                 options.text("type").orElseThrow(),
                 options.flag("isSaved"),

@@ -1,9 +1,9 @@
 package io.mobula.python.remote;
 
-import java.io.IOException;
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.KeyHandle;
 import io.mobula.python.values.Held;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -48,7 +48,8 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
         return scope.session().withNamespace(in.text()).byKey(type, in.text());
     }
 
-    private void define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs) throws IOException, InterruptedException {
+    private void define(ActorsByKey<?> actors, Options options, Code code, Inputs inputs)
+            throws IOException, InterruptedException {
         var factory = new KeyActor.Factory(
                 scope.session(),
                 UUID.randomUUID().toString(),

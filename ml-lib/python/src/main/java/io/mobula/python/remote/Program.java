@@ -1,19 +1,17 @@
 package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
-import io.mobula.python.project.NodeView;
-import io.mobula.python.project.ProgramPack;
-import io.mobula.python.project.ProjectLayout;
-import java.util.Set;
 import io.mobula.api.spi.AddedField;
-import io.mobula.api.spi.ProgramFiles;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.LiveProgram;
+import io.mobula.python.project.NodeView;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramInterpreter;
+import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProgramSettings;
 import io.mobula.python.project.ProgramSetup;
+import io.mobula.python.project.ProjectLayout;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import java.io.IOException;
@@ -23,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of a Python program's workers. They travel with each task, and the factories of detached actors store them.
@@ -88,7 +87,8 @@ public record Program(
             return files.pack(isEmbedded() ? Optional.of(interpreter) : Optional.empty(), own);
         } catch (PythonException noLock) {
             if (installation.isEmpty()) throw noLock;
-            System.err.println("Only nodes that get this program's packages while it runs can do its work. " + noLock.getMessage());
+            System.err.println("Only nodes that get this program's packages while it runs can do its work. "
+                    + noLock.getMessage());
             return files.pack(Optional.of("python3"), own);
         }
     }
@@ -106,7 +106,9 @@ public record Program(
     public Optional<NodeView> view() throws IOException, InterruptedException {
         Optional<LiveProgram> live = followsFiles ? Optional.of(live()) : LiveProgram.find(id);
         Optional<String> lock = project.flatMap(fixed -> fixed.environment().lock());
-        return live.isPresent() ? Optional.of(live.get().view(Path.of(interpreter), installation, lock)) : NodeView.saved(id);
+        return live.isPresent()
+                ? Optional.of(live.get().view(Path.of(interpreter), installation, lock))
+                : NodeView.saved(id);
     }
 
     /** Whether the workers import from the program's folder itself, and not from a fixed copy. */
@@ -117,7 +119,8 @@ public record Program(
     /** Whether work with fixed code can use this node's folder of the program. A copy belongs to a running job. */
     public boolean hasFolderHere() throws IOException, InterruptedException {
         return LiveProgram.find(id).isPresent()
-                || view().filter(saved -> !saved.isCopy() && Files.isDirectory(Path.of(saved.top()))).isPresent();
+                || view().filter(saved -> !saved.isCopy() && Files.isDirectory(Path.of(saved.top())))
+                        .isPresent();
     }
 
     private LiveProgram live() {
@@ -131,7 +134,8 @@ public record Program(
     @Override
     public void setUp(PythonWorker worker) throws InterruptedException {
         worker.call(Void.class, "mobula._worker.joining:join", python, id, namespace, List.copyOf(variables.keySet()));
-        List<String> arguments = LiveProgram.find(id).map(live -> live.setup().arguments()).orElse(List.of());
+        List<String> arguments =
+                LiveProgram.find(id).map(live -> live.setup().arguments()).orElse(List.of());
         if (!arguments.isEmpty()) worker.call(Void.class, "mobula._worker.joining:set_arguments", arguments);
     }
 
@@ -146,7 +150,8 @@ public record Program(
         if (isEmbedded()) return new Launch(own, Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
         Optional<NodeView> view = view();
         Optional<Path> found = view.flatMap(NodeView::interpreter).map(Path::of).filter(Files::isExecutable);
-        if (found.isEmpty() && installation.isPresent()) found = new ProgramInterpreter(own, installation.get()).earlierCopy();
+        if (found.isEmpty() && installation.isPresent())
+            found = new ProgramInterpreter(own, installation.get()).earlierCopy();
         Launch base = followsFiles && found.isPresent()
                 ? new Launch(found.get(), Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE)
                 : prepareFixedCopy(found);
@@ -157,7 +162,8 @@ public record Program(
     private Launch prepareFixedCopy(Optional<Path> withPackages) throws IOException, InterruptedException {
         PackedProject fixed = fixedCopy();
         return withPackages
-                .or(() -> Optional.of(Path.of(interpreter)).filter(own -> fixed.environment().lock().isEmpty() && Files.isExecutable(own)))
+                .or(() -> Optional.of(Path.of(interpreter))
+                        .filter(own -> fixed.environment().lock().isEmpty() && Files.isExecutable(own)))
                 .map(fixed::withInterpreter)
                 .orElse(fixed)
                 .prepare();

@@ -1,18 +1,17 @@
 package io.mobula.python.remote;
 
-import io.mobula.python.project.PackedProject;
-import io.mobula.python.project.ProgramEnvironment;
-import io.mobula.python.project.ProgramPack;
-import io.mobula.api.spi.ProgramRoot;
-import java.util.Set;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.LiveProgram;
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramEnvironment;
 import io.mobula.python.project.ProgramInterpreter;
+import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProgramSetup;
 import io.mobula.python.project.RequirementsCheck;
 import io.mobula.python.values.Fields;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Opens the session of a Python program from the settings that {@code mobula.init()} has sent. */
@@ -47,9 +47,11 @@ final class ProgramStart implements AutoCloseable {
                 followsFiles && RequirementsCheck.isMet(folder, path("script"), settings.text("interpreter"));
         Optional<PackedProject> fixed = Optional.empty();
         if (address.isPresent() && !followsFiles)
-            fixed = Optional.of(PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
+            fixed = Optional.of(
+                    PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
         else if (followsFiles && !sendsPackages)
-            fixed = Optional.of(new ProgramPack(live.places(folder, setup.ownFolders()), Set.of()).pack(Optional.empty(), setup.files()));
+            fixed = Optional.of(new ProgramPack(live.places(folder, setup.ownFolders()), Set.of())
+                    .pack(Optional.empty(), setup.files()));
         program = new Program(
                 setup.id(),
                 settings.text("namespace"),
@@ -72,7 +74,9 @@ final class ProgramStart implements AutoCloseable {
     /** Empty if every node may have the program's environment variables. */
     Optional<String> remedyForVariables() {
         if (program.isEmbedded()) return Optional.empty();
-        return program.followsFiles() ? Providers.get().remedyForVariables(session) : Optional.of("Remove MOBULA_FILES=off");
+        return program.followsFiles()
+                ? Providers.get().remedyForVariables(session)
+                : Optional.of("Remove MOBULA_FILES=off");
     }
 
     private FileOffer offer(ProgramSetup setup) {
@@ -90,7 +94,8 @@ final class ProgramStart implements AutoCloseable {
 
     private Path collectInstallation() throws IOException, InterruptedException {
         scratch.add(ProcessGroup.open());
-        return ProgramInterpreter.collect(setup, program.project(), scratch.getLast().folder().resolve("installation"));
+        return ProgramInterpreter.collect(
+                setup, program.project(), scratch.getLast().folder().resolve("installation"));
     }
 
     private Optional<Path> path(String name) {

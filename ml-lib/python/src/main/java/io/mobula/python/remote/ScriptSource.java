@@ -1,14 +1,11 @@
 package io.mobula.python.remote;
 
-import io.mobula.python.project.LiveProgram;
-import io.mobula.python.project.ProgramPack;
-import java.util.Set;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
+import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
-import io.mobula.python.project.ProgramEnvironment;
+import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.values.Fields;
 import io.mobula.python.worker.ProgramSource;
@@ -20,9 +17,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -40,9 +37,11 @@ public record ScriptSource(
         implements ProjectSource, ProgramSource, CapturedFiles, CacheIdentity {
 
     /** Packs the project anew, because the program may have written or edited files since it has connected. */
-    static ScriptSource of(Mobula session, Program program, Fields given, ObjectRef<Pickled> values) throws IOException, InterruptedException {
+    static ScriptSource of(Mobula session, Program program, Fields given, ObjectRef<Pickled> values)
+            throws IOException, InterruptedException {
         Set<Path> leftOut = given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet());
-        PackedProject project = program.pack(new ProgramPack(places(program, given), leftOut), given.mapOf("files", byte[].class))
+        PackedProject project = program.pack(
+                        new ProgramPack(places(program, given), leftOut), given.mapOf("files", byte[].class))
                 .withPreload(given.texts("preload"));
         if (program.followsFiles() && given.flag("outlivesProgram")) LeaveOnNodes.run(session, program);
         var versions = new TreeMap<>(given.mapOf("versions", String.class));

@@ -19,7 +19,6 @@ import io.mobula.workflow.StepContext;
 import io.mobula.workflow.io.StepVariables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

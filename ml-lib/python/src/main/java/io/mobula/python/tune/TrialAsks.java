@@ -1,28 +1,28 @@
 package io.mobula.python.tune;
 
-import java.util.HashSet;
-import io.mobula.tune.setup.KeepsFiles;
-import io.mobula.api.spi.PrintableText;
-import io.mobula.python.worker.ProgramSource;
-import java.util.Set;
-import java.util.SortedMap;
-import io.mobula.python.project.WorkerSource;
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.python.PythonValue;
+import io.mobula.python.project.WorkerSource;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Received;
 import io.mobula.python.values.Writable;
+import io.mobula.python.worker.ProgramSource;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
+import io.mobula.tune.setup.KeepsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -159,7 +159,8 @@ final class TrialAsks implements Asks, AutoCloseable {
 
     private void keep(SortedMap<String, Path> files) throws IOException {
         if (files.isEmpty()) return;
-        String loss = PrintableText.of("The files of " + trial.id() + " are not kept, such as " + files.firstKey() + ". ");
+        String loss =
+                PrintableText.of("The files of " + trial.id() + " are not kept, such as " + files.firstKey() + ". ");
         try {
             if (keepsFiles && trial instanceof KeepsFiles sweep) sweep.keepFiles(files);
             else System.err.println(loss + "Report their folder as the checkpoint, or use mobula.sweep in Python");

@@ -1,22 +1,23 @@
 package io.mobula.python.tune;
 
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.DirectoryStream;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.mobula.api.spi.IgnoreRules;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.Path;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.python.project.WorkerSource;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.mobula.python.project.WorkerSource;
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import org.jspecify.annotations.Nullable;
 
 /** The private copy of the project for one task of a trial. In a shared folder, trials would load each other's models. */
 final class TrialFolder {
@@ -35,7 +36,9 @@ final class TrialFolder {
     SortedMap<String, Path> written(Set<Path> checkpoints) throws IOException {
         var files = new TreeMap<String, Path>();
         survey().forEach((file, stamp) -> {
-            if (!stamp.isLink && !stamp.equals(atStart.get(file)) && checkpoints.stream().noneMatch(file::startsWith))
+            if (!stamp.isLink
+                    && !stamp.equals(atStart.get(file))
+                    && checkpoints.stream().noneMatch(file::startsWith))
                 files.put(path.relativize(file).toString(), file);
         });
         return files;

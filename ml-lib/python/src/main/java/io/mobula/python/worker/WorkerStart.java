@@ -1,16 +1,16 @@
 package io.mobula.python.worker;
 
-import java.io.File;
-import java.io.IOException;
-import io.mobula.python.project.NodeView;
-import io.mobula.python.remote.Program;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
+import io.mobula.python.project.NodeView;
 import io.mobula.python.project.WorkerSource;
 import io.mobula.python.protocol.Asks;
+import io.mobula.python.remote.Program;
 import io.mobula.workflow.io.StepVariables;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,14 +81,24 @@ final class WorkerStart {
     private static void showProject(PythonWorker worker, Program program) throws IOException, InterruptedException {
         Optional<NodeView> view = program.view();
         if (view.isPresent())
-            worker.call(Void.class, "mobula._worker.project:use_folder", view.get().original(), view.get().top(), view.get().withheld(), view.get().remedy());
+            worker.call(
+                    Void.class,
+                    "mobula._worker.project:use_folder",
+                    view.get().original(),
+                    view.get().top(),
+                    view.get().withheld(),
+                    view.get().remedy());
         if (!program.hasLiveCode())
-            worker.call(Void.class, "mobula._worker.project:use_fixed_code", worker.process.launch().folder().toString());
+            worker.call(
+                    Void.class,
+                    "mobula._worker.project:use_fixed_code",
+                    worker.process.launch().folder().toString());
     }
 
     /** The workers of a program share its folder. All others share a copy with those of their run. */
     static void enterSharedFolder(PythonWorker worker, WorkerSource source) throws Exception {
-        if (source instanceof ProgramSource own && own.program().hasFolderHere()) use(worker, worker.process.launch().folder());
+        if (source instanceof ProgramSource own && own.program().hasFolderHere())
+            use(worker, worker.process.launch().folder());
         else enterRunFolder(worker, source);
     }
 

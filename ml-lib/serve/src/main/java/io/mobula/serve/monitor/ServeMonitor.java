@@ -1,14 +1,14 @@
 package io.mobula.serve.monitor;
 
-import io.mobula.api.spi.Providers;
-import io.mobula.api.TaskContext;
-import java.net.URI;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
+import io.mobula.api.TaskContext;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.Providers;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.openai.TokenFigures;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +69,16 @@ public record ServeMonitor(Mobula namespace) {
 
     /** The address at which this process reaches a listener. On a laptop, it may lead into an SSH tunnel. */
     public URI reach(Address listener) {
-        return Providers.get().reach(namespace, URI.create(listener.uri), () -> namespace
-                .find(Listener.class, listener.actor)
-                .map(found -> found.call(_ -> TaskContext.current().node()).get())
-                .orElse(""));
+        return Providers.get()
+                .reach(
+                        namespace,
+                        URI.create(listener.uri),
+                        () -> namespace
+                                .find(Listener.class, listener.actor)
+                                .map(found -> found.call(
+                                                _ -> TaskContext.current().node())
+                                        .get())
+                                .orElse(""));
     }
 
     public Optional<DeploymentDetails> details(String deployment) {

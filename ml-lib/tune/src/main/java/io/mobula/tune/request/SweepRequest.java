@@ -1,8 +1,8 @@
 package io.mobula.tune.request;
 
-import java.util.Optional;
-import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Domain;
+import io.mobula.tune.SavedFolder;
+import java.util.Optional;
 
 /** A request to a running sweep. Its effect is saved before it gets its {@link SweepAnswer}. */
 public sealed interface SweepRequest {

@@ -1,8 +1,8 @@
 package io.mobula.tune.setup;
 
 import java.io.IOException;
-import java.util.Map;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** A trial whose saved sweep keeps the files that it has written. */
 public interface KeepsFiles {

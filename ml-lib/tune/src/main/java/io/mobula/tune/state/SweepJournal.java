@@ -294,7 +294,10 @@ public final class SweepJournal<C, M> {
     }
 
     private static void deleteCheckpoints(SweepSetup<?, ?> setup, RunLease lease, List<Integer> trials) {
-        deleteSlots(setup, lease, trials.stream().map(trial -> SweepHistory.CHECKPOINT + trial).toList());
+        deleteSlots(
+                setup,
+                lease,
+                trials.stream().map(trial -> SweepHistory.CHECKPOINT + trial).toList());
     }
 
     private static void deleteSlots(SweepSetup<?, ?> setup, RunLease lease, List<String> slots) {

@@ -1,20 +1,20 @@
 package io.mobula.tune.state;
 
+import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
+import io.mobula.tune.SavedFolder;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.nio.file.Path;
-import io.mobula.run.log.RunData;
-import io.mobula.tune.SavedFolder;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The files that the trials of a saved sweep have written. Each task and rank has a slot {@code files/START/TRIAL/ORDER}.
@@ -52,7 +52,8 @@ public final class TrialFiles {
 
     private void endStart() {
         for (String slot : byStart.getOrDefault(Integer.toString(starts++), List.of()))
-            byTrial.computeIfAbsent(Integer.valueOf(slot.split("/", -1)[1]), _ -> new ArrayList<>()).add(slot);
+            byTrial.computeIfAbsent(Integer.valueOf(slot.split("/", -1)[1]), _ -> new ArrayList<>())
+                    .add(slot);
     }
 
     /** The slots of a trial, the oldest first. */
@@ -63,14 +64,18 @@ public final class TrialFiles {
     /** The slots of the trials that were discarded. */
     List<String> unused() {
         Set<String> used = byTrial.values().stream().flatMap(List::stream).collect(Collectors.toSet());
-        return byStart.values().stream().flatMap(List::stream).filter(slot -> !used.contains(slot)).map(PREFIX::concat).toList();
+        return byStart.values().stream()
+                .flatMap(List::stream)
+                .filter(slot -> !used.contains(slot))
+                .map(PREFIX::concat)
+                .toList();
     }
 
     /** Writes the files of a slot into a new or empty folder. */
     public static void copy(RunData sweep, String slot, Path folder) throws IOException {
         Value saved = sweep.get(PREFIX + slot, RunData.OneValue.class)
-                .orElseThrow(() -> new NoSuchElementException(
-                        "Sweep " + sweep.id() + " no longer has these files. It has expired, was deleted, or has run again"))
+                .orElseThrow(() -> new NoSuchElementException("Sweep " + sweep.id()
+                        + " no longer has these files. It has expired, was deleted, or has run again"))
                 .value();
         var values = new Values(sweep.storage(), TrialFiles.class.getClassLoader());
         FolderParts.copy(sweep.storage(), (SavedFolder) Objects.requireNonNull(values.load(saved)), folder);

@@ -80,7 +80,8 @@ class HostShellTest {
 
     private Map<String, String> call(String... words) throws IOException, InterruptedException {
         Path script = Files.writeString(
-                dir.resolve("script"), CRONTAB + "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
+                dir.resolve("script"),
+                CRONTAB + "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
         Process shell = new ProcessBuilder("sh")
                 .redirectInput(script.toFile())
                 .redirectErrorStream(true)

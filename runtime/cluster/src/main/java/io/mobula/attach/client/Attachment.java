@@ -437,7 +437,10 @@ public final class Attachment implements AutoCloseable {
     }
 
     private void goodbye(Link last) {
- try (last) { if (!lost.isDone()) last.sayGoodbye(driver()); } }
+        try (last) {
+            if (!lost.isDone()) last.sayGoodbye(driver());
+        }
+    }
 
     /** Spares the cluster the grace if the program exits without {@link #close}. Its shutdown hooks can still work. */
     public void tellExit() {

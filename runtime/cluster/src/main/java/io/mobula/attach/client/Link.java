@@ -1,7 +1,5 @@
 package io.mobula.attach.client;
 
-import io.mobula.system.LazyLogger;
-import org.slf4j.Logger;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
@@ -27,6 +25,7 @@ import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.share.Allowances;
+import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 
 /**
  * The client's end of an attached connection: sends requests to a node and receives answers and events.
@@ -342,7 +342,10 @@ final class Link implements AutoCloseable {
         try {
             if (!broken().isDone()) ask(new ToNode.Goodbye(), GOODBYE_TIMEOUT);
         } catch (ConnectionException e) {
-            LOG.info("{} could not tell the cluster that it leaves: {}. The cluster will notice this by itself.", driver, e.getMessage());
+            LOG.info(
+                    "{} could not tell the cluster that it leaves: {}. The cluster will notice this by itself.",
+                    driver,
+                    e.getMessage());
         }
     }
 

@@ -106,7 +106,7 @@ public final class AttachCodec {
                 case SHOW -> new ToNode.Show(new ProjectName(proto.getShow()));
                 case USES -> new ToNode.Uses(ShareCodec.decode(proto.getUses()));
                 case EXITING -> new ToNode.Exiting();
-            case GOODBYE -> new ToNode.Goodbye();
+                case GOODBYE -> new ToNode.Goodbye();
                 case DIRECTORY -> new ToNode.AskDirectory(DirectoryCodec.decode(proto.getDirectory()));
                 case LIST -> new ToNode.ListDirectory();
                 case STATUS -> new ToNode.Status();

@@ -28,7 +28,8 @@ record RequestRules(Principal who, AttachHost host, ProcessId self) {
             // These concern the connection's own process, which has shown its capability or ticket.
             case ToNode.Ping _,
                     ToNode.Confirm _,
-                    ToNode.Goodbye _, ToNode.Exiting _,
+                    ToNode.Goodbye _,
+                    ToNode.Exiting _,
                     ToNode.Queued _,
                     ToNode.BrokenPairs _,
                     ToNode.Waits _,

@@ -175,7 +175,7 @@ final class ServedConnection {
             case ToNode.GiveBack(Demand units) -> attached.ifPresent(who -> who.givesBack(units));
             case ToNode.Replace(String why) -> attached.ifPresent(who -> who.replace(why));
             case ToNode.Exiting _ -> attached.ifPresent(Attached::exits);
- case ToNode.Goodbye _ -> {
+            case ToNode.Goodbye _ -> {
                 goodbye();
                 answer(message.id(), new ToDriver.Done());
                 connection.close();
