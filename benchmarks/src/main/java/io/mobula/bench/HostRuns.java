@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Measures how a program's files reach three hosts, which {@code ssh-lab} makes. It needs root, git and rsync. */
 record HostRuns(List<Benchmark> chosen, Timing timing, Folders folders, ShutdownGuard guard) {
@@ -23,21 +24,27 @@ record HostRuns(List<Benchmark> chosen, Timing timing, Folders folders, Shutdown
         var mobula = new Results("Mobula", Results.Role.MOBULA, System.err);
         var off = new Results("`MOBULA_FILES=off`", Results.Role.LIMIT, System.err);
         var tool = new Results("`rsync` or `git status`", Results.Role.LIMIT, System.err);
+        try {
+            run(word -> Map.of("mobula", mobula, "off", off).getOrDefault(word, tool));
+        } catch (IOException notMeasured) {
+            guard.check();
+            mobula.failed(PREFIX, notMeasured);
+        }
+        return List.of(mobula, off, tool);
+    }
+
+    private void run(Function<String, Results> columns) throws IOException, InterruptedException {
         var log = new LogFile(folders.work().resolve("hosts.log"));
         try (ChildProcess lab = ChildProcess.isolated(
                 command(), Map.of("JAVA_HOME", System.getProperty("java.home")), folders.work(), log)) {
-            for (String line; !(line = lab.lineWith("")).equals("end"); ) {
+            for (String line = lab.lineWith(""); !line.equals("end"); line = lab.lineWith("")) {
                 String[] parts = line.split("[- ]", 3);
-                Map.of("mobula", mobula, "off", off)
-                        .getOrDefault(parts[1], tool)
-                        .add(ALL.get(WORDS.indexOf(parts[0])).name(), Double.parseDouble(parts[2]));
+                columns.apply(parts[1]).add(ALL.get(WORDS.indexOf(parts[0])).name(), Double.parseDouble(parts[2]));
             }
             lab.finish();
         } catch (IOException failure) {
-            guard.check();
-            mobula.failed(PREFIX, new IOException(failure.getMessage() + " " + log.lastLines(), failure));
+            throw new IOException(failure.getMessage() + " " + log.lastLines(), failure);
         }
-        return List.of(mobula, off, tool);
     }
 
     private List<String> command() {

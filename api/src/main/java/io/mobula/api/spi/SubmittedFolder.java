@@ -31,7 +31,8 @@ public record SubmittedFolder(Path path) {
     private static final String ORIGINAL = "original";
 
     /** It deletes itself, because the variables may hold passwords. */
-    private static final String START = """
+    private static String startScript(Path working, String exports) {
+        return """
             set -e
             rm "$0"
             basename "${0%%/*}" >"${0%%/*/*}/$MOBULA_JOB"
@@ -39,7 +40,8 @@ public record SubmittedFolder(Path path) {
             cd %s
             export %s
             exec "$@"
-            """;
+            """.formatted(ShellWords.quote(working.toString()), exports);
+    }
 
     /** In the root of all these folders, a file with the id of a job names the job's folder. */
     private static Path root() throws IOException {
@@ -76,7 +78,7 @@ public record SubmittedFolder(Path path) {
                             variable.getKey().matches("[A-Za-z_]\\w*") || variables.containsKey(variable.getKey()))
                     .map(variable -> ShellWords.quote(variable.getKey() + "=" + variable.getValue()))
                     .collect(Collectors.joining(" "));
-            Files.writeString(home.resolve("start"), START.formatted(ShellWords.quote(working.toString()), exports));
+            Files.writeString(home.resolve("start"), startScript(working, exports));
             return new Staged(home.toString(), top.toString());
         }
     }

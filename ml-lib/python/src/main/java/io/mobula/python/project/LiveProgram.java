@@ -46,6 +46,7 @@ public final class LiveProgram {
                 id,
                 _ -> Providers.get()
                         .programFiles()
+                        .filter(files -> files.isInPlace() || files.copy().isPresent())
                         .map(files -> new LiveProgram(new ProgramSetup(files.settings()), Optional.of(files)))
                         .filter(program -> program.setup.id().equals(id))
                         .orElse(null)));

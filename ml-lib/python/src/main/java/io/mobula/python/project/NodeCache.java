@@ -72,8 +72,11 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
     }
 
     private void build(Path folder, String within, Builder builder) throws IOException, InterruptedException {
-        Optional<BuildClaim> claim;
-        for (long polls = 1; (claim = BuildClaim.tryTake(folder)).isEmpty(); polls++) pause(folder, polls);
+        Optional<BuildClaim> claim = BuildClaim.tryTake(folder);
+        for (long polls = 1; claim.isEmpty(); polls++) {
+            pause(folder, polls);
+            claim = BuildClaim.tryTake(folder);
+        }
         try (var _ = claim.get()) {
             if (isComplete(folder, within)) return;
             delete(folder);
