@@ -176,24 +176,27 @@ def test_trials_ranks_steps_and_replicas_have_the_whole_project_with_fixed_code(
     assert [line for line in ended.stdout.splitlines() if "|" in line or "shared" in line] == wanted, ended.stderr
 
 
-def test_a_later_start_collects_the_file_that_a_step_has_written_meanwhile(run):
+@pytest.mark.skipif(not CLUSTER, reason="embedded, no work outlasts its program")
+def test_fetch_collects_the_file_that_an_actor_has_written_after_its_program(run):
     script = """
-        import os, pathlib, mobula
+        import os, pathlib, subprocess, sys, mobula
 
-        @mobula.workflow
-        def late(w):
-            w.signal("go")
-            w.task("write", lambda: pathlib.Path("late").write_text("here"))
+        @mobula.remote(name="late", namespace="files", lifetime="detached", get_if_exists=True)
+        class Clerk:
+            def write(self, name):
+                pathlib.Path(name).write_text("here")
 
-        run = mobula.start_once("key", late)
-        if os.path.exists("again"):
-            run.signal("go")
-            run.result()
+        clerk = Clerk.remote()
+        if os.path.exists("early"):
+            mobula.get(clerk.write.remote("late"))
+            subprocess.run([sys.executable, "-m", "mobula", "fetch"])
+            mobula.kill(clerk)
             print(pathlib.Path("late").read_text())
+        else:
+            mobula.get(clerk.write.remote("early"))
     """
-    assert run({"scripts/main.py": script}, "copy").returncode == 0
-    ended = run({"again": ""}, "copy")
-    assert ended.stdout == "here\n", ended.stderr
+    ends = [run({"scripts/main.py": script}, "copy") for _ in range(2)]
+    assert [one.stdout for one in ends] == ["", "here\n"], [one.stderr for one in ends]
 
 
 @pytest.mark.skipif(not CLUSTER, reason="embedded, nothing is sent")

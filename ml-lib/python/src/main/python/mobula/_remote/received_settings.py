@@ -15,6 +15,7 @@ from mobula._remote import variable_guard
 from mobula._settings import imports
 from mobula._settings.changes import MISSING, Place
 from mobula._settings.outline import is_refillable
+from mobula._snapshot import code_hash
 from mobula._snapshot.reader import CACHED_FUNCTION
 from mobula._values import pickles
 
@@ -155,7 +156,8 @@ def use(fields: tuple[Any, ...]) -> Settings:
         return present
     before, present = present, fields if isinstance(fields, Settings) else Settings(*fields)
     try:
-        sys.path[1:1] = [entry for entry in present.path if entry not in sys.path]
+        first = 1 + len(code_hash.known_roots)  # fixed code wins
+        sys.path[first:first] = [entry for entry in present.path if entry not in sys.path]
         _set_variables()
         for gone in _patches.keys() - {one.id for one in present.changes}:
             del _patches[gone]

@@ -13,6 +13,8 @@ named: set[str] = set()
 """The variables that this worker has from the options of its work. They may differ from the program's own."""
 
 _differing: dict[str, str] = {}
+_had: set[tuple[str, str]] = set()
+"""The values that this worker has had. If one differs now, its own code has set it."""
 _remedy: str | None = None
 _warned: set[str] = set()
 _READERS = ("os", "collections.abc", __name__)
@@ -30,8 +32,9 @@ class WithheldVariableError(ValueError):
 def expect(checksums: dict[str, str], remedy: str | None) -> None:
     """A worker that has all values keeps the plain `os.environ`."""
     global _differing, _remedy
-    _differing, _remedy = {}, remedy
-    _differing = {name: one for name, one in checksums.items() if name not in named and one != _checksum(name)}
+    _remedy = remedy
+    _had.update(pair for pair in checksums.items() - _had if pair[1] == _checksum(pair[0]))
+    _differing = {name: one for name, one in checksums.items() - _had if name not in named}
     if _differing:
         os.environ.__class__ = _GuardedEnviron
 

@@ -7,6 +7,7 @@ import threading
 import types
 from collections import OrderedDict
 from collections.abc import Callable
+from pathlib import PosixPath
 from typing import Any
 
 import cloudpickle
@@ -65,6 +66,10 @@ class _Pickler(cloudpickle.Pickler):  # type: ignore[misc]
         self.buffers: list[Any] = []
         self.others: list[Any] = []
         self._places: dict[int, tuple[bool, int]] = {}
+
+    def reducer_override(self, part: Any) -> Any:
+        is_path = type(part) is PosixPath  # as one text, which `moved_paths` recognizes
+        return (PosixPath, (str(part),)) if is_path else super().reducer_override(part)
 
     def persistent_id(self, part: Any) -> tuple[bool, int] | None:
         is_buffer = type(part) in _BUFFERS and memoryview(part).nbytes >= _MIN_SHARED_BYTES

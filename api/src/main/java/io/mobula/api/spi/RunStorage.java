@@ -142,6 +142,14 @@ public interface RunStorage {
      */
     String program();
 
+    /**
+     * The name under which this program's own runs are decided. Their steps get the files and settings of the decider's job.
+     * So two starts of one build share this name only if they bring the same.
+     */
+    default String decider() {
+        return program();
+    }
+
     /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */
     default Optional<String> job() {
         return Optional.empty();

@@ -126,7 +126,8 @@ sealed interface Deciders {
         private long ask(String program, Supplier<RunCommand.Define> code) {
             Optional<ActorHandle<Decider>> living = find(program);
             if (living.isPresent()) return awaitToken(living.get());
-            if (program.equals(setup.storage().program()))
+            if (program.equals(setup.storage().program())
+                    || program.equals(setup.storage().decider()))
                 return start(setup.mobula().withNamespace("default"), program);
             try (Mobula withCode =
                     setup.storage().connectWithCode(code.get().classPath().saved())) {

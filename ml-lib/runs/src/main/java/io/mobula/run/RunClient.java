@@ -172,7 +172,7 @@ public final class RunClient {
      * @param key may be empty
      */
     public Optional<String> start(String workflow, String key, RunCommand.Start start, RunCommand.Define code) {
-        return start(workflow, key, start, code, storage.program());
+        return start(workflow, key, start, code, storage.decider());
     }
 
     /** Starts a run for the program that has defined the code. */

@@ -53,7 +53,7 @@ public final class Run<O extends @Nullable Object> {
     private final RunSteering steering;
 
     Run(RunClient client, String id, Values values, Optional<Supplier<RunCommand.Define>> code) {
-        this(new RunSteering(client, id, code, client.storage().program()), values);
+        this(new RunSteering(client, id, code, client.storage().decider()), values);
     }
 
     private Run(RunSteering steering, Values values) {

@@ -312,7 +312,7 @@ public final class Workflows {
     @CanIgnoreReturnValue
     public Comparison upgrade(Workflow<?, ?> workflow, String id) {
         return new RunUpgrade(
-                        client, id, () -> define(workflow), client.storage().program(), () -> compare(workflow, id))
+                        client, id, () -> define(workflow), client.storage().decider(), () -> compare(workflow, id))
                 .apply();
     }
 

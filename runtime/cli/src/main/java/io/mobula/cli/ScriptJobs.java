@@ -26,6 +26,8 @@ import io.mobula.report.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -146,11 +148,12 @@ record ScriptJobs(TargetOption cluster, Console console) {
                     "The files of %s belong in %s. Run `mobula fetch` there.".formatted(job.id(), top.get())));
         try (Mobula session =
                 Providers.get().connectWithStore(cluster.connectOptions(), offer(top, top.get(), top.get()))) {
+            Instant start = Instant.now().minusSeconds(1);
             SubmittedFolder.Fetched fetched = run(session, node, new SubmittedFolder.Fetch(job.id()));
             if (fetched.copied().isEmpty() && fetched.beside().isEmpty())
                 console.err().println(job.id() + " has no new files");
             List<String> missing = fetched.copied().stream()
-                    .filter(name -> Files.notExists(top.get().resolve(name), NOFOLLOW_LINKS))
+                    .filter(name -> !hasArrived(top.get().resolve(name), start))
                     .toList();
             report(
                     "Fetched ",
@@ -165,6 +168,17 @@ record ScriptJobs(TargetOption cluster, Console console) {
             }
         }
         return true;
+    }
+
+    /** A file that {@code .mobulaignore} names may be here in an old version. */
+    private static boolean hasArrived(Path file, Instant since) {
+        try {
+            return ((FileTime) Files.getAttribute(file, "unix:ctime", NOFOLLOW_LINKS))
+                    .toInstant()
+                    .isAfter(since);
+        } catch (IOException absent) {
+            return false;
+        }
     }
 
     /** Fetches the files that lasting work of this project has written after the end of its program. */

@@ -18,6 +18,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
 import io.mobula.durable.PatientValues;
+import io.mobula.folders.JobFiles;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.ViewedJournal;
@@ -86,6 +87,7 @@ public final class ClusterRunStorage extends JobRunStorage {
     private final Supplier<Manifest> present;
     private final List<SavedValue.File> shippedJars;
     private final String program;
+    private final Supplier<JobFiles> jobFiles;
     private volatile boolean codeHasRoom;
 
     // Guarded by this.
@@ -119,7 +121,12 @@ public final class ClusterRunStorage extends JobRunStorage {
                 : services.journal;
         this.shippedJars = filesOf(code);
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
-        this.program = Sha256.of(hashes.getBytes(StandardCharsets.US_ASCII)).substring(0, NAME_LENGTH);
+        this.program = nameOf(hashes);
+        this.jobFiles = runtime::files;
+    }
+
+    private static String nameOf(String text) {
+        return Sha256.of(text.getBytes(StandardCharsets.UTF_8)).substring(0, NAME_LENGTH);
     }
 
     @Override
@@ -162,6 +169,14 @@ public final class ClusterRunStorage extends JobRunStorage {
     @Override
     public String program() {
         return program;
+    }
+
+    @Override
+    public String decider() {
+        return jobFiles.get()
+                .identity()
+                .map(brought -> nameOf(program + brought))
+                .orElse(program);
     }
 
     @Override

@@ -132,6 +132,11 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     @Override
+    public Optional<String> identity() {
+        return Optional.of(link.program().toString());
+    }
+
+    @Override
     public boolean isInPlace() {
         return isInPlace;
     }

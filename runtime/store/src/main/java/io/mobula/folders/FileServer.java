@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
@@ -80,6 +81,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final Executors executors;
     private final FileVersions versions;
     private final Path root;
+    private final boolean hasCopies;
     private final String probe = ".mobula-probe-" + UUID.randomUUID() + "-";
     private final Map<String, ServedFolder> others = new ConcurrentHashMap<>();
     private final Object addingOther = new Object();
@@ -100,6 +102,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         this.executors = executors;
         this.versions = versions;
         root = settings.folder.root();
+        hasCopies = settings.alwaysCopies || !executors.areAllOnThisMachine();
         versions.follow(self);
     }
 
@@ -129,6 +132,16 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         return value.equals(settings.offer.settings().get(name))
                 || (value.equals(settings.offer.variables().get(name))
                         && remedyForVariables().isEmpty());
+    }
+
+    /** A copy follows only its own program. */
+    @Override
+    public Optional<String> identity() {
+        if (hasCopies) return Optional.of(self.toString());
+        FileOffer offer = settings.offer;
+        return Optional.of(
+                List.of(offer.workingFolder(), new TreeMap<>(offer.variables()), new TreeMap<>(offer.settings()))
+                        .toString());
     }
 
     private boolean sendsVariables(boolean isSameMachine) {

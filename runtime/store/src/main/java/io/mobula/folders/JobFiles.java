@@ -52,6 +52,11 @@ public interface JobFiles {
         return false;
     }
 
+    /** Equal for two jobs whose work finds the same files and settings. Empty if none travel. */
+    default Optional<String> identity() {
+        return Optional.empty();
+    }
+
     default Optional<ProgramFiles> forLibraries() {
         return Optional.empty();
     }

@@ -99,7 +99,13 @@ final class WorkerStart {
     static void enterSharedFolder(PythonWorker worker, WorkerSource source) throws Exception {
         if (source instanceof ProgramSource own && own.program().hasFolderHere())
             use(worker, worker.process.launch().folder());
-        else enterRunFolder(worker, source);
+        else {
+            if (source instanceof ProgramSource own
+                    && own.program().installation().isPresent())
+                System.err.println(
+                        "mobula: The program of this work has ended, so the files that it writes here do not come back");
+            enterRunFolder(worker, source);
+        }
     }
 
     private static void enterRunFolder(PythonWorker worker, WorkerSource source) throws Exception {
