@@ -175,37 +175,40 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     @Override
     public <V> V suggest(String name, Domain<V> domain) {
-        return accepted(new SweepRequest.Suggest(name, domain)).parameter(name, domain);
+        return request(new SweepRequest.Suggest(name, domain)).parameter(name, domain);
     }
 
     @Override
     public void prune() {
         throwUnlessResultsCount();
-        var _ = accepted(new SweepRequest.Prune());
+        var _ = request(new SweepRequest.Prune());
     }
 
-    @Override
-    public void keepFiles(Map<String, Path> files) throws IOException {
-        var _ = request(new SweepRequest.KeepFiles(Optional.empty()));
-        SavedFolder saved = FolderParts.save(RunStorage.of(Mobula.current()), Path.of(id()), files);
-        var _ = request(new SweepRequest.KeepFiles(Optional.of(saved)));
-    }
-
-    private SweepAnswer.Accepted accepted(SweepRequest.Action action) {
+    private SweepAnswer.Accepted request(SweepRequest.Action action) {
         throwIfStopped();
-        Reply reply = request(action);
+        TrialMessage.Requested message = nextRequest(action);
+        Reply reply = untilAnswered(
+                () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
         obey(reply);
         return reply.answer().orElseThrow().orThrow();
     }
 
-    private Reply request(SweepRequest.Action action) {
+    private TrialMessage.Requested nextRequest(SweepRequest.Action action) {
         requests++;
         int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
-        var message = new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
-        // As in ask, the names of this method and this variable are a part of the name of the lambda.
-        Reply reply = untilAnswered(
+        return new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
+    }
+
+    @Override
+    public void keepFiles(Map<String, Path> files) throws IOException {
+        sendFiles(Optional.empty());
+        sendFiles(Optional.of(FolderParts.save(RunStorage.of(Mobula.current()), Path.of(id()), files)));
+    }
+
+    private void sendFiles(Optional<SavedFolder> files) {
+        TrialMessage.Requested message = nextRequest(new SweepRequest.KeepFiles(files));
+        var _ = untilAnswered(
                 () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
-        return reply;
     }
 
     private void throwIfStopped() {
