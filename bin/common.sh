@@ -28,6 +28,7 @@ use_utf8() {
 
 # Sets JAVA_HOME and java. The runtime of a wheel comes first, because its AOT caches fit no other. If there is no suitable JDK, find-jdk prints what to install.
 use_jdk() {
+  local own=${JAVA_HOME:-}
   use_utf8
   if [[ -d $dist/java && -z ${MOBULA_JDK:-} ]]; then
     JAVA_HOME=$dist/java
@@ -36,6 +37,7 @@ use_jdk() {
     JAVA_HOME=$(source "$root/bin/find-jdk") || exit 1
   fi
   export JAVA_HOME
+  [[ $own == "$JAVA_HOME" ]] || export MOBULA_USER_JAVA_HOME=$own # Python's workers get it back
   java=$JAVA_HOME/bin/java
 }
 

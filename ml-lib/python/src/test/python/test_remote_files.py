@@ -129,6 +129,7 @@ service.remove()
 print(*sorted(os.listdir("results")))
 """
 
+CONSENT = {".mobulaproject": "send = ignored-files, variables"}
 FILES = {
     "pyproject.toml": "",
     ".gitignore": "data/\nresults/",
@@ -139,14 +140,18 @@ FILES = {
 }
 
 
+on_cluster = pytest.mark.skipif(not CLUSTER, reason="embedded, nothing is sent")
+
+
 @pytest.fixture
 def run(project, tmp_path):
-    def run(files, mode):
+    def run(files, mode, **more):
         folder = project(FILES | files)
         (folder / "results").mkdir(exist_ok=True)
         variables = os.environ | {"MOBULA_FILES": mode, "COLOUR": "blue", "TZ": "JST-9"}
         variables |= {"MOBULA_DIR": CLUSTER or str(tmp_path), "PYTHONPATH": str(Path(mobula.__file__).parents[1])}
         variables.pop("MOBULA_ADDRESS", None)
+        variables |= {name: value.format(project=folder) for name, value in more.items()}
         command = [sys.executable, "scripts/main.py", "--fast"]
         return subprocess.run(command, cwd=folder, env=variables, capture_output=True, text=True, timeout=LIMIT_SECONDS)
 
@@ -155,7 +160,7 @@ def run(project, tmp_path):
 
 @pytest.mark.parametrize("mode", ["on", "copy"] if CLUSTER else ["on"])
 def test_a_program_has_the_files_and_settings_of_a_plain_run(run, mode):
-    ended = run({"scripts/main.py": MAIN, ".mobulaproject": "send = ignored-files, variables"}, mode)
+    ended = run({"scripts/main.py": MAIN} | CONSENT, mode)
     assert ended.stdout.splitlines() == [
         "19 far blue ['--fast'] 09",
         "large large large",
@@ -170,41 +175,201 @@ def test_a_program_has_the_files_and_settings_of_a_plain_run(run, mode):
 
 @pytest.mark.parametrize("mode", ["on", "copy"] if CLUSTER else ["on"])
 def test_trials_ranks_steps_and_replicas_have_the_whole_project_with_fixed_code(run, mode):
-    ended = run({"scripts/main.py": LIBRARIES, ".mobulaproject": "send = ignored-files, variables"}, mode)
+    ended = run({"scripts/main.py": LIBRARIES} | CONSENT, mode)
     facts = "19 2 far blue 70"
     wanted = [f"own|{facts} 2|{facts}", f"{facts}|{facts}|{facts}", "rank shared-1 shared-2 step"]
     assert [line for line in ended.stdout.splitlines() if "|" in line or "shared" in line] == wanted, ended.stderr
 
 
-@pytest.mark.skipif(not CLUSTER, reason="embedded, no work outlasts its program")
+@on_cluster
 def test_fetch_collects_the_file_that_an_actor_has_written_after_its_program(run):
     script = """
         import os, pathlib, subprocess, sys, mobula
 
-        @mobula.remote(name="late", namespace="files", lifetime="detached", get_if_exists=True)
+        @mobula.remote(name="late", namespace="files", lifetime="detached", get_if_exists=True, max_restarts=1)
         class Clerk:
             def write(self, name):
-                pathlib.Path(name).write_text("here")
+                pathlib.Path(name).write_text(pathlib.Path("data/größe").read_text() + os.environ["COLOUR"])
+                return int(pathlib.Path(f"/proc/{os.getppid()}/stat").read_text().split()[3])  # the executor
 
         clerk = Clerk.remote()
         if os.path.exists("early"):
-            mobula.get(clerk.write.remote("late"))
+            os.kill(mobula.get(clerk.write.remote("late")), 9)
+            mobula.get(clerk.write.options(max_task_retries=3).remote("restarted"))
             subprocess.run([sys.executable, "-m", "mobula", "fetch"])
             mobula.kill(clerk)
-            print(pathlib.Path("late").read_text())
+            print(pathlib.Path("late").read_text(), pathlib.Path("restarted").read_text())
         else:
             mobula.get(clerk.write.remote("early"))
     """
-    ends = [run({"scripts/main.py": script}, "copy") for _ in range(2)]
-    assert [one.stdout for one in ends] == ["", "here\n"], [one.stderr for one in ends]
+    ends = [run({"scripts/main.py": script} | CONSENT, "copy") for _ in range(2)]
+    assert [one.stdout for one in ends] == ["", "largeblue largeblue\n"], [one.stderr for one in ends]
 
 
-@pytest.mark.skipif(not CLUSTER, reason="embedded, nothing is sent")
+@on_cluster
 def test_a_search_in_a_folder_that_has_stayed_behind_names_the_line_of_consent(run):
     script = "import glob, mobula\nmobula.get(mobula.remote(lambda: glob.glob('data/*')).remote())"
     error = run({"scripts/main.py": script}, "copy").stderr.rpartition("IgnoredFileError")[2]
     assert "looks for data/" in error
     assert "send = ignored-files, variables" in error
+
+
+@on_cluster
+def test_generated_programs_see_and_leave_the_folder_of_a_plain_run(run):
+    script = """
+        import contextlib, os, random, shutil, tempfile, mobula
+        from pathlib import Path
+
+        def listing(top):
+            return sorted((str(one), one.is_file() and one.read_text()) for one in Path(top).rglob("*"))
+
+        def body(top, seed, ways, depth):
+            draw, seen = random.Random(seed), [listing(top)]
+            for _ in range(4):
+                one, other = (Path(top, *draw.choices("ab", k=draw.randint(1, 2))) for _ in range(2))
+                with contextlib.suppress(OSError):
+                    match draw.randrange(6):
+                        case 0 | 1: one.write_text(str(seed))
+                        case 2: one.write_text(one.read_text() * 2)
+                        case 3: one.mkdir(parents=True)
+                        case 4: one.rename(other)
+                        case 5: (shutil.rmtree if one.is_dir() else os.remove)(one)
+                if depth and draw.random() < 0.6:
+                    rest = draw.sample(ways, len(ways))
+                    seen.append(rest.pop()(top, draw.random(), rest, depth - 1))
+                seen.append(listing(top))
+            return seen
+
+        @mobula.remote(num_cpus=0.1, scheduling_strategy="SPREAD")
+        class Clerk:
+            def body(self, *arguments):
+                return body(*arguments)
+
+        remotes = [mobula.remote(num_cpus=0)(body), Clerk.remote().body, Clerk.remote().body]
+        calls = [lambda *arguments, one=one: mobula.get(one.remote(*arguments)) for one in remotes]
+
+        def outcome(seed, ways):
+            os.mkdir(str(seed))
+            return body(str(seed), seed, ways, 2)
+
+        remote = [outcome(seed, calls) for seed in range(12)]
+        with tempfile.TemporaryDirectory() as plain:
+            os.chdir(plain)
+            print([seed for seed, seen in enumerate(remote) if seen != outcome(seed, [body] * 3)])
+    """
+    ended = run({"scripts/main.py": script}, "copy")
+    assert ended.stdout == "[]\n", ended.stderr
+
+
+@on_cluster
+def test_a_task_whose_executor_dies_runs_again_without_its_unreturned_files(run, tmp_path):
+    script = f"""
+        import os, pathlib, time, mobula
+
+        def count():
+            with open("src/tariff/rate", "a") as file:
+                file.write("+1")
+            if not os.path.exists("{tmp_path}/died"):
+                os.mkdir("{tmp_path}/died")
+                os.kill(int(pathlib.Path(f"/proc/{{os.getppid()}}/stat").read_text().split()[3]), 9)
+                time.sleep(60)
+
+        mobula.get(mobula.remote(count).remote())
+        print(pathlib.Path("src/tariff/rate").read_text())
+    """
+    ended = run({"scripts/main.py": script}, "copy")
+    assert ended.stdout == "19+1\n", ended.stderr
+
+
+@on_cluster
+def test_only_code_leaves_the_home_folder_even_with_consent(run):
+    script = """
+        import mobula, subprocess
+        print(mobula.get(mobula.remote(lambda: subprocess.getoutput("ls -A; echo $COLOUR").split()).remote()))
+        mobula.get(mobula.remote(lambda: open("diary").read()).remote())
+    """
+    private = dict.fromkeys(["scripts/diary", "scripts/.ssh/key", "scripts/letters/a.py"], "private")
+    consent = {"scripts/.mobulaproject": CONSENT[".mobulaproject"]}
+    ended = run({"scripts/main.py": script} | private | consent, "copy", HOME="{project}/scripts")
+    assert ended.stdout == "['main.py']\n", ended.stderr
+    assert "give the program a folder of its own" in ended.stderr.rpartition("IgnoredFileError")[2]
+
+
+def test_trials_of_a_script_in_the_home_folder_write_into_private_folders(run):
+    script = """
+        import os, pathlib, mobula
+        os.chdir("scripts")
+
+        def fit(config):
+            pathlib.Path(f"out/{config['n']}").touch()
+            return {"files": len(os.listdir("out")), "java": os.environ.get("JAVA_HOME") == "/java-17"}
+
+        search = mobula.sweep("home", fit, space={"n": {"choice": [1, 2]}}, search="grid", maximize="files", quiet=True)
+        print(search.best.value, os.listdir("out"), bool(search.best.metrics["java"]))
+    """
+    ended = run({"scripts/main.py": script, "scripts/out/old": ""}, "on", HOME="{project}/scripts", JAVA_HOME="/java-17")
+    assert ended.stdout == f"2.0 ['old'] {not CLUSTER}\n", ended.stderr
+
+
+@on_cluster
+def test_a_node_that_cannot_run_the_programs_python_refuses_only_a_package_of_another_version(run):
+    collect = """
+        import os, shutil, sys
+        os.makedirs(f"{sys.argv[-1]}/bin")
+        shutil.copy("/bin/false", f"{sys.argv[-1]}/bin/python")
+    """
+    script = """
+        import os, mobula
+        from mobula._remote import offer
+
+        own = offer.setup()
+        packages = own["packages"].replace("joblib-", "joblib-0.")
+        offer.setup = lambda: own | {"installation": "f" * 64, "packages": packages, "collect": os.path.abspath("of.py")}
+        for name in ("numpy", "joblib"):
+            print(mobula.get(mobula.remote(lambda: __import__(name).__name__).remote()))
+    """
+    ended = run({"scripts/main.py": script, "of.py": collect}, "copy")
+    assert ended.stdout == "numpy\n", ended.stderr
+    assert "The program has joblib 0." in ended.stderr
+
+
+@on_cluster
+def test_without_travelling_files_a_task_has_a_private_folder_and_the_paths_of_its_node(run, tmp_path):
+    script = f"""
+        import os, mobula
+        paths = ["scratch", "{tmp_path}/of-node"]
+        mobula.get(mobula.remote(lambda: list(map(os.mkdir, paths))).remote())
+        print(*map(os.path.exists, ["scripts/scratch", *paths]))
+    """
+    ended = run({"scripts/main.py": script}, "off")
+    assert ended.stdout == "False False True\n", ended.stderr
+
+
+@on_cluster
+def test_the_work_of_an_upload_reads_its_large_files(run):
+    script = """
+        import pathlib, mobula
+
+        def size():
+            return len(pathlib.Path("data/big").read_bytes()) >> 20
+
+        def fit(config):
+            return {"size": size()}
+
+        @mobula.workflow
+        def weigh(w):
+            w.signal("go")
+            best = w.sweep("fit", fit, space={"n": {"choice": [1]}}, trials=1, maximize="size")
+            return w.task("size", size), int(best["metrics"]["size"])
+
+        if __name__ == "__main__":
+            pathlib.Path("scripts/data/big").write_bytes(bytes(70 << 20))
+            run = mobula.connect().start(weigh)
+            run.signal("go")
+            print(*run.result())
+    """
+    ended = run({"scripts/main.py": script, "scripts/data/big": "", "scripts/.mobulaignore": "!/data/"}, "")
+    assert ended.stdout == "70 70\n", ended.stderr
 
 
 def test_only_paths_into_the_folder_change_in_a_worker_and_they_change_back(monkeypatch):

@@ -205,4 +205,5 @@ def _is_ignored(path: Path, rules: list[_Rule]) -> bool:
 
 def _refusal(folder: Path, why: str) -> MobulaError:
     remedy = "Give the code a folder of its own, or name what to leave out in a file .mobulaignore"
+    remedy += ". Without connect(), mobula.sweep and its kin take data of any size"
     return MobulaError("PYTHON_PROJECT_INVALID", f"Could not pack the project {folder}: {why}. {remedy}")

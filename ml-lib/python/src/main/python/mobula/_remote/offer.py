@@ -19,6 +19,7 @@ for folder in sys.path:
         print(folder, *(name for name in os.listdir(folder) if name.endswith({_OF_PACKAGE})), sep="\\n")
 """
 """Prints the version, the package folders and the packages of a node's own interpreter."""
+_OF_INTERPRETER = ("PYTHONHASHSEED", "PYTHONOPTIMIZE", "PYTHONUTF8", "PYTHONWARNINGS", "PYTHONINTMAXSTRDIGITS")
 _TOOLS = {"mobula", "uv", "pip", "cloudpickle"}
 """A node does not need these packages in the program's versions."""
 
@@ -38,7 +39,8 @@ def setup() -> dict[str, str]:
         "path": _list(map(os.path.abspath, sys.path)),
         "own": _list(folder for folder in own if folder.is_dir()),
         **{f"file {name}": base64.b64encode(content).decode() for name, content in environment.files().items()},
-        **({"zone": zone} if (zone := _time_zone()) else {}),
+        **({"variable TZ": zone} if (zone := _time_zone()) else {}),
+        **{f"variable {name}": os.environ[name] for name in _OF_INTERPRETER if name in os.environ},
     }
 
 

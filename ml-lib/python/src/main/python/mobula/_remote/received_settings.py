@@ -50,11 +50,11 @@ class Settings(NamedTuple):
     aliases: dict[str, Place]
     """The globals of the script that are objects of its modules, as after `from config import OPTIONS`."""
     path: list[str]
-    """The folders that the program has added to `sys.path` since `init`."""
+    """The folders that the program has added to `sys.path` since `init`. An empty text stands for the others."""
     variables: dict[str, str | None]
     """Those that the program has set or removed since `init`."""
     checksums: dict[str, str]
-    """Of all variables. They are too short to give away a password."""
+    """Of all variables, as `variable_guard` makes them."""
     remedy: str | None
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -156,8 +156,7 @@ def use(fields: tuple[Any, ...]) -> Settings:
         return present
     before, present = present, fields if isinstance(fields, Settings) else Settings(*fields)
     try:
-        first = 1 + len(code_hash.known_roots)  # fixed code wins
-        sys.path[first:first] = [entry for entry in present.path if entry not in sys.path]
+        _extend_path()
         _set_variables()
         for gone in _patches.keys() - {one.id for one in present.changes}:
             del _patches[gone]
@@ -168,6 +167,16 @@ def use(fields: tuple[Any, ...]) -> Settings:
         present = before  # so the next call tries again
         raise
     return present
+
+
+def _extend_path() -> None:
+    place = 1 + len(code_hash.known_roots)  # fixed code wins
+    for entry in present.path:
+        if not entry:
+            place = len(sys.path)
+        elif entry not in sys.path:
+            sys.path.insert(place, entry)
+            place += 1
 
 
 def _empty_caches(before: Settings) -> None:

@@ -1,6 +1,7 @@
 """Collects the settings that travel with a program's code. `received_settings` is the other side."""
 
 import functools
+import itertools
 import os
 import sys
 import threading
@@ -13,10 +14,11 @@ from mobula._protocol.connection import Connection
 from mobula._protocol.packing import Packed
 from mobula._remote import received_settings
 from mobula._remote.received_settings import SentChange, Settings
+from mobula._remote.variable_guard import checksum_of
 from mobula._settings import changes
-from mobula._settings.checksums import checksum_of_text
 from mobula._settings.starter import travels
 from mobula._snapshot.by_value import Pickler
+from mobula._snapshot.module_path import is_installed
 
 _MAX_INLINE_BYTES = 64 << 10
 _MAX_STORED_BYTES = 16 << 20
@@ -72,11 +74,17 @@ class ProgramSettings:
             sent,
             dict(changes.log.epochs) if sent else {},
             _aliases(),
-            [os.path.abspath(entry) for entry in sys.path if entry not in self._path],
+            self._added_path(),
             {} if self._remedy else later,
-            {name: checksum_of_text(value) for name, value in now.items()},
+            {name: checksum_of(name, value) for name, value in now.items()},
             self._remedy,
         )
+
+    def _added_path(self) -> list[str]:
+        added = [entry for entry in sys.path if entry not in self._path]
+        early = list(itertools.takewhile(lambda entry: not is_installed(entry), sys.path))
+        front = [os.path.abspath(entry) for entry in added if entry in early]
+        return [*front, "", *(os.path.abspath(entry) for entry in added if entry not in early)]
 
     def _pack(self, change: changes.Change, max_inline_bytes: int = _MAX_INLINE_BYTES) -> SentChange | None:
         sent = SentChange(os.urandom(8), change.place, change.epoch, change.is_inside, None, [])

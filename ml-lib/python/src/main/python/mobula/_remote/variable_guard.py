@@ -1,6 +1,7 @@
 """Stops a worker that reads an environment variable of which it lacks the program's value."""
 
 import os
+import re
 import sys
 import traceback
 from typing import TYPE_CHECKING
@@ -17,6 +18,7 @@ _had: set[tuple[str, str]] = set()
 """The values that this worker has had. If one differs now, its own code has set it."""
 _remedy: str | None = None
 _warned: set[str] = set()
+_OF_SECRET = re.compile(r"PASSW|SECRET|CREDENTIAL|(^|_)(PASS|PIN|PWD)$", re.IGNORECASE)
 _READERS = ("os", "collections.abc", __name__)
 
 if TYPE_CHECKING:
@@ -27,6 +29,11 @@ else:
 
 class WithheldVariableError(ValueError):
     """No `KeyError`, because `os.getenv` would swallow that."""
+
+
+def checksum_of(name: str, value: str) -> str:
+    """A checksum of 16 bits would give away a short password. So a node may have any value of its own for one."""
+    return "" if _OF_SECRET.search(name) else checksum_of_text(value)
 
 
 def expect(checksums: dict[str, str], remedy: str | None) -> None:
@@ -41,7 +48,7 @@ def expect(checksums: dict[str, str], remedy: str | None) -> None:
 
 def _checksum(name: str) -> str | None:
     value = os.environb.get(os.fsencode(name))
-    return None if value is None else checksum_of_text(moved_paths.there(os.fsdecode(value)))
+    return None if value is None else checksum_of(name, moved_paths.there(os.fsdecode(value)))
 
 
 class _GuardedEnviron(_Environ):

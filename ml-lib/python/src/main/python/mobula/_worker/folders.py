@@ -15,7 +15,7 @@ from pathlib import Path
 
 from mobula._protocol.caller import ask
 from mobula._snapshot import digest
-from mobula._worker import ignored, targets
+from mobula._worker import ignored, linked, targets
 
 _MIN_IDLE_SECONDS = 60
 _MAX_IDLE_SECONDS = 7 * 24 * 3600
@@ -42,6 +42,8 @@ def use(folder: str, original: str) -> None:
         os.environ["PYTHONPATH"] = os.pathsep.join(map(moved, os.environ["PYTHONPATH"].split(os.pathsep)))
     targets.set_folder(folder)
     ignored.guard(folder)
+    if os.path.exists(os.path.join(folder, ".mobula-large.json")):
+        linked.guard(folder, "Large files are not saved with the work, so start it again from its folder")
 
 
 def enter(folder: str, original: str) -> None:

@@ -5,17 +5,22 @@ import os
 import shutil
 import stat
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from pathlib import Path
 from typing import Any
 
 from mobula._worker.ignored import IgnoredFileError
 
 _CHANGED, _NOT_SENT = "/mobula/changed-since-the-start", "/mobula/not-sent"
-_EVENTS = frozenset(("open", "os.listdir", "os.scandir"))
+_EVENTS = frozenset(("open", "os.listdir", "os.scandir", "os.mkdir"))
 
 
-def guard(folder: str, remedy: str) -> None:
+_shared: set[str] = set()
+
+
+def guard(folder: str, remedy: str, shared_folders: Sequence[str] = ()) -> None:
     folder = os.path.realpath(folder) + os.sep
+    _shared.update(folder + one for one in shared_folders)
     sys.addaudithook(functools.partial(_check, folder, remedy))
     os.lstat = functools.partial(_lstat, folder, os.lstat)
 
@@ -40,10 +45,21 @@ def _target(folder: str, path: Any) -> str | None:
     return target if os.path.isabs(target) and not target.startswith(folder) else None
 
 
+def _unshare(folder: str, path: str) -> None:
+    """Before a write into a folder that is one link, makes it a private folder with a link for each file."""
+    for place in reversed([Path(path), *Path(path).parents]):
+        if str(place) in _shared and (target := _target(folder, place)) and os.path.isdir(target):
+            _shared.discard(str(place))
+            place.unlink()
+            shutil.copytree(target, place, symlinks=True, copy_function=os.symlink)
+
+
 def _check(folder: str, remedy: str, event: str, arguments: tuple[Any, ...]) -> None:
     if event not in _EVENTS or not isinstance(arguments[0], str | bytes | os.PathLike):
         return
-    if (target := _target(folder, arguments[0])) is None:
+    if event == "os.mkdir" or (event == "open" and arguments[2] & (os.O_WRONLY | os.O_RDWR)):
+        _unshare(folder, os.path.abspath(os.fsdecode(arguments[0])))
+    if event == "os.mkdir" or (target := _target(folder, arguments[0])) is None:
         return
     path = os.path.abspath(os.fsdecode(arguments[0]))
     flags = arguments[2] if event == "open" else os.O_RDONLY

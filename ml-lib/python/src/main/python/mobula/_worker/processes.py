@@ -40,12 +40,21 @@ def main(role: str, *arguments: str) -> None:
     if os.path.exists(cloudpickle := os.path.join(folder, CLOUDPICKLE_FILE)):
         sys.path.insert(2, cloudpickle)
     faulthandler.enable()
+    _restore_java_home()
     imports.listener = None  # only a program sends its changes
     del sys.argv[1:]
     start.restore(folder)
     if role == "worker":
         _work(*(socket.socket(fileno=int(descriptor)) for descriptor in rest))
     _Parent(role == "fork", folder).run(rest)
+
+
+def _restore_java_home() -> None:
+    """The script `mobula` has replaced it, and a library such as PySpark may need the user's own Java."""
+    if own := os.environ.pop("MOBULA_USER_JAVA_HOME", None):
+        os.environ["JAVA_HOME"] = own
+    elif own is not None:
+        os.environ.pop("JAVA_HOME", None)
 
 
 class _Parent:

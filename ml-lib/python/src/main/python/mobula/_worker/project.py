@@ -42,6 +42,6 @@ def use_fixed_code(unpacked: str) -> None:
     if top != fixed:
         imports.shown_in = fixed, top
     elif layout["data"] or layout["sharedFolders"]:
-        linked.guard(fixed, _remedy)
+        linked.guard(fixed, _remedy, layout["sharedFolders"])
     os.makedirs(working := Path(top, layout["workingFolder"]), exist_ok=True)
     targets.work_in(top, str(working))

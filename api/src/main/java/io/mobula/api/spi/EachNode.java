@@ -1,5 +1,10 @@
 package io.mobula.api.spi;
 
+import java.util.function.Consumer;
+import java.io.IOException;
+import io.mobula.api.error.JobException;
+import java.util.Optional;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
@@ -19,6 +24,29 @@ public final class EachNode {
                         .preferNode(node.name())
                         .<T>submit(task))
                 .toList();
+    }
+
+    /** Waits for tasks that fetch the program. One node's failure is only noted, because the work may never run there. */
+    public static void await(List<ObjectRef<Boolean>> tasks, Consumer<String> notes) {
+        for (ObjectRef<Boolean> task : tasks) {
+            try {
+                var _ = task.get();
+            } catch (TaskFailedException | JobException failure) {
+                notes.accept("A node lacks this program's data and packages. " + failure.getMessage());
+            }
+        }
+    }
+
+    /** Calls {@link ProgramFiles#keep}. */
+    public record KeepProgram() implements Task<Boolean> {
+        @Override
+        public Boolean call() throws IOException {
+            Optional<ProgramFiles> files = Providers.get().programFiles();
+            if (files.isEmpty()) return false;
+            files.get().keep();
+            SubmittedFolder.keep(files.get().workingFolder());
+            return true;
+        }
     }
 
     /** Calls {@link ProgramFiles#collectLeft}, and returns all paths. */

@@ -38,6 +38,9 @@ public interface ProgramFiles {
 
     Map<String, String> settings();
 
+    /** Keeps the folder and the settings on this machine, for work of the job that starts after the program's end. */
+    void keep() throws IOException;
+
     /** Sends the files that the work of ended programs of this folder has written on this node. Returns their paths. */
     List<String> collectLeft();
 

@@ -109,9 +109,10 @@ public record SubmittedFolder(Path path) {
         }
     }
 
-    /** Notes that work which outlasts its program needs this top of a project. Does nothing unless it was submitted. */
-    public static void keep(Path top) throws IOException {
-        if (top.startsWith(root())) Files.writeString(top.resolveSibling(IN_USE), "");
+    /** Notes that work which outlasts its program needs the project around this folder, if that was submitted. */
+    static void keep(Path folder) throws IOException {
+        if (UserCache.folder().isEmpty() || !folder.startsWith(root())) return;
+        Files.writeString(root().resolve(root().relativize(folder).getName(0)).resolve(IN_USE), "");
     }
 
     /** Deletes the folder, unless lasting work needs it. Call it when the job has ended, and its files have arrived. */

@@ -127,18 +127,48 @@ class ProgramsOnHostsProcessIT {
                 "true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n",
                 outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
-                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
+                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", "The code looks for data/", CONSENT);
+    }
+
+    @Test
+    void lastingJavaWorkHasItsFilesAndVariablesOnEachHostAfterARestart() throws IOException {
+        saveData("late");
+        lab.save("late/Late.java", """
+                import io.mobula.api.Mobula;
+
+                static class Clerk {
+                    long copy() {
+                        Mobula mobula = Mobula.current();
+                        for (String host : List.of("a", "b"))
+                            mobula.task().onNode(host).submit(() -> Files.writeString(Path.of("from-" + host),
+                                    Files.readString(Path.of("data/sales.csv")) + System.getenv("COLOUR")).toString()).get();
+                        return 0;
+                    }
+                }
+
+                static void main(String[] words) {
+                    try (Mobula mobula = Mobula.connect()) {
+                        var clerk = mobula.actor().name("clerk").detached().maxRestarts(-1).getOrStart(Clerk.class, Clerk::new);
+                        if (words.length > 0) clerk.callAsync(Clerk::copy).get();
+                    }
+                }
+                """);
+        outputOf("late", "COLOUR=red mobula run Late.java; mobula cluster down; mobula cluster up --wait 5m");
+
+        outputOf("late", "mobula submit Late.java -- copy; mobula fetch");
+
+        assertEquals("1 2 3red1 2 3red", outputOf("late", "cat from-a from-b"));
     }
 
     @Test
     void aProjectOfScikitLearnHasTheResultsThatItHasOnTheLaptop() throws IOException {
         lab.succeeds("cp -r $PRODUCT/examples/src/test/resources/churn .");
         lab.save("churn/.gitignore", "data/\nresults/\n");
-        lab.save("churn/.mobulaproject", CONSENT);
+        
         String train = "CHURN_SEED=1 python scripts/train.py 2000";
         outputOf("churn", "python scripts/make_data.py; MOBULA_DIR=~/embedded " + train + "; mv results ~/expected");
-        outputOf("churn", train + " 2>~/notes");
-        lab.succeeds("mobula serve remove churn; cat notes", "runs on the hosts at 10.78.0.1");
+        outputOf("churn", "echo y | script -qec '" + train + "' ~/notes");
+        lab.succeeds("mobula serve remove churn; cat notes", "Saved '" + CONSENT, "runs on the hosts at 10.78.0.1");
         lab.succeeds("diff -r expected churn/results; cat expected/answer.txt", "{'depth': 5} 0.9");
     }
 

@@ -60,6 +60,9 @@ public final class ProgramCheck {
     private static final Pattern SEARCHED_FILES = Pattern.compile(
             "META-INF/(services/|javamail|mailcap).*|logback[^/]*|(application|reference)\\.conf|io/mobula/.*");
 
+    private static final Pattern ORDERED_BY_HASH = Pattern.compile(
+            "java/util/(HashMap|HashSet|concurrent/ConcurrentHashMap|stream/Collectors\\.(groupingBy|toMap|toSet))");
+
     /** Whether the warm JVM can read the caller's standard input. */
     public enum Input {
         SHARED,
@@ -69,6 +72,7 @@ public final class ProgramCheck {
     private final Input input;
     private final Set<String> packages = new HashSet<>();
     private final Set<String> types = new HashSet<>();
+private boolean ordersByHash;
 
     ProgramCheck(Input input) {
         this.input = input;
@@ -137,6 +141,10 @@ public final class ProgramCheck {
     private void checkUse(String user, String used) throws NeedsNewJvm {
         if (input == Input.NOT_SHARED && used.equals("java/lang/System.in"))
             throw new NeedsNewJvm(user + " reads the standard input, which is not a pipe");
+        // The hash code of an enum depends on the JVM's history. A seeded program would give another result each time.
+        ordersByHash |= ORDERED_BY_HASH.matcher(used).matches();
+        if (ordersByHash && types.contains("java/lang/Enum"))
+            throw new NeedsNewJvm(user + " uses enums or hash tables, and the program has both");
         for (String name : NAMES)
             if (used.startsWith(name)) throw new NeedsNewJvm(user + " uses " + used.replace('/', '.'));
     }

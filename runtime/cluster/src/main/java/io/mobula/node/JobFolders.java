@@ -1,5 +1,7 @@
 package io.mobula.node;
 
+import io.mobula.folders.KeptPrograms;
+import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import io.mobula.code.BlobFetcher;
 import io.mobula.control.JobSpec;
@@ -25,7 +27,8 @@ import org.slf4j.Logger;
 /** Gives the jobs that run in this process the folders of their programs. Thread safety: any thread. */
 final class JobFolders implements AutoCloseable {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
-    private static final Logger LOG = LazyLogger.of(JobFolders.class);
+    private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
+private static final Logger LOG = LazyLogger.of(JobFolders.class);
 
     /** Otherwise each waiting task would have the program read a folder that is too large. */
     private static final Duration KEEP_FAILURE = Duration.ofSeconds(10);
@@ -55,14 +58,15 @@ final class JobFolders implements AutoCloseable {
 
         if (!spec.offersFiles()) return JobFiles.NONE;
         var link = new Link(job);
-        Failure last = failures.get(job);
-        if (last != null && System.nanoTime() - last.atNanos < KEEP_FAILURE.toNanos() && !link.hasEnded())
+        boolean hadEnded = link.hasEnded();
+Failure last = failures.get(job);
+        if (last != null && System.nanoTime() - last.atNanos < KEEP_FAILURE.toNanos() && !hadEnded)
             throw FileFailures.notSent(last.cause);
         try {
             var client = new FileClient(
                     link,
                     node.peers().sessions().fileVersions(),
-                    FileCache.ofUser(node.setup().config().node().dataDir()),
+                    new KeptPrograms(FileCache.ofUser(node.setup().config().node().dataDir()), node.setup().cluster(), this::isOver),
                     spec.jobShare().project().text());
             clients.put(job, client);
             enter(client, job);
@@ -73,9 +77,16 @@ final class JobFolders implements AutoCloseable {
             // The cancel of one task must not fail the work that waits behind it.
             if (!Thread.currentThread().isInterrupted()) failures.put(job, new Failure(failure, System.nanoTime()));
             if (!link.hasEnded()) throw FileFailures.notSent(failure);
-            LOG.info("The program of {} has ended, so relative paths of its Java work begin in {}", job, firstFolder);
+            if (!hadEnded) return open(job, spec);
+LOG.warn("This node lacks the files and settings of {}, so its Java work has the node's, in {}: {}", job, firstFolder, failure.getMessage());
             return JobFiles.NONE;
         }
+    }
+
+    private boolean isOver(ProcessId job) {
+return node.control().isOver(job).toCompletableFuture()
+                .completeOnTimeout(false, LOOKUP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private void enter(FileClient client, ProcessId job) throws IOException {

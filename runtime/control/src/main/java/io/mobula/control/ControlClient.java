@@ -96,6 +96,12 @@ public interface ControlClient extends AutoCloseable {
     /** The job of a driver, from the local cache or the log. The log keeps the job of a dead driver as long as one of its detached actors lives. */
     CompletionStage<JobSpec> job(ProcessId driver);
 
+    /** Whether the log certainly lacks the job. Only the text tells that, because a closed connection has the same code. */
+    default CompletionStage<Boolean> isOver(ProcessId driver) {
+        String text = String.valueOf(ClusterControl.noSuchJob(driver).getMessage());
+        return job(driver).handle((_, failure) -> String.valueOf(failure).contains(text));
+    }
+
     /** Asks the leader for the present home of a driver; empty if the driver is dead. Fails if no leader can tell. */
     default CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
         String message =

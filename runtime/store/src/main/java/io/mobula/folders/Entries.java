@@ -26,7 +26,11 @@ final class Entries {
     }
 
     static boolean isWithheld(FileEntry entry) {
-        return entry.getKind() == FileKind.WITHHELD_FILE || entry.getKind() == FileKind.WITHHELD_FOLDER;
+        return isWithheld(entry.getKind());
+}
+
+static boolean isWithheld(FileKind kind) {
+return kind == FileKind.WITHHELD_FILE || kind == FileKind.WITHHELD_FOLDER;
     }
 
     /** Whether a copy of the folder has the path. */

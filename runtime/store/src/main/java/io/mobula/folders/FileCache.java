@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.nio.file.NoSuchFileException;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.UserCache;
 import io.mobula.code.Sha256;
@@ -30,6 +31,11 @@ public record FileCache(Path folder) {
     /** The folder of all {@link LeftFiles}, which are no cache. */
     private static final String LEFT = "left";
 
+    private static final String KEPT = "kept";
+
+    /** The ending of a link beside a copy, which leads to a file of {@link KeptPrograms}. */
+    private static final String OWNER = ".owner";
+
     private static final Duration MAX_UNUSED = Duration.ofDays(7);
     private static final long MAX_UNUSED_BYTES = 50L << 30;
     private static final int KEY_CHARS = 16;
@@ -48,6 +54,12 @@ public record FileCache(Path folder) {
     record Slot(Path folder, FileChannel lock) implements AutoCloseable {
         Path index() {
             return Path.of(folder + INDEX);
+        }
+
+        void reserveFor(Path program) throws IOException {
+            if (ownerOf(folder).isPresent()) return;
+            Files.deleteIfExists(Path.of(folder + OWNER));
+            Files.createSymbolicLink(Path.of(folder + OWNER), program);
         }
 
         @Override
@@ -70,6 +82,10 @@ public record FileCache(Path folder) {
         return new LeftFiles(named.resolveSibling(LEFT).resolve(named.getFileName()));
     }
 
+    Path keptPrograms() throws IOException {
+        return Files.createDirectories(pathOf("").resolveSibling(KEPT));
+    }
+
     private Path pathOf(String description) throws IOException {
         Files.createDirectories(
                 folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -80,8 +96,33 @@ public record FileCache(Path folder) {
     /** Takes the first unused copy of the folder with this description, or else a new one. */
     Slot take(String description) throws IOException {
         for (int number = 1; ; number++) {
-            Optional<Slot> slot = tryLock(Path.of(pathOf(description) + "-" + number));
+            Optional<Slot> slot = tryLock(Path.of(pathOf(description) + "-" + number), Optional.empty());
             if (slot.isPresent()) return slot.get();
+        }
+    }
+
+    /** Takes an unused copy that is reserved for this program. */
+    Optional<Slot> takeAgain(String description, Path program) throws IOException {
+        for (int number = 1; ; number++) {
+            Path copy = Path.of(pathOf(description) + "-" + number);
+            if (!Files.exists(Path.of(copy + ".lock"))) return Optional.empty();
+            Optional<Slot> slot = tryLock(copy, Optional.of(program));
+            if (slot.isPresent()) return slot;
+        }
+    }
+
+    private static Optional<Slot> tryLock(Path copy, Optional<Path> owner) throws IOException {
+        Optional<Slot> slot = ownerOf(copy).equals(owner) ? tryLock(copy) : Optional.empty();
+        if (slot.isEmpty() || ownerOf(copy).equals(owner)) return slot;
+        slot.get().close();
+        return Optional.empty();
+    }
+
+    private static Optional<Path> ownerOf(Path copy) throws IOException {
+        try {
+            return Optional.of(Path.of(copy + OWNER).toRealPath());
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
         }
     }
 
@@ -99,7 +140,7 @@ public record FileCache(Path folder) {
         var used = new HashMap<Path, Long>();
         try (Stream<Path> entries = Files.list(folder.toRealPath())) {
             entries.filter(Files::isDirectory)
-                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(LEFT))
+                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(LEFT) && !copy.endsWith(KEPT))
                     .forEach(copy -> used.put(copy, copy.toFile().lastModified()));
         }
         var sizes = new HashMap<Path, Long>();
@@ -107,7 +148,7 @@ public record FileCache(Path folder) {
         long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         for (Path copy :
                 used.keySet().stream().sorted(Comparator.comparing(used::get)).toList()) {
-            boolean isOld = used.get(copy) < System.currentTimeMillis() - MAX_UNUSED.toMillis();
+            boolean isOld = ownerOf(copy).isEmpty() && used.get(copy) < System.currentTimeMillis() - MAX_UNUSED.toMillis();
             if (isOld || totalBytes > MAX_UNUSED_BYTES || freeBytes() < neededBytes) deleteIfUnused(copy);
             totalBytes -= sizes.get(copy);
         }
@@ -128,7 +169,8 @@ public record FileCache(Path folder) {
         Optional<Slot> unused = tryLock(copy);
         if (unused.isEmpty()) return;
         try (Slot slot = unused.get()) {
-            FileTrees.delete(copy);
+            Files.deleteIfExists(Path.of(copy + OWNER));
+FileTrees.delete(copy);
             Files.deleteIfExists(slot.index());
         }
     }

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.folders.proto.KeptProgram;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
@@ -22,6 +23,11 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     private final ProgramLink link;
     private final FileVersions versions;
     private final FileCache cache;
+    private final KeptPrograms kept;
+
+    /** Present if the program had ended before this executor began. */
+    private final Optional<KeptProgram> ended;
+
     private final Welcome welcome;
     private final Path original;
     private final String user;
@@ -30,15 +36,17 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     private volatile Optional<FolderCopy> copy = Optional.empty();
 
     /** @param owner keeps the copies of different teams apart */
-    public FileClient(ProgramLink link, FileVersions versions, FileCache cache, String owner) throws IOException {
+    public FileClient(ProgramLink link, FileVersions versions, KeptPrograms kept, String owner) throws IOException {
         this.link = link;
         this.versions = versions;
-        this.cache = cache;
+        this.kept = kept;
+cache = kept.cache();
         versions.follow(link.program());
-        welcome = link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
+        ended = link.hasEnded() ? kept.find(link.program()) : Optional.empty();
+welcome = ended.isPresent() ? ended.get().getWelcome() : link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
         original = Path.of(welcome.getFolder());
         user = owner + "\0" + welcome.getUser();
-        isInPlace = seesOriginal();
+        isInPlace = ended.isPresent() ? ended.get().getIsInPlace() : seesOriginal();
     }
 
     /** On another machine, only a new file proves it: machines from one image have equal paths and inodes. */
@@ -64,11 +72,16 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     /** Returns when the program's folder is here. */
     public void fetchFolder() throws IOException {
-        if (isInPlace) return;
-        var opened = new FolderCopy(link, versions, cache, user + "\0" + original);
+        if (isInPlace && !Files.isDirectory(workingFolder())) throw new IOException(workingFolder() + " is gone");
+if (isInPlace) return;
+        String key = user + "\0" + original;
+        kept.forgetEnded();
+        Optional<FileCache.Slot> reserved = cache.takeAgain(key, kept.fileOf(link.program()));
+        if (ended.isPresent() && reserved.isEmpty()) throw new IOException("this node's copy was deleted, or is in use");
+        var opened = new FolderCopy(link, versions, cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
         copy = Optional.of(opened);
         served.add(opened.index);
-        opened.fill();
+        if (ended.isEmpty()) opened.fill();
         Files.createDirectories(workingFolder());
     }
 
@@ -143,7 +156,23 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public Optional<Copy> copy() {
-        return copy.map(own -> new Copy(original, own.index.root(), own.withheld(), welcome.getRemedy()));
+        return copy.map(own -> new Copy(original, own.index.root(), withheld(), welcome.getRemedy()));
+    }
+
+    private List<String> withheld() {
+        return ended.isPresent() ? ended.get().getWithheldList() : copy.map(FolderCopy::withheld).orElse(List.of());
+    }
+
+    @Override
+    public void explain(Throwable failure) {
+        copy().flatMap(own -> FileFailures.ofWithheld(failure, own, workingFolder())).ifPresent(failure::addSuppressed);
+    }
+
+    @Override
+    public synchronized void keep() throws IOException {
+        kept.save(link.program(), KeptProgram.newBuilder().setWelcome(welcome).setIsInPlace(isInPlace).addAllWithheld(withheld()).build());
+        if (copy.isPresent()) copy.get().slot.reserveFor(kept.fileOf(link.program()));
+        else kept.forgetEnded();
     }
 
     @Override
@@ -182,7 +211,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         Path saved = cache.index(user + "\0" + name);
         served.add(index);
         FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
-        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, FolderIndex.read(saved), cache))
+        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, saved, cache))
                 .pull(_ -> true);
         index.save(saved);
     }

@@ -1,5 +1,10 @@
 package io.mobula.folders;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.mobula.api.spi.EachNode;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.ObjectRef;
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
@@ -88,7 +93,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final Map<ProcessId, LastCommit> commits = new ConcurrentHashMap<>();
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
-    private volatile Optional<OwnFolder> own = Optional.empty();
+    private final AtomicBoolean hasLastingWork = new AtomicBoolean();
+private volatile Optional<OwnFolder> own = Optional.empty();
     private volatile boolean hasOtherWriters;
 
     /** Whether another machine writes to the folder itself, which the kernel does not report. */
@@ -142,6 +148,24 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         return Optional.of(
                 List.of(offer.workingFolder(), new TreeMap<>(offer.variables()), new TreeMap<>(offer.settings()))
                         .toString());
+    }
+
+    /** The first round serves a program that is killed. The second brings the copies up to date. */
+    @Override
+    public Optional<Runnable> leaveOnNodes(Mobula session) {
+        if (hasLastingWork.getAndSet(true)) return Optional.empty();
+        var keep = new EachNode.KeepProgram();
+        String name = "keep the program's files";
+        List<ObjectRef<Boolean>> first = hasCopies
+                ? EachNode.submit(session, name, keep)
+                : List.of(session.task().name(name).cpus(0).<Boolean>submit(keep)); // all nodes have one cache
+        return Optional.of(() -> {
+            try {
+                EachNode.await(hasCopies ? EachNode.submit(session, name, keep) : first, settings.notes);
+            } catch (MobulaException stopped) {
+                settings.notes.accept("The nodes may lack this program's newest files. " + stopped.getMessage());
+            }
+        });
     }
 
     private boolean sendsVariables(boolean isSameMachine) {

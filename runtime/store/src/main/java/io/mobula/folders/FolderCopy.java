@@ -49,12 +49,12 @@ final class FolderCopy implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(FolderCopy.class);
 
     final FolderIndex index;
+final FileCache.Slot slot;
     final AtomicInteger runningBodies = new AtomicInteger();
 
     private final ProgramLink link;
     private final FileVersions versions;
-    private final FileCache.Slot slot;
-    private final Path sharedIndex;
+        private final Path sharedIndex;
     private final LeftFiles left;
     private final String name = "left-" + System.currentTimeMillis();
     private final FolderWatch watch = FolderWatch.open();
@@ -78,24 +78,26 @@ final class FolderCopy implements AutoCloseable {
     private volatile boolean hasOpenFiles;
 
     /** @param key names the program's folder among all that this machine may get */
-    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key) throws IOException {
+    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key, FileCache.Slot slot) throws IOException {
         this.link = link;
         this.versions = versions;
         sharedIndex = cache.index(key);
         left = cache.left(key);
-        slot = cache.take(key);
+        this.slot = slot;
         try {
             Path drafts = slot.folder().resolve("drafts");
             FileTrees.delete(drafts);
             if (!Files.exists(slot.folder())) cache.makeRoom(0);
-            index = new FolderIndex(Files.createDirectories(slot.folder().resolve("files")));
+            Path root = Files.createDirectories(slot.folder().resolve("files"));
+            FolderIndex saved = FolderIndex.read(slot.index());
+            index = saved.root().equals(root) ? saved : new FolderIndex(root);
             new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
-                    .differences(Set.of(""), FolderIndex.read(slot.index()))
+                    .differences(Set.of(""), index)
                     .forEach(index::put);
             changes = new FolderPull(
                     link,
                     FileQuestion.getDefaultInstance(),
-                    new FolderPull.Target(index, drafts, FolderIndex.read(sharedIndex), cache));
+                    new FolderPull.Target(index, drafts, sharedIndex, cache));
         } catch (IOException | RuntimeException failure) {
             watch.close();
             slot.close();
@@ -106,6 +108,7 @@ final class FolderCopy implements AutoCloseable {
     /** Makes the copy equal to the program's folder, whatever an earlier program has left in it. */
     void fill() throws IOException {
         reached(changes.pull(_ -> true));
+if (!index.isWorthSaving() && Files.exists(slot.index())) return;
         index.save(slot.index());
         index.save(sharedIndex);
     }
@@ -121,8 +124,8 @@ final class FolderCopy implements AutoCloseable {
 
     void await(long wanted) {
         if (!lacks(wanted)) return;
-        run(() -> {
-            if (!lacks(wanted)) return;
+        runUnlessEnded(() -> {
+if (!lacks(wanted)) return;
             returnChanges();
             var open = new OpenFiles(index.root());
             reached(changes.pull(entry -> admits(entry, open)));
@@ -163,8 +166,8 @@ final class FolderCopy implements AutoCloseable {
     /** Returns when the program has the files that were closed so far (FILE-1). */
     void publish() {
         if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) {
-            if (!link.hasEnded()) run(this::returnChanges);
-            if (link.hasEnded()) run(() -> leaveChanges(path -> !watch.isOpen(path)));
+            if (!link.hasEnded()) runUnlessEnded(this::returnChanges);
+            if (link.hasEnded() && !worker.isShutdown()) run(() -> leaveChanges(path -> !watch.isOpen(path)));
         }
     }
 
@@ -246,6 +249,14 @@ final class FolderCopy implements AutoCloseable {
     }
 
     /** Work that outlives its program goes on in the copy as it is. */
+    private void runUnlessEnded(Work work) {
+        try {
+            run(work);
+        } catch (JobException failure) {
+            if (!link.hasEnded()) throw failure;
+        }
+    }
+
     private void run(Work work) {
         try {
             worker.submit(() -> {
@@ -255,7 +266,7 @@ final class FolderCopy implements AutoCloseable {
                     .get();
         } catch (ExecutionException | RejectedExecutionException failure) {
 
-            if (!link.hasEnded()) throw FileFailures.notSent(failure);
+            throw FileFailures.notSent(failure);
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
             throw new WaitInterruptedException(
@@ -307,7 +318,7 @@ final class FolderCopy implements AutoCloseable {
         try (slot;
                 watch) {
             leaveChanges(_ -> true);
-            index.save(slot.index());
+if (index.isWorthSaving()) index.save(slot.index());
         } catch (IOException failure) {
             LOG.warn("Could not close the copy {}: {}", slot.folder(), failure.toString());
         }

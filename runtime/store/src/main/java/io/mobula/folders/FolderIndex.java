@@ -22,9 +22,18 @@ import java.util.TreeMap;
 
 /** The entries of a folder when it was last compared with its peer. Serves the files by their hashes. Thread safety: any thread. */
 final class FolderIndex implements BlobSource {
-    private final Path root;
+    /** The time to save an entry, and that to open a file, each as the bytes that can be hashed in it. */
+private static final int COST_OF_SAVING = 500;
+
+private static final int COST_OF_OPENING = 10_000;
+
+private final Path root;
     private final NavigableMap<String, IndexedFile> byPath = new TreeMap<>();
-    private final Map<String, SequencedSet<String>> pathsByHash = new HashMap<>();
+    
+/** Empty until a file is asked for. */
+private final Map<String, SequencedSet<String>> pathsByHash = new HashMap<>();
+
+private long unsavedCost;
 
     FolderIndex(Path root) {
         this.root = root;
@@ -47,17 +56,32 @@ final class FolderIndex implements BlobSource {
         return get(path).getEntry();
     }
 
+    synchronized FileKind kind(String path) {
+        return byPath.getOrDefault(path, IndexedFile.getDefaultInstance()).getEntry().getKind();
+    }
+
+    synchronized boolean has(IndexedFile file) {
+        IndexedFile known = byPath.get(file.getEntry().getPath());
+        return known == null ? file.getEntry().getKind() == FileKind.ABSENT : known.equals(file);
+    }
+
     synchronized void put(IndexedFile file) {
         FileEntry entry = file.getEntry();
         String path = entry.getPath();
         IndexedFile before = entry.getKind() == FileKind.ABSENT ? byPath.remove(path) : byPath.put(path, file);
-        if (before != null)
+        if (!file.equals(before)) unsavedCost += COST_OF_OPENING + entry.getSizeBytes();
+if (pathsByHash.isEmpty()) return;
+if (before != null)
             pathsByHash.computeIfPresent(
                     before.getEntry().getSha256(), (_, paths) -> paths.remove(path) && paths.isEmpty() ? null : paths);
-        if (entry.getKind() == FileKind.FILE)
+        addHash(entry);
+}
+
+private void addHash(FileEntry entry) {
+if (entry.getKind() == FileKind.FILE)
             pathsByHash
                     .computeIfAbsent(entry.getSha256(), _ -> new LinkedHashSet<>(1))
-                    .add(path);
+                    .add(entry.getPath());
     }
 
     /** The paths within a folder, at any depth. */
@@ -69,21 +93,27 @@ final class FolderIndex implements BlobSource {
     /** The file may have changed since, so a reader must check the hash. */
     @Override
     public synchronized Optional<Blob> find(String sha256) {
-        return Optional.ofNullable(pathsByHash.get(sha256))
+        if (pathsByHash.isEmpty()) byPath.values().forEach(file -> addHash(file.getEntry()));
+return Optional.ofNullable(pathsByHash.get(sha256))
                 .map(SequencedSet::getFirst)
                 .map(path -> new Blob.InFile(root.resolve(path), entry(path).getSizeBytes()));
     }
 
     /** A saved index only spares hashing and fetching, so a missing or damaged one counts as empty. */
     static FolderIndex read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            SavedIndex saved = SavedIndex.parseFrom(in);
+        try {
+            SavedIndex saved = SavedIndex.parseFrom(Files.readAllBytes(file));
             var index = new FolderIndex(Path.of(saved.getFolder()));
-            saved.getFilesList().forEach(index::put);
+            saved.getFilesList().forEach(one -> index.byPath.put(one.getEntry().getPath(), one));
             return index;
         } catch (IOException unusable) {
             return new FolderIndex(file);
         }
+    }
+
+    /** Whether saving takes less time than hashing the changed files again at the next start. */
+    synchronized boolean isWorthSaving() {
+        return unsavedCost >= (long) COST_OF_SAVING * byPath.size();
     }
 
     synchronized void save(Path file) throws IOException {
@@ -92,5 +122,6 @@ final class FolderIndex implements BlobSource {
                 .addAllFiles(byPath.values())
                 .build();
         AtomicFile.shared(file).write(saved::writeTo);
+unsavedCost = 0;
     }
 }

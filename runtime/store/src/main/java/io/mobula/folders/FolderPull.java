@@ -1,5 +1,7 @@
 package io.mobula.folders;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
@@ -47,8 +49,8 @@ final class FolderPull {
         boolean admits(FileEntry entry) throws IOException;
     }
 
-    /** @param earlier an older copy on this machine, which may have some of the files */
-    record Target(FolderIndex index, Path drafts, BlobSource earlier, FileCache cache) {}
+    /** @param earlier the saved index of an older copy on this machine, which may have some of the files */
+    record Target(FolderIndex index, Path drafts, Path earlier, FileCache cache) {}
 
     private final ProgramLink link;
     private final FileQuestion subject;
@@ -59,10 +61,14 @@ final class FolderPull {
     /** The program's entries that the copy does not have yet. */
     private final Map<String, FileEntry> pending = new HashMap<>();
 
-    private final Map<String, String> withheld = new ConcurrentHashMap<>();
+    /** The paths of an earlier program that this one has not named so far. */
+private final Set<String> unlisted;
+
+private final Map<String, String> withheld = new ConcurrentHashMap<>();
     private final List<String> received = new ArrayList<>();
     private Optional<String> missed = Optional.empty();
-    private long position;
+    private Optional<FolderIndex> earlier = Optional.empty();
+private long position;
     private volatile boolean hasOtherWriters;
 
     /** @param subject names the folder. Paths of the index that the program lacks will be deleted */
@@ -72,13 +78,15 @@ final class FolderPull {
         this.target = target;
         index = target.index;
         writer = new FolderWriter(index);
-        index.below("").forEach(path -> pending.put(path, Entries.absent(path)));
+        unlisted = new HashSet<>(index.below(""));
     }
 
     /** Returns the version that the copy then has. A path with a change of its own waits until that is returned. */
     long pull(LocalCheck check) throws IOException {
         for (int round = 1; ; round++) {
             long version = list();
+unlisted.forEach(path -> pending.put(path, Entries.absent(path)));
+unlisted.clear();
             missed = Optional.empty();
             applyPending(check);
             if (missed.isEmpty()) return version;
@@ -91,8 +99,9 @@ final class FolderPull {
             FileReply reply = link.ask(
                     subject.toBuilder().setList(ListRequest.newBuilder().setAfter(position)));
             for (FileEntry entry : reply.getPage().getEntriesList()) {
-                Entries.check(entry);
                 String path = entry.getPath();
+if (unlisted.remove(path) && entry.equals(index.entry(path))) continue;
+Entries.check(entry);
                 pending.put(path, Entries.travels(entry) ? entry : Entries.absent(path));
                 if (Entries.isWithheld(entry)) withheld.put(path, Entries.shown(entry));
                 else withheld.remove(path);
@@ -111,7 +120,8 @@ final class FolderPull {
                 .mapToLong(FileEntry::getSizeBytes)
                 .sum();
         boolean isShared = totalBytes >= MIN_SHARED_BYTES;
-        if (totalBytes >= BATCH_BYTES) target.cache.makeRoom(totalBytes);
+        if (isShared && earlier.isEmpty()) earlier = Optional.of(FolderIndex.read(target.earlier));
+if (totalBytes >= BATCH_BYTES) target.cache.makeRoom(totalBytes);
         LongConsumer progress = reporter(totalBytes);
         try {
             while (!due.isEmpty()) {
@@ -182,7 +192,7 @@ final class FolderPull {
 
     private List<BlobFetcher> sources(FileEntry file, ProcessId holder) {
         return Stream.concat(
-                        Stream.of(index, target.earlier)
+                        Stream.concat(Stream.of(index), earlier.stream())
                                 .filter(near -> near.find(file.getSha256()).isPresent())
                                 .map(Drafts::from),
                         Stream.of(holder, link.program()).distinct().map(link::fetcherOf))

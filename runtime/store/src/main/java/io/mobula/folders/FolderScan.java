@@ -80,7 +80,7 @@ final class FolderScan {
             throw failure.getCause();
         }
         return found.values().stream()
-                .filter(file -> !file.equals(index.get(file.getEntry().getPath())))
+                .filter(file -> !index.has(file))
                 .toList();
     }
 
@@ -124,11 +124,12 @@ final class FolderScan {
 
     /** A path that has travelled goes on doing so, or a new rule would look like its deletion. */
     private FileKind kindThatTravels(String path, FileKind kind) throws IOException {
-        if (kind == FileKind.ABSENT || Entries.travels(index.entry(path))) return kind;
+        FileKind known = index.kind(path);
+if (kind == FileKind.ABSENT || (known != FileKind.ABSENT && !Entries.isWithheld(known))) return kind;
         Path place = index.root().resolve(path);
         Selection.Choice choice = choose(path, kind);
         if (choice == Selection.Choice.SKIP) return FileKind.ABSENT;
-        if (Entries.isWithheld(index.entry(path))) choice = Selection.Choice.WITHHOLD; // work may have deleted the rule
+        if (Entries.isWithheld(known)) choice = Selection.Choice.WITHHOLD; // work may have deleted the rule
         if (kind != FileKind.FOLDER) return choice == Selection.Choice.SEND ? kind : FileKind.WITHHELD_FILE;
         return Files.isReadable(place) && (choice == Selection.Choice.SEND || isEmpty(place))
                 ? kind

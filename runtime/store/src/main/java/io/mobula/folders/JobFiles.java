@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.core.message.Message;
 import java.util.Optional;
@@ -22,6 +23,14 @@ public interface JobFiles {
 
     /** Like {@link #publish}, at the end of a body. Only this method fails for a conflict. */
     default void publishResult() {}
+
+    /** Adds the remedy to the exception of a body that has missed a withheld file. */
+    default void explain(Throwable failure) {}
+
+    /** Call it at the start of work that outlasts its job's program. Returns an action for the end of that program. */
+    default Optional<Runnable> leaveOnNodes(Mobula session) {
+        return Optional.empty();
+    }
 
     /** Whether {@link #awaitKnown} would block now. */
     default boolean isBehind() {

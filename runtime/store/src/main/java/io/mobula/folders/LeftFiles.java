@@ -45,31 +45,38 @@ record LeftFiles(Path folder) {
         void send() throws IOException;
     }
 
-    /** Returns the paths that it has written in the copy. A file that the user has changed too gets a further ending. */
+    /** Returns the paths that have arrived. A file that the user has changed too gets a further ending. */
     List<String> deliver(FolderIndex copy, Sender sender) throws IOException {
         var written = new ArrayList<String>();
         for (Path own : below(folder, 1, Files::isDirectory)) {
             FolderIndex known = FolderIndex.read(Path.of(own + INDEX));
-            var taken = new HashMap<Path, Optional<FileStatus>>();
-            int first = written.size();
+            var taken = new ArrayList<Taken>();
             for (Path file : below(own, Integer.MAX_VALUE, Files::isRegularFile)) {
-                taken.put(file, FileStatus.of(file));
                 String path = own.relativize(file).toString();
                 boolean isEdited = Entries.travels(copy.entry(path))
                         && !Entries.haveSameContent(copy.entry(path), known.entry(path));
-                written.add(isEdited ? path + "." + own.getFileName() : path);
-                Path place = copy.root().resolve(written.getLast());
+                taken.add(new Taken(file, FileStatus.of(file), isEdited ? path + "." + own.getFileName() : path));
+                Path place = copy.root().resolve(taken.getLast().path);
                 Files.createDirectories(place.resolveSibling(""));
                 Files.copy(file, place, COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
             }
             if (taken.isEmpty()) continue;
             sender.send();
-            written.subList(first, written.size()).forEach(path -> known.put(copy.get(path)));
+            taken.removeIf(one -> !Entries.travels(copy.entry(one.path))); // a newer rule keeps it here
+            taken.forEach(one -> known.put(copy.get(one.path)));
             known.save(Path.of(own + INDEX));
-            for (var file : taken.entrySet()) // the work may have written it again meanwhile
-            if (FileStatus.of(file.getKey()).equals(file.getValue())) Files.delete(file.getKey());
+            for (Taken one : taken) {
+                written.add(one.path);
+                one.deleteUnlessWrittenAgain();
+            }
         }
         return written;
+    }
+
+    private record Taken(Path file, Optional<FileStatus> status, String path) {
+        void deleteUnlessWrittenAgain() throws IOException {
+            if (FileStatus.of(file).equals(status)) Files.delete(file);
+        }
     }
 
     private static List<Path> below(Path top, int depth, Predicate<Path> test) throws IOException {

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.folders.proto.FileKind;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.IndexedFile;
@@ -54,21 +55,24 @@ final class ServedFolder {
     synchronized void refresh() throws IOException {
         Set<String> suspects = watch.take(_ -> true);
         if (suspects.isEmpty()) return;
-        try {
-            scan().differences(suspects, isRead ? index : FolderIndex.read(source.savedIndex))
-                    .forEach(this::record);
+        FolderIndex hashes = isRead ? index : FolderIndex.read(source.savedIndex);
+try {
+for (IndexedFile file : scan().differences(suspects, hashes)) {
+record(file);
+if (!isRead) hashes.put(file);
+}
         } catch (IOException | RuntimeException failure) {
             suspects.forEach(watch::suspect);
             throw failure;
         }
-        if (!isRead) index.save(source.savedIndex);
+        if (!isRead && hashes.isWorthSaving()) index.save(source.savedIndex);
         isRead = true;
     }
 
     synchronized void record(IndexedFile file) {
         FileEntry before = index.entry(file.getEntry().getPath());
         index.put(file);
-        if (index.find(before.getSha256()).isEmpty()) holders.forget(before.getSha256());
+        if (before.getKind() == FileKind.FILE && index.find(before.getSha256()).isEmpty()) holders.forget(before.getSha256());
         if (!before.equals(file.getEntry())) announce(before.getPath());
     }
 

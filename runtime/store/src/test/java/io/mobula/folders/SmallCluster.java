@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.code.BlobFetcher;
@@ -24,7 +25,9 @@ import java.util.stream.Stream;
 
 /** A program's {@link FileServer} and its clients, joined by calls. Each question arrives twice. */
 final class SmallCluster implements AutoCloseable, FileServer.Executors {
-    private static final ProcessId PROGRAM = ProcessId.driver(1);
+    private static final AtomicInteger STARTS = new AtomicInteger();
+
+private final ProcessId program = ProcessId.driver(STARTS.incrementAndGet());
 
     final FileServer server;
     final AtomicLong bytesFromProgram = new AtomicLong();
@@ -32,6 +35,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     final List<String> notes = new CopyOnWriteArrayList<>();
     volatile Callable<?> beforeFetch = () -> true;
     volatile boolean hasEnded;
+volatile boolean areOthersOver;
 
     private final Path base;
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
@@ -57,10 +61,15 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
                 base.resolve("kept/" + UUID.randomUUID()),
                 false,
                 notes::add);
-        server = new FileServer(settings, PROGRAM, this, new FileVersions());
+        server = new FileServer(settings, program, this, new FileVersions());
     }
 
-    /** A node that does not see the program's folder. */
+    void endExecutors() {
+clients.values().forEach(FileClient::close);
+clients.clear();
+}
+
+/** A node that does not see the program's folder. */
     FileClient node(int number) throws IOException {
         return join(new Link(this, number, false));
     }
@@ -71,7 +80,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
 
     private FileClient join(Link link) throws IOException {
         var client =
-                new FileClient(link, new FileVersions(), new FileCache(base.resolve("node-" + link.number)), "team");
+                new FileClient(link, new FileVersions(), new KeptPrograms(new FileCache(base.resolve("node-" + link.number)), new UUID(0, 0), _ -> areOthersOver), "team");
         clients.put(link.self(), client);
         client.fetchFolder();
         return client;
@@ -84,7 +93,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
 
         @Override
         public ProcessId program() {
-            return PROGRAM;
+            return cluster.program;
         }
 
         @Override
@@ -121,8 +130,8 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     public BlobFetcher fetcherOf(ProcessId process) {
         return (blob, into) -> {
             assertDoesNotThrow(beforeFetch::call);
-            if (process.equals(PROGRAM)) bytesFromProgram.addAndGet(blob.sizeBytes());
-            Drafts.from(process.equals(PROGRAM) ? server : clients.get(process)).fetch(blob, into);
+            if (process.equals(program)) bytesFromProgram.addAndGet(blob.sizeBytes());
+            Drafts.from(process.equals(program) ? server : clients.get(process)).fetch(blob, into);
         };
     }
 
@@ -143,7 +152,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
 
     @Override
     public void close() {
-        clients.values().forEach(FileClient::close);
-        server.close();
+        endExecutors();
+server.close();
     }
 }

@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.FileNotFoundException;
+import java.nio.file.NoSuchFileException;
+import java.io.UncheckedIOException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.folders.proto.Change;
@@ -285,6 +288,67 @@ class TravellingFilesTest {
         String beside = later.collectLeft().getFirst();
         assertEquals(Map.of("late", "1", "both", "mine", beside, "2"), contents(base.resolve("project")));
         assertEquals(List.of(), later.collectLeft());
+    }
+
+    @Test
+    void workThatStartsAfterItsProgramHasItsOwnCopyAndSettingsUntilItsJobIsOver() throws IOException {
+        write(project, Consent.FILE, "send = variables");
+        write(project, "a", "old");
+        start();
+        SmallCluster first = cluster;
+        first.node(1).keep();
+        first.hasEnded = true;
+        start();
+        write(project, "a", "new");
+        FileClient ofLaterProgram = cluster.node(1);
+
+        FileClient late = first.node(1);
+        assertEquals(Map.of("PASSWORD", "hunter2"), late.variables());
+        Files.copy(late.workingFolder().resolve("a"), late.workingFolder().resolve("b"));
+        late.publishResult();
+        first.endExecutors();
+        assertEquals(List.of("b"), ofLaterProgram.collectLeft());
+        assertEquals("old", Files.readString(project.resolve("b")));
+
+        start();
+        cluster.areOthersOver = true;
+        assertEquals(late.workingFolder(), cluster.node(1).workingFolder());
+        assertFalse(contents(new FileCache(base.resolve("node-1")).keptPrograms()).toString().contains("hunter2"));
+    }
+
+    @Test
+    void aLeftFileStaysOnItsNodeWhileARuleKeepsItFromTravelling() throws IOException {
+        write(cluster.node(1).workingFolder(), "late", "1");
+        start();
+        Path rule = write(project, ".mobulaignore", "late");
+        assertEquals(List.of(), cluster.node(1).collectLeft());
+
+        Files.delete(rule);
+        start();
+        assertEquals(List.of("late"), cluster.node(1).collectLeft());
+    }
+
+    @Test
+    void javaCodeThatMissesAWithheldFileIsToldTheLineOfConsent() throws IOException {
+        write(project, ".gitignore", "data/");
+        write(project, "data/a", "1");
+        FileClient node = cluster.node(1);
+        var withheld = new UncheckedIOException(new FileNotFoundException("./data/a (No such file or directory)"));
+        var other = new NoSuchFileException("database");
+
+        List.of(withheld, other).forEach(node::explain);
+
+        assertTrue(withheld.getSuppressed()[0].getMessage().contains(Consent.LINE));
+        assertEquals(0, other.getSuppressed().length);
+    }
+
+    @Test
+    void aMillionFilesAreRefusedWithTheirFolder() throws IOException {
+        Path data = Files.createDirectory(project.resolve("data"));
+        for (int i = 0; i < 1000; i++)
+            Files.createSymbolicLink(data.resolve("part-" + i), write(base, "images/" + i, "").getParent());
+
+        assertTrue(assertThrows(IOException.class, () -> cluster.node(1)).getMessage().contains("more than 250,000 files, most of them in ./data/"));
     }
 
     @Test

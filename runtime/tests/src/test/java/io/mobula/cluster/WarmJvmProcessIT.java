@@ -209,6 +209,7 @@ class WarmJvmProcessIT {
             strings = {
                 "ClassLoader.getSystemClassLoader().loadClass(\"Own\")",
                 "ProcessHandle.current()",
+"enum Site { NORTH } new java.util.HashSet<Site>().add(Site.NORTH)",
                 "com.typesafe.config.ConfigFactory.invalidateCaches()",
                 "System.setProperty(\"javax.net.ssl.trustStore\", \"own\")"
             })
@@ -218,7 +219,7 @@ class WarmJvmProcessIT {
         String jar = "own" + use.hashCode() + ".jar";
         Jars.compile(folder.resolve(jar), Optional.of("Own"), Map.of("Own", source));
         assertEquals("once", shell("truncate -s 0 mobula-warm-*/*/log; \"${run[@]}\" " + jar));
-        assertTrue(shell("cat mobula-warm-*/*/log").contains("gets a new JVM: Own.class uses"));
+        assertTrue(shell("cat mobula-warm-*/*/log").matches("(?s).*gets a new JVM: Own\\S*class uses.*"));
         assertEquals(jvm, warmJvm());
     }
 

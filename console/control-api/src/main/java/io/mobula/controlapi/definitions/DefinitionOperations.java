@@ -1,5 +1,6 @@
 package io.mobula.controlapi.definitions;
 
+import java.util.zip.ZipEntry;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.cli.job.JobList;
@@ -40,7 +41,9 @@ public final class DefinitionOperations implements Operations {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterReads reads;
-    private static final Semaphore UPLOADS = new Semaphore(MAX_UPLOADS, true);
+    private static final long MAX_QUICK_UNPACKED_BYTES = 64 << 20;
+
+private static final Semaphore UPLOADS = new Semaphore(MAX_UPLOADS, true);
 
     public DefinitionOperations(ClusterReads reads) {
         this.reads = reads;
@@ -75,7 +78,7 @@ public final class DefinitionOperations implements Operations {
     }
 
     private Optional<QuickStart> tryWithoutJob(DefinitionCommand command, Path zip) throws IOException {
-        if (!command.isQuickStart() || Files.size(zip) > MAX_QUICK_BYTES) return Optional.empty();
+        if (!command.isQuickStart() || Files.size(zip) > MAX_QUICK_BYTES || hasLargeFiles(zip)) return Optional.empty();
         try {
             return QuickStart.tryStart(reads.backend().session(), Files.readAllBytes(zip), command.file());
         } catch (TaskFailedException failed) {
@@ -92,6 +95,13 @@ public final class DefinitionOperations implements Operations {
             throw ApiException.badRequest(
                     "The body cannot be used: %s. Send a zip file of the project's folder, without large data."
                             .formatted(refused.getMessage()));
+        }
+    }
+
+    /** A Python project does not save those, so they travel as the files of a job. */
+    private static boolean hasLargeFiles(Path file) throws IOException {
+        try (var zip = new ZipFile(file.toFile())) {
+            return zip.stream().mapToLong(ZipEntry::getSize).sum() > MAX_QUICK_UNPACKED_BYTES;
         }
     }
 

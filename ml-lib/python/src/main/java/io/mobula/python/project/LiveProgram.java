@@ -119,7 +119,7 @@ public final class LiveProgram {
         var variables = new TreeMap<>(files.get().variables());
         variables.replaceAll(
                 (_, value) -> (value + "/").startsWith(top + "/") ? topHere + value.substring(top.length()) : value);
-        setup.timeZone().ifPresent(zone -> variables.put("TZ", zone));
+        variables.putAll(setup.variables());
         List<Path> folders =
                 copy.isEmpty() && interpreter.equals(Optional.of(own)) ? setup.modulePath() : ownFoldersHere();
         variables.put(

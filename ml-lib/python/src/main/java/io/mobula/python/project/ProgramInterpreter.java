@@ -105,7 +105,7 @@ public record ProgramInterpreter(Path own, String installation) {
 
     private static Optional<Path> unfit(String why) {
         System.err.println(
-                "The program's Python cannot run on this node, so package versions may differ. Pin them in a requirements.txt. The cause: "
+                "The program's Python cannot run on this node, so the requirements or the node's own packages are used. The cause: "
                         + why);
         return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package io.mobula.python.project;
 
+import java.util.function.Function;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
@@ -12,7 +13,7 @@ import java.util.Optional;
  * because they travel as {@link ProgramFiles#settings}.
  */
 public record ProgramSetup(Map<String, String> texts) {
-    private static final String FILE = "file ";
+    
 
     public String id() {
         return text("id");
@@ -37,7 +38,7 @@ public record ProgramSetup(Map<String, String> texts) {
     }
 
     /** The lines that {@link #describingCode} prints in the program's interpreter: its version and its packages. */
-    List<String> packages() {
+    public List<String> packages() {
         return list("packages");
     }
 
@@ -64,18 +65,22 @@ public record ProgramSetup(Map<String, String> texts) {
         return list("arguments");
     }
 
-    Optional<String> timeZone() {
-        return Optional.ofNullable(texts.get("zone"));
+    /** The time zone and the options of the interpreter, which need no consent. */
+    Map<String, String> variables() {
+        return entries("variable ", text -> text);
     }
 
     /** The files of a {@link ProgramEnvironment}. */
     public Map<String, byte[]> files() {
-        var files = new HashMap<String, byte[]>();
+        return entries("file ", Base64.getDecoder()::decode);
+    }
+
+    private <T> Map<String, T> entries(String prefix, Function<String, T> read) {
+        var entries = new HashMap<String, T>();
         texts.forEach((key, text) -> {
-            if (key.startsWith(FILE))
-                files.put(key.substring(FILE.length()), Base64.getDecoder().decode(text));
+            if (key.startsWith(prefix)) entries.put(key.substring(prefix.length()), read.apply(text));
         });
-        return files;
+        return entries;
     }
 
     /** The top of the project. */

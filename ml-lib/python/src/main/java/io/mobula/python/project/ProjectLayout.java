@@ -55,12 +55,18 @@ public record ProjectLayout(
     }
 
     /**
-     * Completes a private copy. The newest files are copied, because work is most likely to write them again. The others
-     * become links.
+     * Completes a private copy.
      *
      * @param source this node's folder of the program
      */
     public void addData(Path copy, Optional<Path> source) throws IOException {
+        addFiles(data, copy, source);
+        for (String name : sharedFolders)
+            Files.createSymbolicLink(copy.resolve(name), find(name, source).orElse(NOT_SENT));
+    }
+
+    /** The newest files are copied, because work is most likely to write them again. The others become links. */
+    static void addFiles(List<DataFile> data, Path copy, Optional<Path> source) throws IOException {
         long bytesLeft = MAX_COPIED_BYTES;
         int filesLeft = MAX_COPIED_FILES;
         for (DataFile file : data.stream()
@@ -73,8 +79,6 @@ public record ProjectLayout(
                 filesLeft--;
             } else Files.createSymbolicLink(copy.resolve(file.path), target);
         }
-        for (String folder : sharedFolders)
-            Files.createSymbolicLink(copy.resolve(folder), find(folder, source).orElse(NOT_SENT));
     }
 
     private static Path targetOf(DataFile file, Optional<Path> source) throws IOException {

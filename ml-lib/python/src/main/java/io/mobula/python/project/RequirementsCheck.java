@@ -40,6 +40,7 @@ public final class RequirementsCheck {
                     exact(file.get(), uv, scratch.folder()).toString());
             return true;
         } catch (PythonException notMet) {
+System.err.println("mobula: This program's packages do not meet " + file.get() + ", so workers get only those that it names. To send your own, install or correct that file");
             return false;
         }
     }

@@ -15,14 +15,14 @@ final class SnapshotFiles {
 
     private SnapshotFiles() {}
 
-    /** Whether the file differs between two processes with equal code. {@link #VERSIONS} covers its contents. */
+    /** Whether the file differs between two processes with equal code. Another file covers its contents. */
     static boolean isUnstable(String name) {
-        return name.equals(VALUES) || name.equals(SOURCES);
+        return name.equals(VALUES) || name.equals(SOURCES) || name.equals(LargeFiles.FILE);
     }
 
-    /** The hash of a project's files without the unstable ones. Empty if it has no snapshot. */
+    /** The hash of a project's files without the unstable ones. Empty if it has none. */
     static Optional<String> stableHash(Map<String, byte[]> files) {
-        if (!files.containsKey(VERSIONS)) return Optional.empty();
+        if (!files.containsKey(VERSIONS) && !files.containsKey(LargeFiles.FILE)) return Optional.empty();
         var hash = new HashInput();
         new TreeMap<>(files).forEach((name, bytes) -> {
             if (!isUnstable(name)) hash.text(name).text(Digests.hex(Digests.sha256(bytes)));

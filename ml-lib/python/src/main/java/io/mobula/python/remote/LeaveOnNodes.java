@@ -14,20 +14,12 @@ import java.nio.file.Path;
 /** Gives each node the files, packages and variables of a program, because its lasting work may move there after its end. */
 record LeaveOnNodes(Program program) implements Task<Boolean> {
     static void run(Mobula session, Program program) {
-        for (ObjectRef<Boolean> task : EachNode.submit(session, "fetch the program", new LeaveOnNodes(program))) {
-            try {
-                var _ = task.get();
-            } catch (TaskFailedException | JobException failure) {
-                System.err.println("mobula: A node lacks this program's data and packages. " + failure.getMessage());
-            }
-        }
+        EachNode.await(EachNode.submit(session, "fetch the program", new LeaveOnNodes(program)), line -> System.err.println("mobula: " + line));
     }
 
     @Override
     public Boolean call() throws IOException, InterruptedException {
-        NodeView view = program.view().orElseThrow();
-        view.save(program.id());
-        SubmittedFolder.keep(Path.of(view.top()));
-        return true;
+        program.view().orElseThrow().save(program.id());
+        return new EachNode.KeepProgram().call();
     }
 }

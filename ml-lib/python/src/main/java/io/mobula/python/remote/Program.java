@@ -111,6 +111,12 @@ public record Program(
                 : NodeView.saved(id);
     }
 
+    /** The program's packages, if this node has neither them nor a lock. Its own may then have other versions. */
+    public List<String> packagesToCheck(NodeView view) throws IOException, InterruptedException {
+        if (installation.isEmpty() || view.interpreter().isPresent() || fixedCopy().environment().lock().isPresent()) return List.of();
+        return LiveProgram.find(id).map(live -> live.setup().packages()).orElse(List.of());
+    }
+
     /** Whether the workers import from the program's folder itself, and not from a fixed copy. */
     public boolean hasLiveCode() {
         return followsFiles || project.isEmpty();

@@ -1,5 +1,6 @@
 package io.mobula.python.worker;
 
+import java.util.List;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.PythonException;
@@ -88,6 +89,8 @@ final class WorkerStart {
                     view.get().top(),
                     view.get().withheld(),
                     view.get().remedy());
+        List<String> packages = view.isPresent() ? program.packagesToCheck(view.get()) : List.of();
+        if (!packages.isEmpty()) worker.call(Void.class, "mobula._worker.package_guard:expect", packages);
         if (!program.hasLiveCode())
             worker.call(
                     Void.class,
@@ -103,7 +106,7 @@ final class WorkerStart {
             if (source instanceof ProgramSource own
                     && own.program().installation().isPresent())
                 System.err.println(
-                        "mobula: The program of this work has ended, so the files that it writes here do not come back");
+                        "mobula: This node lacks the folder of this work's program, so the files that it writes here do not come back");
             enterRunFolder(worker, source);
         }
     }

@@ -101,13 +101,12 @@ class ProjectFilesTest extends ProjectFolders {
     }
 
     @Test
-    void refusesAHugeFolderWithItsLargestFiles() throws IOException {
+    void refusesHugeCodeWithItsLargestFiles() throws IOException {
         write("a.py", "x");
-        try (var file = new RandomAccessFile(write("data/train.bin", "").toFile(), "rw")) {
+        try (var file = new RandomAccessFile(write("lib/all.whl", "").toFile(), "rw")) {
             file.setLength(3L << 30);
         }
-        assertRefused(
-                () -> Python.project(folder), "3,073 MiB", "data/train.bin (3,145,728 KiB), a.py", ".mobulaignore");
+        assertRefused(() -> Python.project(folder), "3,073 MiB", "lib/all.whl (3,145,728 KiB), a.py", ".mobulaignore");
     }
 
     @Test

@@ -214,6 +214,25 @@ public record ClusterFolder(Path dir) {
         return initialise(UUID.randomUUID(), newToken());
     }
 
+    /** Moves a stopped cluster of this machine into a new inner folder. The runs and secrets of embedded programs stay. */
+    public ClusterFolder moveAside() {
+        // The size goes last, so a move that was cut short continues in the same folder.
+        ClusterFolder aside = Stream.iterate(1, number -> number + 1)
+                .map(number -> new ClusterFolder(dir.resolve("local-" + number)))
+                .filter(other -> Files.notExists(other.sizeFile()))
+                .findFirst()
+                .orElseThrow();
+        rememberSize(size().orElseThrow());
+        try {
+            createPrivateFolder(aside.dir);
+            for (Path part : List.of(conf(), token(), dir.resolve("tls"), logs(), nodes(), state(), dir.resolve("autoscale"), dir.resolve(LastOptions.CPUS), dir.resolve(LastOptions.SETTINGS), sizeFile()))
+                if (Files.exists(part)) Files.move(part, aside.dir.resolve(dir.relativize(part)));
+        } catch (IOException failed) {
+            throw CommandFailed.of("Cannot move the cluster of " + dir + " to " + aside.dir, failed);
+        }
+        return aside;
+    }
+
     /** Creates a cluster unless the folder has one. */
     public void initialiseIfNew() {
         if (!isInitialised()) initialise();

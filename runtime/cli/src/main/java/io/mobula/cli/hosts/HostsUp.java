@@ -1,5 +1,7 @@
 package io.mobula.cli.hosts;
 
+import java.nio.file.Path;
+import io.mobula.api.spi.ShellWords;
 import io.mobula.cli.StatusSource;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.ClusterReport;
@@ -38,15 +40,22 @@ public final class HostsUp {
         this.request = request;
         this.console = console;
         folder = request.folder();
-        if (folder.size().isPresent()
-                || Files.exists(folder.slurmClaims())
-                || Files.exists(folder.dir().resolve(HostSupervisor.SETTINGS)))
-            throw new CommandFailed(
-                    "%s has a cluster with nodes on this machine or in Slurm. Give the hosts a folder of their own, for example with `export MOBULA_DIR=~/lab`."
-                            .formatted(folder.dir()));
         folder.initialiseIfNew();
         settings = request.settings();
         before = request.inventory(settings);
+    }
+
+    /** Frees the folder of a stopped cluster of this machine, and refuses that of any other kind. */
+    public static void makeRoom(ClusterFolder folder, Console console) {
+        String remedy = "the hosts a folder of their own, for example with `export MOBULA_DIR=~/lab`.";
+        if (Files.exists(folder.slurmClaims()) || Files.exists(folder.dir().resolve(HostSupervisor.SETTINGS)))
+            throw new CommandFailed(folder.dir() + " has a node of another cluster, or a cluster in Slurm. Give " + remedy);
+        if (folder.size().isEmpty()) return;
+        if (folder.runningAddress().isPresent())
+            throw new CommandFailed("A cluster runs on this machine from " + folder.dir() + ". Stop it with `mobula cluster down`, or give " + remedy);
+        Path aside = folder.moveAside().dir();
+        console.line("  The hosts get a new cluster. That of this machine has moved, with its runs, secrets and settings.");
+        console.line("  To use it again: export MOBULA_DIR=" + ShellWords.quote(aside.toString()) + "; mobula cluster up");
     }
 
     /** Lets cron start each node after a reboot of its host, until {@code cluster down}. */

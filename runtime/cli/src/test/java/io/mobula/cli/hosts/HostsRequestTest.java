@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.UUID;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
@@ -83,12 +84,22 @@ class HostsRequestTest {
     }
 
     @Test
-    void refusesTheFolderOfALocalCluster() throws IOException {
+    void movesAStoppedLocalClusterAsideAndRefusesOneInSlurm() throws IOException {
+        var printed = new StringWriter();
+        Console console = Console.plain(printed, printed);
+        UUID id = folder.clusterId();
         Files.writeString(folder.dir().resolve("size"), "3");
+        Path ofEmbedded = Files.writeString(folder.dir().resolve("secrets.key"), "");
 
-        assertRefused(
-                "a folder of their own",
-                () -> new HostsUp(request("a"), Console.plain(new StringWriter(), new StringWriter())));
+        HostsUp.makeRoom(folder, console);
+
+        var aside = new ClusterFolder(folder.dir().resolve("local-1"));
+        assertEquals(id, aside.clusterId());
+        assertTrue(printed.toString().contains(aside.dir().toString()));
+        assertTrue(Files.exists(ofEmbedded));
+        assertFalse(folder.isInitialised());
+        Files.createDirectory(folder.slurmClaims());
+        assertRefused("a folder of their own", () -> HostsUp.makeRoom(folder, console));
     }
 
     @Test

@@ -1,0 +1,59 @@
+package io.mobula.python.project;
+
+import java.util.ArrayList;
+import java.nio.file.attribute.BasicFileAttributes;
+import io.mobula.run.log.Digests;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.io.IOException;
+import tools.jackson.databind.json.JsonMapper;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.Providers;
+import java.util.SortedMap;
+import io.mobula.api.spi.ThisProgram;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * The files that are too large for the archive of a project from a folder. They travel as the files of the program that has
+ * packed it. Lasting work stores this record, so its names stay.
+ *
+ * @param folder the project on that program's machine
+ */
+record LargeFiles(String folder, List<ProjectLayout.DataFile> files) {
+    /** Differs for each upload. {@code mobula._worker.folders} also names it. */
+    static final String FILE = ".mobula-large.json";
+
+    /** Stands for the files in the version of the project. */
+    static final String HASHES = ".mobula-large.sha256";
+
+    /** Offers the files to the nodes, and returns the entries that the archive has in their place. */
+    static Map<String, Archive.File> offer(Path project, SortedMap<String, Path> large) throws IOException {
+        var entries = new HashMap<String, Archive.File>();
+        var files = new ArrayList<ProjectLayout.DataFile>();
+        var hashes = new StringBuilder();
+        for (var file : large.entrySet()) {
+            String name = file.getKey();
+            files.add(ProjectLayout.DataFile.of(name, Files.readAttributes(file.getValue(), BasicFileAttributes.class)));
+            hashes.append(Digests.sha256Hex(file.getValue())).append("  ").append(name).append('\n');
+            if (name.contains("/")) entries.put(name.substring(0, name.lastIndexOf('/') + 1), Archive.FOLDER);
+        }
+        var list = new LargeFiles(project.toRealPath().toString(), files);
+        ThisProgram.setProperty(ThisProgram.NEEDED_FOLDER, list.folder);
+        entries.put(FILE, new Archive.File(JsonMapper.shared().writeValueAsBytes(list), false));
+        entries.put(HASHES, new Archive.File(hashes.toString().getBytes(UTF_8), false));
+        return entries;
+    }
+
+    /** Completes an unpacked archive. */
+    static void addTo(Path copy) throws IOException {
+        if (!Files.exists(copy.resolve(FILE))) return;
+        LargeFiles list = JsonMapper.shared().readValue(Files.readAllBytes(copy.resolve(FILE)), LargeFiles.class);
+        Path original = Path.of(list.folder);
+        Path here = Providers.get().programFiles().flatMap(ProgramFiles::copy).flatMap(own -> own.find(original)).orElse(original);
+        ProjectLayout.addFiles(list.files, copy, Optional.of(here));
+    }
+}

@@ -1,0 +1,59 @@
+package io.mobula.folders;
+
+import io.mobula.api.spi.AtomicFile;
+import java.nio.file.DirectoryStream;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.io.IOException;
+import io.mobula.folders.proto.KeptProgram;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+import io.mobula.core.id.ProcessId;
+import java.util.UUID;
+
+/**
+ * The programs of one cluster whose work may start on this machine after their end. Each has a file with its settings. As
+ * long as that exists, no other program gets its copies.
+ *
+ * @param isOver must say no if in doubt
+ */
+public record KeptPrograms(FileCache cache, UUID cluster, Predicate<ProcessId> isOver) {
+    /** Nobody can be asked about the job of another cluster, which may be deleted. */
+    private static final Duration MAX_UNUSED = Duration.ofDays(30);
+
+    Path fileOf(ProcessId job) throws IOException {
+        return cache.keptPrograms().resolve(prefix() + job);
+    }
+
+    private String prefix() {
+        return cluster + "-";
+    }
+
+    void save(ProcessId job, KeptProgram program) throws IOException {
+        AtomicFile.at(fileOf(job)).write(program::writeTo);
+    }
+
+    Optional<KeptProgram> find(ProcessId job) throws IOException {
+        try {
+            return Optional.of(KeptProgram.parseFrom(Files.readAllBytes(fileOf(job))));
+        } catch (NoSuchFileException neverHere) {
+            return Optional.empty();
+        }
+    }
+
+    void forgetEnded() throws IOException {
+        long now = System.currentTimeMillis();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(cache.keptPrograms())) {
+            for (Path file : files) {
+                Optional<ProcessId> job = ProcessId.parseDriver(String.valueOf(file.getFileName()).replace(prefix(), ""));
+                boolean isOld = file.toFile().lastModified() < now - MAX_UNUSED.toMillis();
+                if (job.map(isOver::test).orElse(isOld)) Files.deleteIfExists(file);
+                else if (job.isPresent()) {
+                    var _ = file.toFile().setLastModified(now);
+                }
+            }
+        }
+    }
+}
