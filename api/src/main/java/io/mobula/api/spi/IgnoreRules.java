@@ -120,8 +120,10 @@ public final class IgnoreRules {
 
     private boolean ignores(Path path, boolean isFolder) {
         String name = String.valueOf(path.getFileName());
-        for (Rule rule : rules.reversed())
-            if ((isFolder || !rule.onlyFolders) && rule.matches(path, name)) return !rule.includes;
+        for (int last = rules.size() - 1; last >= 0; last--) {
+Rule rule = rules.get(last);
+if ((isFolder || !rule.onlyFolders) && rule.matches(path, name)) return !rule.includes;
+}
         return false;
     }
 

@@ -107,10 +107,9 @@ final class TaskLines implements AutoCloseable {
 
     private void print(String node, Printed printed) {
         switch (printed) {
-            case Printed.Line line -> {
-                Optional<Shown> shown = filter.printed(node, line, System.nanoTime());
-                shown.ifPresent(this::show);
-            }
+            // Equal lines of standard output may be results.
+case Printed.Line line when line.std() == Std.OUT -> show(new Shown(Std.OUT, line.label(), line.text(), 0));
+case Printed.Line line -> filter.printed(node, line, System.nanoTime()).ifPresent(this::show);
             case Printed.LeftOut(long lines) -> missing(lines);
         }
     }

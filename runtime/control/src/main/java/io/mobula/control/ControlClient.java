@@ -98,7 +98,7 @@ public interface ControlClient extends AutoCloseable {
 
     /** Whether the log certainly lacks the job. Only the text tells that, because a closed connection has the same code. */
     default CompletionStage<Boolean> isOver(ProcessId driver) {
-        String text = String.valueOf(ClusterControl.noSuchJob(driver).getMessage());
+        String text = ClusterControl.noSuchJob(driver).detail();
         return job(driver).handle((_, failure) -> String.valueOf(failure).contains(text));
     }
 

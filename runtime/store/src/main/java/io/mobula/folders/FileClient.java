@@ -1,5 +1,10 @@
 package io.mobula.folders;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import io.mobula.folders.proto.ListRequest;
+import io.mobula.system.Threads;
 import io.mobula.folders.proto.KeptProgram;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.Blob;
@@ -74,6 +79,20 @@ welcome = ended.isPresent() ? ended.get().getWelcome() : link.ask(FileQuestion.n
     public void fetchFolder() throws IOException {
         if (isInPlace && !Files.isDirectory(workingFolder())) throw new IOException(workingFolder() + " is gone");
 if (isInPlace) return;
+        if (ended.isPresent()) openCopy();
+        else {
+            // The program reads its folder while this node reads its copy.
+            FileQuestion.Builder noEntries = FileQuestion.newBuilder().setList(ListRequest.newBuilder().setAfter(Long.MAX_VALUE));
+            var reading = new FutureTask<>(() -> link.ask(noEntries));
+            Threads.virtual("mobula-files").start(reading);
+            openCopy();
+            awaitAnswer(reading);
+            copy.orElseThrow().fill();
+        }
+        Files.createDirectories(workingFolder());
+    }
+
+    private void openCopy() throws IOException {
         String key = user + "\0" + original;
         kept.forgetEnded();
         Optional<FileCache.Slot> reserved = cache.takeAgain(key, kept.fileOf(link.program()));
@@ -81,8 +100,17 @@ if (isInPlace) return;
         var opened = new FolderCopy(link, versions, cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
         copy = Optional.of(opened);
         served.add(opened.index);
-        if (ended.isEmpty()) opened.fill();
-        Files.createDirectories(workingFolder());
+    }
+
+    private static void awaitAnswer(Future<FileReply> answer) throws IOException {
+        try {
+            var _ = answer.get();
+        } catch (ExecutionException failure) {
+            throw new IOException(FileFailures.describe(failure), failure);
+        } catch (InterruptedException cancelled) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the wait for the program was interrupted", cancelled);
+        }
     }
 
     public boolean isOfJava() {

@@ -1,5 +1,7 @@
 package io.mobula.folders;
 
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
@@ -28,7 +30,10 @@ private static final int COST_OF_SAVING = 500;
 private static final int COST_OF_OPENING = 10_000;
 
 private final Path root;
-    private final NavigableMap<String, IndexedFile> byPath = new TreeMap<>();
+    private final Map<String, IndexedFile> byPath = new HashMap<>();
+
+/** Empty until an inner folder is asked for, which most starts never do. */
+private final NavigableSet<String> sorted = new TreeSet<>();
     
 /** Empty until a file is asked for. */
 private final Map<String, SequencedSet<String>> pathsByHash = new HashMap<>();
@@ -70,6 +75,8 @@ private long unsavedCost;
         String path = entry.getPath();
         IndexedFile before = entry.getKind() == FileKind.ABSENT ? byPath.remove(path) : byPath.put(path, file);
         if (!file.equals(before)) unsavedCost += COST_OF_OPENING + entry.getSizeBytes();
+if (entry.getKind() == FileKind.ABSENT) sorted.remove(path);
+else if (!sorted.isEmpty()) sorted.add(path);
 if (pathsByHash.isEmpty()) return;
 if (before != null)
             pathsByHash.computeIfPresent(
@@ -86,8 +93,10 @@ if (entry.getKind() == FileKind.FILE)
 
     /** The paths within a folder, at any depth. */
     synchronized List<String> below(String folder) {
-        char afterSlash = '/' + 1;
-        return List.copyOf((folder.isEmpty() ? byPath : byPath.subMap(folder + '/', folder + afterSlash)).keySet());
+        if (folder.isEmpty()) return List.copyOf(byPath.keySet());
+if (sorted.isEmpty()) sorted.addAll(byPath.keySet());
+char afterSlash = '/' + 1;
+        return List.copyOf(sorted.subSet(folder + '/', folder + afterSlash));
     }
 
     /** The file may have changed since, so a reader must check the hash. */

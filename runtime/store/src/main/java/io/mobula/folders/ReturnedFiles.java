@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import java.util.regex.Pattern;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.code.Blob;
@@ -22,6 +23,9 @@ import java.util.Set;
 
 /** Applies the changes of executors to the program's folder, and destroys nothing that they have not seen (FILE-4). Thread safety: any thread. */
 final class ReturnedFiles {
+    /** An entry of {@code joblib.Memory}. The hash stands for the call, so the version of any node serves. */
+    private static final Pattern CACHED_CALL = Pattern.compile(".*/\\p{XDigit}{32}/(output\\.pkl|metadata\\.json)");
+
     /** @param node its name in messages */
     record Sender(ProcessId process, String node, BlobFetcher files) {}
 
@@ -128,7 +132,7 @@ final class ReturnedFiles {
             FolderWriter.append(place, draft.orElseThrow(), change.getBefore().getSizeBytes());
         else if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) return adopt(after, draft);
         else if (Entries.haveSameContent(present, change.getBefore())) write(sender, after, draft);
-        else if (!addsNothing(change, present, draft))
+        else if (!addsNothing(change, present, draft) && !isCachedCall(place))
             return Optional.of(
                     "so has another node, or something on the program's machine. Give each task a file of its own, or name a cache or scratch file in "
                             + IgnoreRules.OWN_FILE);
@@ -142,6 +146,10 @@ final class ReturnedFiles {
                     "the program has another version, which was not sent. Delete that one, or send it. " + remedy);
         folder.record(FolderIndex.plain(after));
         return Optional.empty();
+    }
+
+    private static boolean isCachedCall(Path file) {
+        return CACHED_CALL.matcher(file.toString()).matches() && Files.exists(file.resolveSibling("../func_code.py"));
     }
 
     /** Two machines that have continued a file with equal bytes may each have appended them. */

@@ -1,5 +1,7 @@
 package io.mobula.folders;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
@@ -32,11 +34,10 @@ final class ServedFolder {
 
     private final Source source;
 
-    /** Each path that has ever had an entry, at the position of its last change. */
-    private final NavigableMap<Long, String> log = new TreeMap<>();
+    /** Each path that has ever had an entry, at the position of its last change. Earlier positions are empty. */
+    private final List<String> log = new ArrayList<>();
 
-    private final Map<String, Long> positions = new HashMap<>();
-    private long position;
+    private final Map<String, Integer> positions = new HashMap<>();
     private boolean isRead;
 
     ServedFolder(Source source, FolderWatch watch, ProcessId program) {
@@ -78,18 +79,20 @@ if (!isRead) hashes.put(file);
 
     /** Lists the path in the next page of each executor. */
     synchronized void announce(String path) {
-        Optional.ofNullable(positions.put(path, ++position)).ifPresent(log::remove);
-        log.put(position, path);
+        Integer earlier = positions.put(path, log.size());
+if (earlier != null) log.set(earlier, "");
+log.add(path);
     }
 
     synchronized ListPage.Builder page(long after) throws IOException {
         refresh();
         ListPage.Builder page = ListPage.newBuilder().setPosition(after);
         int bytes = 0;
-        for (Map.Entry<Long, String> change : log.tailMap(after, false).entrySet()) {
+        for (int at = Math.clamp(after, 0, log.size()); at < log.size(); at++) {
+if (log.get(at).isEmpty()) continue;
             if (bytes > MAX_PAGE_BYTES) return page.setHasMore(true);
-            FileEntry entry = index.entry(change.getValue());
-            page.addEntries(entry).setPosition(change.getKey());
+            FileEntry entry = index.entry(log.get(at));
+            page.addEntries(entry).setPosition(at + 1L);
             bytes += entry.getSerializedSize();
         }
         return page;

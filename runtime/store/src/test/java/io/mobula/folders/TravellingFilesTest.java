@@ -196,6 +196,19 @@ class TravellingFilesTest {
     }
 
     @Test
+    void twoNodesMayCacheTheSameCallOfJoblib() throws IOException {
+        write(project, "fit/func_code.py", "");
+        String entry = "fit/" + "0".repeat(32) + "/metadata.json";
+        List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
+        write(nodes.getFirst().workingFolder(), entry, "1");
+        write(nodes.getLast().workingFolder(), entry, "2");
+
+        nodes.forEach(FileClient::publishResult);
+
+        assertEquals("1", Files.readString(project.resolve(entry)));
+    }
+
+    @Test
     void aDatabaseThatTheProgramHasOpenKeepsItsLog() throws IOException {
         try (var _ = FileChannel.open(write(project, "db", "1"), WRITE);
                 var _ = FileChannel.open(write(project, "db-wal", "2"), WRITE)) {
