@@ -307,7 +307,9 @@ def test_trials_of_a_script_in_the_home_folder_write_into_private_folders(run):
         search = mobula.sweep("home", fit, space={"n": {"choice": [1, 2]}}, search="grid", maximize="files", quiet=True)
         print(search.best.value, os.listdir("out"), bool(search.best.metrics["java"]))
     """
-    ended = run({"scripts/main.py": script, "scripts/out/old": ""}, "on", HOME="{project}/scripts", JAVA_HOME="/java-17")
+    ended = run(
+        {"scripts/main.py": script, "scripts/out/old": ""}, "on", HOME="{project}/scripts", JAVA_HOME="/java-17"
+    )
     assert ended.stdout == f"2.0 ['old'] {not CLUSTER}\n", ended.stderr
 
 
@@ -324,7 +326,8 @@ def test_a_node_that_cannot_run_the_programs_python_refuses_only_a_package_of_an
 
         own = offer.setup()
         packages = own["packages"].replace("joblib-", "joblib-0.")
-        offer.setup = lambda: own | {"installation": "f" * 64, "packages": packages, "collect": os.path.abspath("of.py")}
+        own |= {"installation": "f" * 64, "packages": packages, "collect": os.path.abspath("of.py")}
+        offer.setup = lambda: own
         for name in ("numpy", "joblib"):
             print(mobula.get(mobula.remote(lambda: __import__(name).__name__).remote()))
     """

@@ -288,7 +288,7 @@ class Client:
         if action == "preview":
             preview.end(outcome["notes"])
         for line in outcome.get("notes", outcome["output"]):
-            print(f"mobula: {line}", file=sys.stderr)
+            print(f"mobula: {line.removeprefix('mobula: ')}", file=sys.stderr)
         return outcome
 
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from mobula._flow.inputs import check_argument_name
 from mobula._libraries import preview
-from mobula._libraries.settings import StepStart, code_settings, listed, note
+from mobula._libraries.settings import StepStart, code_settings
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
@@ -32,8 +32,7 @@ _OF_OTHER_WORK = StepStart(is_sweep=False, retried=None, sends_unread_arguments=
 
 def collect_files() -> None:
     """Call it at the end of work that an earlier program may have started."""
-    if paths := current().ask("collect_files"):
-        note(f"Fetched the files that work has written after the end of its program: {listed(paths)}")
+    current().ask("collect_files")
 
 
 def value_of(argument: object) -> object:

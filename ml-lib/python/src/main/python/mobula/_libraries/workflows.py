@@ -6,7 +6,7 @@ from typing import Generic, ParamSpec, TypeVar
 from mobula._errors import RunFailed
 from mobula._flow.workflow import Workflow, require_workflow
 from mobula._libraries.runs import RunCalls
-from mobula._libraries.script import Needs, Script, collect_files, value_of
+from mobula._libraries.script import Needs, Script, value_of
 from mobula._names import MAIN
 from mobula._protocol.messages import Held
 from mobula._protocol.refusals import in_python_words
@@ -33,7 +33,6 @@ class WorkflowRun(RunCalls, Generic[R]):
             end = self._ask("result", self.id, nanoseconds(timeout))
         if end.get("code") == "RUN_NOT_ENDED":
             raise TimeoutError(end["why"])
-        collect_files()
         if "value" not in end:
             raise RunFailed(end["code"], in_python_words(end["why"]), end["step"] or None)
         result: R = end["value"]

@@ -1,15 +1,17 @@
 package io.mobula.api.spi;
 
-import java.util.function.Consumer;
-import java.io.IOException;
-import io.mobula.api.error.JobException;
-import java.util.Optional;
-import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.error.JobException;
+import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.resource.Resources;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs a task of a program on each node that can do its work. A node that is leaving passes its task on to another. */
 public final class EachNode {
@@ -49,18 +51,51 @@ public final class EachNode {
         }
     }
 
+    /** Calls {@link ProgramFiles#answerPeer}. */
+    public static List<byte[]> askCopies(Mobula session, byte[] question) {
+        return results(session, "list changed files", new AskCopy(question));
+    }
+
     /** Calls {@link ProgramFiles#collectLeft}, and returns all paths. */
     public static List<String> collectLeftFiles(Mobula session) {
-        return submit(session, "collect files", new Collect()).stream()
-                .flatMap(paths -> paths.get().stream())
+        var newest = new HashMap<String, Long>();
+        for (Map<String, Long> ofNode : results(session, "list left files", new ListLeft()))
+            ofNode.forEach((path, millis) -> newest.merge(path, millis, Math::max));
+        if (newest.isEmpty()) return List.of();
+        return results(session, "collect files", new Collect(newest)).stream()
+                .flatMap(List::stream)
                 .sorted()
                 .toList();
     }
 
-    private record Collect() implements Task<List<String>> {
+    private static <T> List<T> results(Mobula session, String name, Task<T> task) {
+        return submit(session, name, task).stream().map(ObjectRef::get).toList();
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record AskCopy(byte[] question) implements Task<byte[]> {
+        @Override
+        public byte[] call() throws IOException {
+            Optional<ProgramFiles> files = Providers.get().programFiles();
+            return files.isPresent() ? files.get().answerPeer(question) : new byte[0];
+        }
+    }
+
+    private record ListLeft() implements Task<Map<String, Long>> {
+        @Override
+        public Map<String, Long> call() throws IOException {
+            Optional<ProgramFiles> files = Providers.get().programFiles();
+            return files.isPresent() ? files.get().listLeft() : Map.of();
+        }
+    }
+
+    private record Collect(Map<String, Long> newest) implements Task<List<String>> {
         @Override
         public List<String> call() {
-            return Providers.get().programFiles().map(ProgramFiles::collectLeft).orElse(List.of());
+            return Providers.get()
+                    .programFiles()
+                    .map(files -> files.collectLeft(newest))
+                    .orElse(List.of());
         }
     }
 }

@@ -150,6 +150,9 @@ public interface RunStorage {
         return program();
     }
 
+    /** In a program, fetches the files that work of its folder has written after the end of an earlier program. */
+    default void collectFiles() {}
+
     /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */
     default Optional<String> job() {
         return Optional.empty();

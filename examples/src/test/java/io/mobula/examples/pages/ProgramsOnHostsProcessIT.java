@@ -127,7 +127,10 @@ class ProgramsOnHostsProcessIT {
                 "true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n",
                 outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
-                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", "The code looks for data/", CONSENT);
+                "cd mill; rm -r results .mobulaproject; mobula run Copy.java",
+                "stay on this machine: data/",
+                "files that Git ignores need the line",
+                CONSENT);
     }
 
     @Test
@@ -141,7 +144,8 @@ class ProgramsOnHostsProcessIT {
                         Mobula mobula = Mobula.current();
                         for (String host : List.of("a", "b"))
                             mobula.task().onNode(host).submit(() -> Files.writeString(Path.of("from-" + host),
-                                    Files.readString(Path.of("data/sales.csv")) + System.getenv("COLOUR")).toString()).get();
+                                    Files.readString(Path.of(host.equals("a") ? "data/sales.csv" : "from-a"))
+                                            + System.getenv("COLOUR")).toString()).get();
                         return 0;
                     }
                 }
@@ -149,7 +153,7 @@ class ProgramsOnHostsProcessIT {
                 static void main(String[] words) {
                     try (Mobula mobula = Mobula.connect()) {
                         var clerk = mobula.actor().name("clerk").detached().maxRestarts(-1).getOrStart(Clerk.class, Clerk::new);
-                        if (words.length > 0) clerk.callAsync(Clerk::copy).get();
+                        if (words.length > 0) clerk.call(Clerk::copy).get();
                     }
                 }
                 """);
@@ -157,14 +161,14 @@ class ProgramsOnHostsProcessIT {
 
         outputOf("late", "mobula submit Late.java -- copy; mobula fetch");
 
-        assertEquals("1 2 3red1 2 3red", outputOf("late", "cat from-a from-b"));
+        assertEquals("1 2 3red1 2 3redred", outputOf("late", "cat from-a from-b"));
     }
 
     @Test
     void aProjectOfScikitLearnHasTheResultsThatItHasOnTheLaptop() throws IOException {
         lab.succeeds("cp -r $PRODUCT/examples/src/test/resources/churn .");
         lab.save("churn/.gitignore", "data/\nresults/\n");
-        
+
         String train = "CHURN_SEED=1 python scripts/train.py 2000";
         outputOf("churn", "python scripts/make_data.py; MOBULA_DIR=~/embedded " + train + "; mv results ~/expected");
         outputOf("churn", "echo y | script -qec '" + train + "' ~/notes");

@@ -122,7 +122,9 @@ public final class Run<O extends @Nullable Object> {
     @CanIgnoreReturnValue
     @SuppressWarnings({"unchecked", "NullAway"}) // the result was saved with the workflow's type, which may allow null
     public O result(Duration atMost) {
-        return switch (steering.awaitEnding(TimeUnit.NANOSECONDS.convert(atMost))) {
+        Ending ending = steering.awaitEnding(TimeUnit.NANOSECONDS.convert(atMost));
+        client.storage().collectFiles();
+        return switch (ending) {
             case Ending.Succeeded(Value value) -> (O) values.load(value);
             case Ending.Failed(Failure failure, var _) -> throw WorkflowException.ofRun(id, failure, values);
         };

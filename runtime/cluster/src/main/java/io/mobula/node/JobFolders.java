@@ -1,8 +1,10 @@
 package io.mobula.node;
 
-import io.mobula.folders.KeptPrograms;
-import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
+import io.mobula.api.Mobula;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.spi.EachNode;
+import io.mobula.api.spi.Providers;
 import io.mobula.code.BlobFetcher;
 import io.mobula.control.JobSpec;
 import io.mobula.core.host.CapacityMode;
@@ -11,6 +13,7 @@ import io.mobula.folders.FileCache;
 import io.mobula.folders.FileClient;
 import io.mobula.folders.FileFailures;
 import io.mobula.folders.JobFiles;
+import io.mobula.folders.KeptPrograms;
 import io.mobula.folders.ProgramLink;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
@@ -18,17 +21,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /** Gives the jobs that run in this process the folders of their programs. Thread safety: any thread. */
 final class JobFolders implements AutoCloseable {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
     private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
-private static final Logger LOG = LazyLogger.of(JobFolders.class);
+    private static final Logger LOG = LazyLogger.of(JobFolders.class);
 
     /** Otherwise each waiting task would have the program read a folder that is too large. */
     private static final Duration KEEP_FAILURE = Duration.ofSeconds(10);
@@ -59,14 +64,17 @@ private static final Logger LOG = LazyLogger.of(JobFolders.class);
         if (!spec.offersFiles()) return JobFiles.NONE;
         var link = new Link(job);
         boolean hadEnded = link.hasEnded();
-Failure last = failures.get(job);
+        Failure last = failures.get(job);
         if (last != null && System.nanoTime() - last.atNanos < KEEP_FAILURE.toNanos() && !hadEnded)
             throw FileFailures.notSent(last.cause);
         try {
             var client = new FileClient(
                     link,
                     node.peers().sessions().fileVersions(),
-                    new KeptPrograms(FileCache.ofUser(node.setup().config().node().dataDir()), node.setup().cluster(), this::isOver),
+                    new KeptPrograms(
+                            FileCache.ofUser(node.setup().config().node().dataDir()),
+                            node.setup().cluster(),
+                            this::isOver),
                     spec.jobShare().project().text());
             clients.put(job, client);
             enter(client, job);
@@ -78,13 +86,19 @@ Failure last = failures.get(job);
             if (!Thread.currentThread().isInterrupted()) failures.put(job, new Failure(failure, System.nanoTime()));
             if (!link.hasEnded()) throw FileFailures.notSent(failure);
             if (!hadEnded) return open(job, spec);
-LOG.warn("This node lacks the files and settings of {}, so its Java work has the node's, in {}: {}", job, firstFolder, failure.getMessage());
+            LOG.warn(
+                    "This node lacks the files and settings of {}, so its Java work has the node's, in {}: {}",
+                    job,
+                    firstFolder,
+                    failure.getMessage());
             return JobFiles.NONE;
         }
     }
 
     private boolean isOver(ProcessId job) {
-return node.control().isOver(job).toCompletableFuture()
+        return node.control()
+                .isOver(job)
+                .toCompletableFuture()
                 .completeOnTimeout(false, LOOKUP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
@@ -156,6 +170,25 @@ return node.control().isOver(job).toCompletableFuture()
                 throw new IOException("the wait for the program was interrupted", e);
             }
             throw new IOException("the program has ended");
+        }
+
+        @Override
+        public ProcessId self() {
+            return node.control().self();
+        }
+
+        @Override
+        public boolean canAskCopies() {
+            return Providers.get().programFiles().isPresent();
+        }
+
+        @Override
+        public List<byte[]> askCopies(byte[] question) throws IOException {
+            try {
+                return EachNode.askCopies(Mobula.current(), question);
+            } catch (TaskFailedException failure) {
+                throw new IOException(failure.detail(), failure);
+            }
         }
 
         @Override

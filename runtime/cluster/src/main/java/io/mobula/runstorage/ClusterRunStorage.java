@@ -18,7 +18,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
 import io.mobula.durable.PatientValues;
-import io.mobula.folders.JobFiles;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.ViewedJournal;
@@ -87,7 +86,7 @@ public final class ClusterRunStorage extends JobRunStorage {
     private final Supplier<Manifest> present;
     private final List<SavedValue.File> shippedJars;
     private final String program;
-    private final Supplier<JobFiles> jobFiles;
+    private final JobRuntime ofJob;
     private volatile boolean codeHasRoom;
 
     // Guarded by this.
@@ -122,7 +121,7 @@ public final class ClusterRunStorage extends JobRunStorage {
         this.shippedJars = filesOf(code);
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
         this.program = nameOf(hashes);
-        this.jobFiles = runtime::files;
+        this.ofJob = runtime;
     }
 
     private static String nameOf(String text) {
@@ -173,10 +172,15 @@ public final class ClusterRunStorage extends JobRunStorage {
 
     @Override
     public String decider() {
-        return jobFiles.get()
+        return ofJob.files()
                 .identity()
                 .map(brought -> nameOf(program + brought))
                 .orElse(program);
+    }
+
+    @Override
+    public void collectFiles() {
+        ofJob.files().collectFromNodes(ofJob.root());
     }
 
     @Override

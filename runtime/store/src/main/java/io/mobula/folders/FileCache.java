@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import java.nio.file.NoSuchFileException;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.UserCache;
 import io.mobula.code.Sha256;
@@ -13,6 +12,7 @@ import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -56,8 +56,12 @@ public record FileCache(Path folder) {
             return Path.of(folder + INDEX);
         }
 
+        boolean isReserved() throws IOException {
+            return ownerOf(folder).isPresent();
+        }
+
         void reserveFor(Path program) throws IOException {
-            if (ownerOf(folder).isPresent()) return;
+            if (isReserved()) return;
             Files.deleteIfExists(Path.of(folder + OWNER));
             Files.createSymbolicLink(Path.of(folder + OWNER), program);
         }
@@ -148,7 +152,8 @@ public record FileCache(Path folder) {
         long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         for (Path copy :
                 used.keySet().stream().sorted(Comparator.comparing(used::get)).toList()) {
-            boolean isOld = ownerOf(copy).isEmpty() && used.get(copy) < System.currentTimeMillis() - MAX_UNUSED.toMillis();
+            boolean isOld =
+                    ownerOf(copy).isEmpty() && used.get(copy) < System.currentTimeMillis() - MAX_UNUSED.toMillis();
             if (isOld || totalBytes > MAX_UNUSED_BYTES || freeBytes() < neededBytes) deleteIfUnused(copy);
             totalBytes -= sizes.get(copy);
         }
@@ -170,7 +175,7 @@ public record FileCache(Path folder) {
         if (unused.isEmpty()) return;
         try (Slot slot = unused.get()) {
             Files.deleteIfExists(Path.of(copy + OWNER));
-FileTrees.delete(copy);
+            FileTrees.delete(copy);
             Files.deleteIfExists(slot.index());
         }
     }

@@ -1,18 +1,16 @@
 package io.mobula.folders;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import io.mobula.folders.proto.ListRequest;
-import io.mobula.system.Threads;
-import io.mobula.folders.proto.KeptProgram;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.core.message.Message;
 import io.mobula.folders.proto.FileQuestion;
 import io.mobula.folders.proto.FileReply;
+import io.mobula.folders.proto.KeptProgram;
+import io.mobula.folders.proto.ListRequest;
+import io.mobula.folders.proto.PeerQuestion;
 import io.mobula.folders.proto.Welcome;
+import io.mobula.system.Threads;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
@@ -22,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /** An executor's side of the files of one program. Thread safety: any thread. */
 public final class FileClient implements JobFiles, ProgramFiles, BlobSource, AutoCloseable {
@@ -45,10 +46,12 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         this.link = link;
         this.versions = versions;
         this.kept = kept;
-cache = kept.cache();
+        cache = kept.cache();
         versions.follow(link.program());
         ended = link.hasEnded() ? kept.find(link.program()) : Optional.empty();
-welcome = ended.isPresent() ? ended.get().getWelcome() : link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
+        welcome = ended.isPresent()
+                ? ended.get().getWelcome()
+                : link.ask(FileQuestion.newBuilder().setHello(true)).getWelcome();
         original = Path.of(welcome.getFolder());
         user = owner + "\0" + welcome.getUser();
         isInPlace = ended.isPresent() ? ended.get().getIsInPlace() : seesOriginal();
@@ -78,11 +81,12 @@ welcome = ended.isPresent() ? ended.get().getWelcome() : link.ask(FileQuestion.n
     /** Returns when the program's folder is here. */
     public void fetchFolder() throws IOException {
         if (isInPlace && !Files.isDirectory(workingFolder())) throw new IOException(workingFolder() + " is gone");
-if (isInPlace) return;
+        if (isInPlace) return;
         if (ended.isPresent()) openCopy();
         else {
             // The program reads its folder while this node reads its copy.
-            FileQuestion.Builder noEntries = FileQuestion.newBuilder().setList(ListRequest.newBuilder().setAfter(Long.MAX_VALUE));
+            FileQuestion.Builder noEntries =
+                    FileQuestion.newBuilder().setList(ListRequest.newBuilder().setAfter(Long.MAX_VALUE));
             var reading = new FutureTask<>(() -> link.ask(noEntries));
             Threads.virtual("mobula-files").start(reading);
             openCopy();
@@ -96,10 +100,13 @@ if (isInPlace) return;
         String key = user + "\0" + original;
         kept.forgetEnded();
         Optional<FileCache.Slot> reserved = cache.takeAgain(key, kept.fileOf(link.program()));
-        if (ended.isPresent() && reserved.isEmpty()) throw new IOException("this node's copy was deleted, or is in use");
-        var opened = new FolderCopy(link, versions, cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
+        if (ended.isPresent() && reserved.isEmpty())
+            throw new IOException("this node's copy was deleted, or is in use");
+        var opened =
+                new FolderCopy(link, versions, cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
         copy = Optional.of(opened);
         served.add(opened.index);
+        if (ended.isPresent()) opened.own.addLate(List.of()); // the versions of earlier executors are lost
     }
 
     private static void awaitAnswer(Future<FileReply> answer) throws IOException {
@@ -119,6 +126,7 @@ if (isInPlace) return;
 
     @Override
     public long publish() {
+        if (FolderCopy.isAskingPeers()) return 0; // those tasks must not wait for files themselves
         copy.ifPresent(FolderCopy::publish);
         return versions.of(link.program());
     }
@@ -141,6 +149,7 @@ if (isInPlace) return;
         if (push.attempt() > 1) awaitNewest();
         else if (!push.dependencies().isEmpty()) awaitKnown();
         else if (push.job().equals(link.program())) await(((EncodedWork) push.work()).filesVersion());
+        else if (link.hasEnded()) awaitKnown();
     }
 
     void await(long version) {
@@ -188,17 +197,20 @@ if (isInPlace) return;
     }
 
     private List<String> withheld() {
-        return ended.isPresent() ? ended.get().getWithheldList() : copy.map(FolderCopy::withheld).orElse(List.of());
-    }
-
-    @Override
-    public void explain(Throwable failure) {
-        copy().flatMap(own -> FileFailures.ofWithheld(failure, own, workingFolder())).ifPresent(failure::addSuppressed);
+        return ended.isPresent()
+                ? ended.get().getWithheldList()
+                : copy.map(FolderCopy::withheld).orElse(List.of());
     }
 
     @Override
     public synchronized void keep() throws IOException {
-        kept.save(link.program(), KeptProgram.newBuilder().setWelcome(welcome).setIsInPlace(isInPlace).addAllWithheld(withheld()).build());
+        kept.save(
+                link.program(),
+                KeptProgram.newBuilder()
+                        .setWelcome(welcome)
+                        .setIsInPlace(isInPlace)
+                        .addAllWithheld(withheld())
+                        .build());
         if (copy.isPresent()) copy.get().slot.reserveFor(kept.fileOf(link.program()));
         else kept.forgetEnded();
     }
@@ -220,8 +232,20 @@ if (isInPlace) return;
     }
 
     @Override
-    public List<String> collectLeft() {
-        return copy.map(FolderCopy::collectLeft).orElse(List.of());
+    public byte[] answerPeer(byte[] question) throws IOException {
+        return copy.isPresent()
+                ? copy.get().own.answer(PeerQuestion.parseFrom(question)).toByteArray()
+                : new byte[0];
+    }
+
+    @Override
+    public Map<String, Long> listLeft() throws IOException {
+        return copy.isPresent() ? copy.get().left.times() : Map.of();
+    }
+
+    @Override
+    public List<String> collectLeft(Map<String, Long> newest) {
+        return copy.map(own -> own.collectLeft(newest)).orElse(List.of());
     }
 
     @Override
@@ -239,8 +263,7 @@ if (isInPlace) return;
         Path saved = cache.index(user + "\0" + name);
         served.add(index);
         FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
-        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, saved, cache))
-                .pull(_ -> true);
+        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, saved, cache)).pull(_ -> true);
         index.save(saved);
     }
 

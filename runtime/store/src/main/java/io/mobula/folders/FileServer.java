@@ -1,11 +1,10 @@
 package io.mobula.folders;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.mobula.api.spi.EachNode;
-import io.mobula.api.Mobula;
-import io.mobula.api.error.MobulaException;
-import io.mobula.api.ObjectRef;
 import com.google.protobuf.ByteString;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.EachNode;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.code.Blob;
@@ -31,6 +30,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -94,7 +94,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
     private final AtomicBoolean hasLastingWork = new AtomicBoolean();
-private volatile Optional<OwnFolder> own = Optional.empty();
+    private volatile Optional<OwnFolder> own = Optional.empty();
     private volatile boolean hasOtherWriters;
 
     /** Whether another machine writes to the folder itself, which the kernel does not report. */
@@ -166,6 +166,19 @@ private volatile Optional<OwnFolder> own = Optional.empty();
                 settings.notes.accept("The nodes may lack this program's newest files. " + stopped.getMessage());
             }
         });
+    }
+
+    @Override
+    public void collectFromNodes(Mobula session) {
+        try {
+            List<String> paths = hasCopies ? EachNode.collectLeftFiles(session) : List.of();
+            if (!paths.isEmpty())
+                settings.notes.accept(
+                        "Fetched the files that work has written after the end of its program: " + listed(paths));
+        } catch (MobulaException failure) {
+            settings.notes.accept(
+                    "Files of earlier work may still be on the nodes. Run `mobula fetch`. " + failure.getMessage());
+        }
     }
 
     private boolean sendsVariables(boolean isSameMachine) {
@@ -272,9 +285,12 @@ private volatile Optional<OwnFolder> own = Optional.empty();
                 .filter(noted::add)
                 .toList();
         if (paths.isEmpty()) return;
+        settings.notes.accept("These paths stay on this machine: " + listed(paths) + ". " + settings.folder.remedy());
+    }
+
+    private static String listed(List<String> paths) {
         String more = paths.size() > MAX_NOTED_PATHS ? " and more" : "";
-        String names = paths.stream().limit(MAX_NOTED_PATHS).collect(Collectors.joining(", "));
-        settings.notes.accept("These paths stay on this machine: " + names + more + ". " + settings.folder.remedy());
+        return paths.stream().limit(MAX_NOTED_PATHS).collect(Collectors.joining(", ", "", more));
     }
 
     private CommitResult commit(ReturnedFiles.Sender from, Commit commit) throws Exception {

@@ -12,6 +12,7 @@ import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.FileQuestion;
 import io.mobula.folders.proto.FileReply;
 import io.mobula.folders.proto.IndexedFile;
+import io.mobula.folders.proto.PeerQuestion;
 import io.mobula.system.FileTrees;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,19 +48,23 @@ import org.slf4j.Logger;
  */
 final class FolderCopy implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
+    private static final ScopedValue<Boolean> ASKS_PEERS = ScopedValue.newInstance();
     private static final Logger LOG = LazyLogger.of(FolderCopy.class);
 
     final FolderIndex index;
-final FileCache.Slot slot;
+    final FileCache.Slot slot;
+    final LeftFiles left;
+    final OwnChanges own;
     final AtomicInteger runningBodies = new AtomicInteger();
 
     private final ProgramLink link;
     private final FileVersions versions;
-        private final Path sharedIndex;
-    private final LeftFiles left;
-    private final String name = "left-" + System.currentTimeMillis();
+    private final Path sharedIndex;
+    private final String name;
     private final FolderWatch watch = FolderWatch.open();
     private final FolderPull changes;
+    private final PeerPull peers;
+    private final Object asking = new Object();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(Threads.daemon("mobula-files").factory());
     private long commits;
@@ -78,7 +84,8 @@ final FileCache.Slot slot;
     private volatile boolean hasOpenFiles;
 
     /** @param key names the program's folder among all that this machine may get */
-    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key, FileCache.Slot slot) throws IOException {
+    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key, FileCache.Slot slot)
+            throws IOException {
         this.link = link;
         this.versions = versions;
         sharedIndex = cache.index(key);
@@ -89,15 +96,24 @@ final FileCache.Slot slot;
             FileTrees.delete(drafts);
             if (!Files.exists(slot.folder())) cache.makeRoom(0);
             Path root = Files.createDirectories(slot.folder().resolve("files"));
+            Path log = slot.folder().resolve("changes");
+            Path nameFile = slot.folder().resolve("name");
+            if (!slot.isReserved()) {
+                Files.deleteIfExists(log);
+                Files.writeString(
+                        nameFile,
+                        "left-" + System.currentTimeMillis() + "-" + link.self().number());
+            }
+            name = Files.readString(nameFile);
+            own = new OwnChanges(log, link, versions);
             FolderIndex saved = FolderIndex.read(slot.index());
             index = saved.root().equals(root) ? saved : new FolderIndex(root);
             new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
                     .differences(Set.of(""), index)
                     .forEach(index::put);
+            peers = new PeerPull(link, index, drafts);
             changes = new FolderPull(
-                    link,
-                    FileQuestion.getDefaultInstance(),
-                    new FolderPull.Target(index, drafts, sharedIndex, cache));
+                    link, FileQuestion.getDefaultInstance(), new FolderPull.Target(index, drafts, sharedIndex, cache));
         } catch (IOException | RuntimeException failure) {
             watch.close();
             slot.close();
@@ -108,12 +124,13 @@ final FileCache.Slot slot;
     /** Makes the copy equal to the program's folder, whatever an earlier program has left in it. */
     void fill() throws IOException {
         reached(changes.pull(_ -> true));
-if (!index.isWorthSaving() && Files.exists(slot.index())) return;
+        if (!index.isWorthSaving() && Files.exists(slot.index())) return;
         index.save(slot.index());
         index.save(sharedIndex);
     }
 
-    private void reached(long pulled) {
+    private void reached(long pulled) throws IOException {
+        own.reached(pulled);
         versions.heard(link.program(), pulled);
         version = pulled;
     }
@@ -125,15 +142,59 @@ if (!index.isWorthSaving() && Files.exists(slot.index())) return;
     void await(long wanted) {
         if (!lacks(wanted)) return;
         runUnlessEnded(() -> {
-if (!lacks(wanted)) return;
+            if (!lacks(wanted) || link.hasEnded()) return;
             returnChanges();
             var open = new OpenFiles(index.root());
             reached(changes.pull(entry -> admits(entry, open)));
         });
+        if (link.hasEnded() && lacks(wanted)) awaitPeers(wanted);
+    }
+
+    static boolean isAskingPeers() {
+        return ASKS_PEERS.isBound();
+    }
+
+    /** The copy's own thread does not ask, because the answering tasks may need it. */
+    private void awaitPeers(long wanted) {
+        synchronized (asking) {
+            for (int round = 1; wanted > version; round++) {
+                long known = Math.max(versions.of(link.program()), wanted == Long.MAX_VALUE ? 0 : wanted);
+                try {
+                    var _ = ScopedValue.where(ASKS_PEERS, true).call(() -> {
+                        peers.list(PeerQuestion.newBuilder()
+                                .setAfterVersion(own.ofProgram())
+                                .setKnownVersion(known));
+                        return true;
+                    });
+                } catch (IOException failure) {
+                    throw FileFailures.notSent(failure);
+                }
+                var missed = new ArrayList<String>();
+                run(() -> takeFromPeers().ifPresent(missed::add));
+                if (missed.isEmpty()) {
+                    version = known;
+                    return;
+                }
+                if (round == FolderPull.MAX_ROUNDS) throw FileFailures.notSent(new IOException(missed.getFirst()));
+            }
+        }
+    }
+
+    private Optional<String> takeFromPeers() throws IOException {
+        var open = new OpenFiles(index.root());
+        return peers.apply(
+                entry -> {
+                    if (!admits(entry, open)) return false;
+                    left.begin(name, index);
+                    left.forget(name, entry);
+                    return true;
+                },
+                message -> conflict.compareAndSet(null, message));
     }
 
     boolean lacks(long wanted) {
-        return (wanted > version || changes.hasOtherWriters()) && !link.hasEnded();
+        if (wanted <= version) return changes.hasOtherWriters() && !link.hasEnded();
+        return !link.hasEnded() || (!isAskingPeers() && link.canAskCopies() && !worker.isShutdown());
     }
 
     /** A file that is being written must stay the same file, or the later writes would be lost. */
@@ -182,8 +243,7 @@ if (!lacks(wanted)) return;
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
         long news = watch.news();
         boolean isIdle = runningBodies.get() == 0;
-        var open = new OpenFiles(index.root());
-        for (String path : watch.takeOpened()) if (!logs.contains(path) && open.isAppended(path)) logs.add(path);
+        noteLogs();
         Set<String> suspects = watch.take(path -> isIdle || !watch.isOpen(path));
         try {
             for (int round = 1; !suspects.isEmpty(); round++) {
@@ -198,6 +258,11 @@ if (!lacks(wanted)) return;
         }
         hasOpenFiles = watch.hasSuspects();
         publishedNews = news;
+    }
+
+    private void noteLogs() {
+        var open = new OpenFiles(index.root());
+        for (String path : watch.takeOpened()) if (!logs.contains(path) && open.isAppended(path)) logs.add(path);
     }
 
     private Map<String, IndexedFile> changesAt(Set<String> suspects) throws IOException {
@@ -233,10 +298,15 @@ if (!lacks(wanted)) return;
             }
             try {
                 FileReply reply = link.ask(FileQuestion.newBuilder().setCommit(commit));
-                versions.heard(link.program(), reply.getVersion());
                 reply.getCommitted().getConflictsList().forEach(message -> conflict.compareAndSet(null, message));
                 unread.addAll(reply.getCommitted().getUnreadList());
                 undo.keySet().retainAll(unread);
+                own.add(
+                        commit.getChangesList().stream()
+                                .filter(one -> !one.getIsAppended()
+                                        && !unread.contains(one.getAfter().getPath()))
+                                .toList(),
+                        reply.getVersion());
             } finally {
                 undo.values().forEach(index::put);
             }
@@ -248,7 +318,7 @@ if (!lacks(wanted)) return;
         void run() throws IOException;
     }
 
-    /** Work that outlives its program goes on in the copy as it is. */
+    /** Work that outlives its program goes on without it. */
     private void runUnlessEnded(Work work) {
         try {
             run(work);
@@ -288,13 +358,21 @@ if (!lacks(wanted)) return;
     /** Keeps the files that could not be returned, because the next program would delete them. */
     private void leaveChanges(Predicate<String> takes) throws IOException {
         long news = watch.news();
+        noteLogs();
         Set<String> suspects = watch.take(takes);
         try {
-            List<IndexedFile> files = changesAt(suspects).values().stream()
-                    .filter(file -> file.getEntry().getKind() == FileKind.FILE)
+            Collection<IndexedFile> changed = changesAt(suspects).values();
+            if (!changed.isEmpty()) left.add(name, index, changed);
+            List<Change> told = changed.stream()
+                    .map(IndexedFile::getEntry)
+                    .filter(after -> !logs.contains(after.getPath()))
+                    .map(after -> Change.newBuilder()
+                            .setBefore(index.entry(after.getPath()))
+                            .setAfter(after)
+                            .build())
                     .toList();
-            if (!files.isEmpty()) left.add(name, index, files);
-            files.forEach(index::put);
+            changed.forEach(index::put);
+            if (!told.isEmpty()) own.addLate(told);
         } catch (IOException failure) {
             suspects.forEach(watch::suspect);
             throw failure;
@@ -304,10 +382,10 @@ if (!lacks(wanted)) return;
     }
 
     /** Sends the files that the work of earlier programs has left on this node, and returns their paths. */
-    List<String> collectLeft() {
+    List<String> collectLeft(Map<String, Long> newest) {
         await(Long.MAX_VALUE);
         var paths = new ArrayList<String>();
-        run(() -> paths.addAll(left.deliver(index, () -> {
+        run(() -> paths.addAll(left.deliver(index, newest, () -> {
             returnChanges();
             throwConflict();
         })));
@@ -318,7 +396,7 @@ if (!lacks(wanted)) return;
         try (slot;
                 watch) {
             leaveChanges(_ -> true);
-if (index.isWorthSaving()) index.save(slot.index());
+            if (index.isWorthSaving()) index.save(slot.index());
         } catch (IOException failure) {
             LOG.warn("Could not close the copy {}: {}", slot.folder(), failure.toString());
         }

@@ -24,13 +24,13 @@ public interface JobFiles {
     /** Like {@link #publish}, at the end of a body. Only this method fails for a conflict. */
     default void publishResult() {}
 
-    /** Adds the remedy to the exception of a body that has missed a withheld file. */
-    default void explain(Throwable failure) {}
-
     /** Call it at the start of work that outlasts its job's program. Returns an action for the end of that program. */
     default Optional<Runnable> leaveOnNodes(Mobula session) {
         return Optional.empty();
     }
+
+    /** In a program, fetches the files that the work of earlier programs has left in copies. */
+    default void collectFromNodes(Mobula session) {}
 
     /** Whether {@link #awaitKnown} would block now. */
     default boolean isBehind() {

@@ -3,7 +3,10 @@ package io.mobula.folders;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,11 +27,34 @@ import java.util.stream.Stream;
 record LeftFiles(Path folder) {
     private static final String INDEX = ".index";
 
-    /** @param known the index of the copy, which has not yet taken these changes */
+    /** Call it before the index of the copy takes a change that the program lacks. */
+    void begin(String name, FolderIndex known) throws IOException {
+        Path saved = Files.createDirectories(folder).resolve(name + INDEX);
+        if (!Files.exists(saved)) known.save(saved);
+    }
+
+    Map<String, Long> times() throws IOException {
+        var times = new HashMap<String, Long>();
+        for (Path own : below(folder, 1, Files::isDirectory))
+            for (Path file : below(own, Integer.MAX_VALUE, Files::isRegularFile))
+                times.merge(own.relativize(file).toString(), file.toFile().lastModified(), Math::max);
+        return times;
+    }
+
+    /** Deletes the files that this newer state of a path replaces. */
+    void forget(String name, FileEntry newer) throws IOException {
+        Path kept = folder.resolve(name).resolve(newer.getPath());
+        if (Files.isRegularFile(kept) || (Files.isDirectory(kept) && newer.getKind() != FileKind.FOLDER))
+            FileTrees.delete(kept);
+    }
+
     void add(String name, FolderIndex known, Collection<IndexedFile> changed) throws IOException {
-        Path own = Files.createDirectories(folder).resolve(name);
-        if (!Files.exists(Path.of(own + INDEX))) known.save(Path.of(own + INDEX));
+        begin(name, known);
+        Path own = folder.resolve(name);
+        for (IndexedFile file : changed)
+            if (file.getEntry().getKind() != known.kind(file.getEntry().getPath())) forget(name, file.getEntry());
         for (IndexedFile file : changed) {
+            if (file.getEntry().getKind() != FileKind.FILE) continue;
             Path draft = Path.of(own + ".part");
             Path kept = own.resolve(file.getEntry().getPath());
             Files.createDirectories(kept.resolveSibling(""));
@@ -45,8 +72,8 @@ record LeftFiles(Path folder) {
         void send() throws IOException;
     }
 
-    /** Returns the paths that have arrived. A file that the user has changed too gets a further ending. */
-    List<String> deliver(FolderIndex copy, Sender sender) throws IOException {
+    /** Returns the paths that have arrived. A file that the user has changed too, or later work, gets a further ending. */
+    List<String> deliver(FolderIndex copy, Map<String, Long> newest, Sender sender) throws IOException {
         var written = new ArrayList<String>();
         for (Path own : below(folder, 1, Files::isDirectory)) {
             FolderIndex known = FolderIndex.read(Path.of(own + INDEX));
@@ -55,7 +82,9 @@ record LeftFiles(Path folder) {
                 String path = own.relativize(file).toString();
                 boolean isEdited = Entries.travels(copy.entry(path))
                         && !Entries.haveSameContent(copy.entry(path), known.entry(path));
-                taken.add(new Taken(file, FileStatus.of(file), isEdited ? path + "." + own.getFileName() : path));
+                boolean isOlder = file.toFile().lastModified() < newest.getOrDefault(path, 0L);
+                taken.add(new Taken(
+                        file, FileStatus.of(file), isEdited || isOlder ? path + "." + own.getFileName() : path));
                 Path place = copy.root().resolve(taken.getLast().path);
                 Files.createDirectories(place.resolveSibling(""));
                 Files.copy(file, place, COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);

@@ -6,6 +6,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileQuestion;
 import io.mobula.folders.proto.FileReply;
 import java.io.IOException;
+import java.util.List;
 
 /** An executor's way to its program, and to the program's other executors. Thread safety: any thread. */
 public interface ProgramLink {
@@ -17,6 +18,14 @@ public interface ProgramLink {
     BlobFetcher fetcherOf(ProcessId process);
 
     boolean hasEnded();
+
+    ProcessId self();
+
+    /** Whether this thread works for a task or an actor, as {@link #askCopies} needs. */
+    boolean canAskCopies();
+
+    /** Calls {@link FileClient#answerPeer} on each node, which starts an executor if it has none. */
+    List<byte[]> askCopies(byte[] question) throws IOException;
 
     default FileReply ask(FileQuestion.Builder question) throws IOException {
         FileReply reply = FileReply.parseFrom(exchange(question.build().toByteString()));

@@ -55,6 +55,30 @@ class FilesPropertyTest {
             }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void filesStillFollowCallsAfterTheProgramsEndAndARestart(int seed) throws IOException {
+        var random = new Random(seed);
+        Path plain = Files.createDirectory(base.resolve("plain"));
+        try (var cluster = new SmallCluster(base)) {
+            long version = 0;
+            for (int start = 0; start < 2; start++) {
+                List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2), cluster.node(3));
+                for (FileClient node : nodes) node.keep();
+                for (int call = 0; call < 12; call++) {
+                    if (call == 4) cluster.hasEnded = true;
+                    FileClient node = nodes.get(random.nextInt(nodes.size()));
+                    node.await(Math.max(version, node.publish()));
+                    assertEquals(SmallCluster.contents(plain), SmallCluster.contents(node.workingFolder()));
+                    change(random, plain, node.workingFolder());
+                    node.publishResult();
+                    version = Math.max(version, node.publish());
+                }
+                cluster.endExecutors();
+            }
+        }
+    }
+
     private static void change(Random random, Path plain, Path real) {
         for (int left = random.nextInt(6); left > 0; left--) {
             long seed = random.nextLong();

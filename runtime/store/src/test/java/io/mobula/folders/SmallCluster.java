@@ -2,7 +2,6 @@ package io.mobula.folders;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.code.BlobFetcher;
@@ -12,6 +11,7 @@ import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 final class SmallCluster implements AutoCloseable, FileServer.Executors {
     private static final AtomicInteger STARTS = new AtomicInteger();
 
-private final ProcessId program = ProcessId.driver(STARTS.incrementAndGet());
+    private final ProcessId program = ProcessId.driver(STARTS.incrementAndGet());
 
     final FileServer server;
     final AtomicLong bytesFromProgram = new AtomicLong();
@@ -35,7 +36,7 @@ private final ProcessId program = ProcessId.driver(STARTS.incrementAndGet());
     final List<String> notes = new CopyOnWriteArrayList<>();
     volatile Callable<?> beforeFetch = () -> true;
     volatile boolean hasEnded;
-volatile boolean areOthersOver;
+    volatile boolean areOthersOver;
 
     private final Path base;
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
@@ -65,11 +66,11 @@ volatile boolean areOthersOver;
     }
 
     void endExecutors() {
-clients.values().forEach(FileClient::close);
-clients.clear();
-}
+        clients.values().forEach(FileClient::close);
+        clients.clear();
+    }
 
-/** A node that does not see the program's folder. */
+    /** A node that does not see the program's folder. */
     FileClient node(int number) throws IOException {
         return join(new Link(this, number, false));
     }
@@ -79,15 +80,32 @@ clients.clear();
     }
 
     private FileClient join(Link link) throws IOException {
-        var client =
-                new FileClient(link, new FileVersions(), new KeptPrograms(new FileCache(base.resolve("node-" + link.number)), new UUID(0, 0), _ -> areOthersOver), "team");
+        var client = new FileClient(
+                link,
+                new FileVersions(),
+                new KeptPrograms(
+                        new FileCache(base.resolve("node-" + link.number)), new UUID(0, 0), _ -> areOthersOver),
+                "team");
         clients.put(link.self(), client);
         client.fetchFolder();
         return client;
     }
 
     record Link(SmallCluster cluster, int number, boolean sharesDisk) implements ProgramLink {
-        ProcessId self() {
+        @Override
+        public boolean canAskCopies() {
+            return true;
+        }
+
+        @Override
+        public List<byte[]> askCopies(byte[] question) throws IOException {
+            var answers = new ArrayList<byte[]>();
+            for (FileClient client : cluster.clients.values()) answers.add(client.answerPeer(question));
+            return answers;
+        }
+
+        @Override
+        public ProcessId self() {
             return new ProcessId(ProcessId.Kind.NODE, number, 1, 1);
         }
 
@@ -153,6 +171,6 @@ clients.clear();
     @Override
     public void close() {
         endExecutors();
-server.close();
+        server.close();
     }
 }

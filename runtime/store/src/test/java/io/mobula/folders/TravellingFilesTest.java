@@ -9,9 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.FileNotFoundException;
-import java.nio.file.NoSuchFileException;
-import java.io.UncheckedIOException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.folders.proto.Change;
@@ -26,6 +23,7 @@ import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -298,9 +296,9 @@ class TravellingFilesTest {
         FileClient later = cluster.node(1);
         assertEquals(Map.of(), contents(later.workingFolder()));
         write(base.resolve("project"), "both", "mine");
-        String beside = later.collectLeft().getFirst();
+        String beside = later.collectLeft(Map.of()).getFirst();
         assertEquals(Map.of("late", "1", "both", "mine", beside, "2"), contents(base.resolve("project")));
-        assertEquals(List.of(), later.collectLeft());
+        assertEquals(List.of(), later.collectLeft(Map.of()));
     }
 
     @Test
@@ -320,13 +318,34 @@ class TravellingFilesTest {
         Files.copy(late.workingFolder().resolve("a"), late.workingFolder().resolve("b"));
         late.publishResult();
         first.endExecutors();
-        assertEquals(List.of("b"), ofLaterProgram.collectLeft());
+        assertEquals(List.of("b"), ofLaterProgram.collectLeft(Map.of()));
         assertEquals("old", Files.readString(project.resolve("b")));
 
         start();
         cluster.areOthersOver = true;
         assertEquals(late.workingFolder(), cluster.node(1).workingFolder());
-        assertFalse(contents(new FileCache(base.resolve("node-1")).keptPrograms()).toString().contains("hunter2"));
+        assertFalse(contents(new FileCache(base.resolve("node-1")).keptPrograms())
+                .toString()
+                .contains("hunter2"));
+    }
+
+    @Test
+    void twoLateWritersOfOnePathGetAConflictAndTheNewerVersionGetsTheName() throws IOException {
+        List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
+        cluster.hasEnded = true;
+        Files.setLastModifiedTime(write(nodes.getFirst().workingFolder(), "a", "1"), FileTime.fromMillis(1));
+        write(nodes.getLast().workingFolder(), "a", "2");
+        nodes.getFirst().publishResult();
+        nodes.getFirst().awaitKnown();
+        nodes.getLast().publishResult();
+        nodes.getFirst().awaitNewest();
+        assertFails(ErrorCode.FILE_CONFLICT, "two nodes has changed a", nodes.getFirst());
+
+        start();
+        FileClient later = cluster.node(2);
+        String beside = cluster.node(1).collectLeft(later.listLeft()).getFirst();
+        assertEquals(List.of("a"), later.collectLeft(later.listLeft()));
+        assertEquals(Map.of("a", "2", beside, "1"), contents(project));
     }
 
     @Test
@@ -334,34 +353,23 @@ class TravellingFilesTest {
         write(cluster.node(1).workingFolder(), "late", "1");
         start();
         Path rule = write(project, ".mobulaignore", "late");
-        assertEquals(List.of(), cluster.node(1).collectLeft());
+        assertEquals(List.of(), cluster.node(1).collectLeft(Map.of()));
 
         Files.delete(rule);
         start();
-        assertEquals(List.of("late"), cluster.node(1).collectLeft());
-    }
-
-    @Test
-    void javaCodeThatMissesAWithheldFileIsToldTheLineOfConsent() throws IOException {
-        write(project, ".gitignore", "data/");
-        write(project, "data/a", "1");
-        FileClient node = cluster.node(1);
-        var withheld = new UncheckedIOException(new FileNotFoundException("./data/a (No such file or directory)"));
-        var other = new NoSuchFileException("database");
-
-        List.of(withheld, other).forEach(node::explain);
-
-        assertTrue(withheld.getSuppressed()[0].getMessage().contains(Consent.LINE));
-        assertEquals(0, other.getSuppressed().length);
+        assertEquals(List.of("late"), cluster.node(1).collectLeft(Map.of()));
     }
 
     @Test
     void aMillionFilesAreRefusedWithTheirFolder() throws IOException {
         Path data = Files.createDirectory(project.resolve("data"));
         for (int i = 0; i < 1000; i++)
-            Files.createSymbolicLink(data.resolve("part-" + i), write(base, "images/" + i, "").getParent());
+            Files.createSymbolicLink(
+                    data.resolve("part-" + i), write(base, "images/" + i, "").getParent());
 
-        assertTrue(assertThrows(IOException.class, () -> cluster.node(1)).getMessage().contains("more than 250,000 files, most of them in ./data/"));
+        assertTrue(assertThrows(IOException.class, () -> cluster.node(1))
+                .getMessage()
+                .contains("more than 250,000 files, most of them in ./data/"));
     }
 
     @Test

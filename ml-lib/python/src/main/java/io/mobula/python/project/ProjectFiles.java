@@ -1,6 +1,5 @@
 package io.mobula.python.project;
 
-import java.util.regex.Pattern;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.python.PythonException;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,9 +26,9 @@ final class ProjectFiles {
     private static final long MAX_BYTES = 64 << 20;
     static final int MAX_FILES = 20_000;
     private static final long MAX_BYTES_BESIDE_LARGE = 16 << 20;
-private static final int SHOWN = 5;
+    private static final int SHOWN = 5;
     private static final int MAX_NAMED = 20;
-private static final Pattern CODE = Pattern.compile("\\.(mobula|git).*|.*\\.(py|ipynb|whl)");
+    private static final Pattern CODE = Pattern.compile("\\.(mobula|git).*|.*\\.(py|ipynb|whl)");
 
     private final Path root;
     private final SortedMap<String, Path> files = new TreeMap<>();
@@ -61,14 +61,16 @@ private static final Pattern CODE = Pattern.compile("\\.(mobula|git).*|.*\\.(py|
         } else throw found.refusal("it is neither a folder nor a file that ends with .py or .ipynb");
         found.files.values().removeIf(file -> leftOut.stream().anyMatch(file::startsWith));
         SortedMap<String, Path> large = found.takeLarge();
-found.checkSize();
+        found.checkSize();
         found.ignoredByGit.removeIf(
                 path -> found.files.containsKey(project.relativize(path).toString())
                         || leftOut.stream().anyMatch(path::startsWith));
         if (!found.ignoredByGit.isEmpty()) notes.accept(found.ignoredNote());
         var contents = new TreeMap<String, Archive.File>();
         if (!large.isEmpty()) {
-            notes.accept(PrintableText.of("The project's large files, such as " + large.firstKey() + ", are not saved with the work, which fails if it reads one that has changed. Name unused ones in " + IgnoreRules.OWN_FILE));
+            notes.accept(PrintableText.of("The project's large files, such as " + large.firstKey()
+                    + ", are not saved with the work. Leave them unchanged while it runs, and name unused ones in "
+                    + IgnoreRules.OWN_FILE));
             contents.putAll(LargeFiles.offer(project, large));
         }
         for (var file : found.files.entrySet()) {
@@ -137,28 +139,30 @@ found.checkSize();
     }
 
     private Map<String, Long> sizes() throws IOException {
-var sizes = new TreeMap<String, Long>();
-for (var file : files.entrySet()) sizes.put(file.getKey(), Files.size(file.getValue()));
-return sizes;
-}
-
-/** Takes the largest data out of a project above the limit. */
-private SortedMap<String, Path> takeLarge() throws IOException {
-    Map<String, Long> sizes = sizes();
-    long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
-    var large = new TreeMap<String, Path>();
-    if (totalBytes <= MAX_BYTES || !Files.isDirectory(root)) return large;
-    for (String name : sizes.keySet().stream().sorted(Comparator.<String, Long>comparing(sizes::get).reversed()).toList()) {
-        if (totalBytes <= MAX_BYTES_BESIDE_LARGE) break;
-        if (CODE.matcher(name).matches() || Requirements.FILES.contains(name)) continue;
-        large.put(name, files.remove(name));
-        totalBytes -= sizes.get(name);
+        var sizes = new TreeMap<String, Long>();
+        for (var file : files.entrySet()) sizes.put(file.getKey(), Files.size(file.getValue()));
+        return sizes;
     }
-    return large;
-}
 
-private void checkSize() throws IOException {
-Map<String, Long> sizes = sizes();
+    /** Takes the largest data out of a project above the limit. */
+    private SortedMap<String, Path> takeLarge() throws IOException {
+        Map<String, Long> sizes = sizes();
+        long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
+        var large = new TreeMap<String, Path>();
+        if (totalBytes <= MAX_BYTES || !Files.isDirectory(root)) return large;
+        for (String name : sizes.keySet().stream()
+                .sorted(Comparator.<String, Long>comparing(sizes::get).reversed())
+                .toList()) {
+            if (totalBytes <= MAX_BYTES_BESIDE_LARGE) break;
+            if (CODE.matcher(name).matches() || Requirements.FILES.contains(name)) continue;
+            large.put(name, files.remove(name));
+            totalBytes -= sizes.get(name);
+        }
+        return large;
+    }
+
+    private void checkSize() throws IOException {
+        Map<String, Long> sizes = sizes();
         long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
         if (totalBytes <= MAX_BYTES) return;
         sizes.replaceAll((_, bytes) -> Math.ceilDiv(bytes, 1 << 10));

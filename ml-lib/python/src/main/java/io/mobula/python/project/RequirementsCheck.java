@@ -21,8 +21,9 @@ public final class RequirementsCheck {
         if (file.isEmpty()) file = Surroundings.of(folder, System.getenv()).requirements();
         if (file.isEmpty()) return true;
         if (Uv.onPath("uv", System.getenv()).isEmpty()) {
-            System.err.println(
-                    "mobula: Workers get this program's packages. To compare them with " + file.get() + ", install uv");
+            if (System.getenv("MOBULA_JOB") == null)
+                System.err.println("mobula: Workers get this program's packages. To compare them with " + file.get()
+                        + ", install uv");
             return true;
         }
         var uv = new Uv(System.getenv(), "The requirements are not met", _ -> {});
@@ -40,7 +41,8 @@ public final class RequirementsCheck {
                     exact(file.get(), uv, scratch.folder()).toString());
             return true;
         } catch (PythonException notMet) {
-System.err.println("mobula: This program's packages do not meet " + file.get() + ", so workers get only those that it names. To send your own, install or correct that file");
+            System.err.println("mobula: This program's packages do not meet " + file.get()
+                    + ", so workers get only those that it names. To send your own, install or correct that file");
             return false;
         }
     }

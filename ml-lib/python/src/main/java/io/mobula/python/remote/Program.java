@@ -87,8 +87,9 @@ public record Program(
             return files.pack(isEmbedded() ? Optional.of(interpreter) : Optional.empty(), own);
         } catch (PythonException noLock) {
             if (installation.isEmpty()) throw noLock;
-            System.err.println("Only nodes that get this program's packages while it runs can do its work. "
-                    + noLock.getMessage());
+            System.err.println(
+                    "mobula: The work goes on with this program's packages, but a node that joins after its end will lack them. "
+                            + noLock.getMessage());
             return files.pack(Optional.of("python3"), own);
         }
     }
@@ -113,7 +114,9 @@ public record Program(
 
     /** The program's packages, if this node has neither them nor a lock. Its own may then have other versions. */
     public List<String> packagesToCheck(NodeView view) throws IOException, InterruptedException {
-        if (installation.isEmpty() || view.interpreter().isPresent() || fixedCopy().environment().lock().isPresent()) return List.of();
+        if (installation.isEmpty()
+                || view.interpreter().isPresent()
+                || fixedCopy().environment().lock().isPresent()) return List.of();
         return LiveProgram.find(id).map(live -> live.setup().packages()).orElse(List.of());
     }
 

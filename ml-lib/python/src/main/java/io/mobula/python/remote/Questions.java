@@ -10,8 +10,8 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
-import io.mobula.api.spi.EachNode;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.library.LibraryQuestions;
 import io.mobula.python.protocol.Asks;
@@ -54,7 +54,10 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "nodes" -> nodes();
             case "context" -> context();
             case "script" -> new Held(ScriptSource.of(session, peer.program(), in.fields(), in.held()));
-            case "collect_files" -> peer.program().followsFiles() ? EachNode.collectLeftFiles(session) : List.of();
+            case "collect_files" -> {
+                RunStorage.of(session).collectFiles();
+                yield null;
+            }
             case "library" -> new LibraryQuestions(session).answer(in.text(), in.rest());
             case "copy_checkpoint" -> FolderAddress.copy(session, arguments);
             case "start", "find", "describe", "kill", "own_handle" -> new ActorQuestions(peer, scope).answer(name, in);

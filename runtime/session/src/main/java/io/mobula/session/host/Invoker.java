@@ -66,8 +66,7 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
                     runtime.process().core().host().accept(new HostEvent.ActorLost(task.actor, lost.get()));
                 return new Outcome.Failed(new Failure.MayHaveRun(runtime.self(), lost.get()));
             }
-            runtime.files().explain(thrown);
-returnFiles(runtime, thrown);
+            returnFiles(runtime, thrown);
             return encodeFailure(runtime, task, node, thrown);
         } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
             return encodeFailure(runtime, task, node, PrintableError.of(thrown));
