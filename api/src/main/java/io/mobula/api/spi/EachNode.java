@@ -46,7 +46,6 @@ public final class EachNode {
             Optional<ProgramFiles> files = Providers.get().programFiles();
             if (files.isEmpty()) return false;
             files.get().keep();
-            SubmittedFolder.keep(files.get().workingFolder());
             return true;
         }
     }

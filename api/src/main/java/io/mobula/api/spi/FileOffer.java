@@ -56,7 +56,16 @@ public record FileOffer(
 
     /** The offer of one folder, without any settings. */
     public static FileOffer ofFolder(Path folder) {
-        return new FileOffer(Language.OTHER, Optional.of(folder), folder, folder, List.of(), Optional.empty(), Map.of(), Map.of(), Optional.empty());
+        return new FileOffer(
+                Language.OTHER,
+                Optional.of(folder),
+                folder,
+                folder,
+                List.of(),
+                Optional.empty(),
+                Map.of(),
+                Map.of(),
+                Optional.empty());
     }
 
     /** The offer of a Java program that runs in this folder. */

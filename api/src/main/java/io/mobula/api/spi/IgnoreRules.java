@@ -121,9 +121,9 @@ public final class IgnoreRules {
     private boolean ignores(Path path, boolean isFolder) {
         String name = String.valueOf(path.getFileName());
         for (int last = rules.size() - 1; last >= 0; last--) {
-Rule rule = rules.get(last);
-if ((isFolder || !rule.onlyFolders) && rule.matches(path, name)) return !rule.includes;
-}
+            Rule rule = rules.get(last);
+            if ((isFolder || !rule.onlyFolders) && rule.matches(path, name)) return !rule.includes;
+        }
         return false;
     }
 

@@ -110,7 +110,7 @@ public record SubmittedFolder(Path path) {
     }
 
     /** Notes that work which outlasts its program needs the project around this folder, if that was submitted. */
-    static void keep(Path folder) throws IOException {
+    public static void keep(Path folder) throws IOException {
         if (UserCache.folder().isEmpty() || !folder.startsWith(root())) return;
         Files.writeString(root().resolve(root().relativize(folder).getName(0)).resolve(IN_USE), "");
     }

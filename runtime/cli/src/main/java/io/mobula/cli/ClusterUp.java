@@ -122,7 +122,7 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
                         option
                                 + " does not fit a cluster on hosts, where each host runs one node in the background. Leave it out, or give a cluster on this machine another --dir.");
         List<HostEntry> named = hosts.map(HostEntry::parseAll).orElse(List.of());
-HostsUp.makeRoom(chosen, console);
+        HostsUp.makeRoom(chosen, console);
         keepLastOptions(new LastOptions(chosen));
         var up = new HostsUp(new HostsRequest(chosen, named, keepers(), cpus(), overrides), console);
         up.run(services.status().get(), storedWork(chosen));

@@ -33,12 +33,17 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
      */
     public static Optional<FileServer.Settings> settings(Optional<FileOffer> given, Path mobulaFolder) {
         boolean isLaunched = given.isPresent() || Boolean.getBoolean(ThisProgram.IS_LAUNCHED);
-        Optional<Path> needed = Optional.ofNullable(System.getProperty(ThisProgram.NEEDED_FOLDER)).filter(_ -> !isLaunched).map(Path::of);
+        Optional<Path> needed = Optional.ofNullable(System.getProperty(ThisProgram.NEEDED_FOLDER))
+                .filter(_ -> !isLaunched)
+                .map(Path::of);
         // A node deletes the folder of a submitted job, so lasting work needs a copy.
         FileOffer.Mode ofNeeded = System.getenv("MOBULA_JOB") == null ? FileOffer.Mode.ON : FileOffer.Mode.COPY;
-        FileOffer.Mode mode = FileOffer.Mode.in(System.getenv()).or(() -> needed.map(_ -> ofNeeded)).orElse(isLaunched ? FileOffer.Mode.ON : FileOffer.Mode.OFF);
+        FileOffer.Mode mode = FileOffer.Mode.in(System.getenv())
+                .or(() -> needed.map(_ -> ofNeeded))
+                .orElse(isLaunched ? FileOffer.Mode.ON : FileOffer.Mode.OFF);
         if (mode == FileOffer.Mode.OFF) return Optional.empty();
-        FileOffer offer = given.or(() -> needed.map(FileOffer::ofFolder)).orElseGet(() -> FileOffer.ofJava(Path.of("").toAbsolutePath(), ThisProgram.terminal()));
+        FileOffer offer = given.or(() -> needed.map(FileOffer::ofFolder))
+                .orElseGet(() -> FileOffer.ofJava(Path.of("").toAbsolutePath(), ThisProgram.terminal()));
         Path folder = mobulaFolder.toAbsolutePath();
         try {
             return Optional.of(new FileServer.Settings(

@@ -10,7 +10,6 @@ import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -108,8 +107,9 @@ final class TaskLines implements AutoCloseable {
     private void print(String node, Printed printed) {
         switch (printed) {
             // Equal lines of standard output may be results.
-case Printed.Line line when line.std() == Std.OUT -> show(new Shown(Std.OUT, line.label(), line.text(), 0));
-case Printed.Line line -> filter.printed(node, line, System.nanoTime()).ifPresent(this::show);
+            case Printed.Line line when line.std() == Std.OUT -> show(new Shown(Std.OUT, line.label(), line.text(), 0));
+            case Printed.Line line ->
+                filter.printed(node, line, System.nanoTime()).ifPresent(this::show);
             case Printed.LeftOut(long lines) -> missing(lines);
         }
     }

@@ -72,7 +72,7 @@ public final class ProgramCheck {
     private final Input input;
     private final Set<String> packages = new HashSet<>();
     private final Set<String> types = new HashSet<>();
-private boolean ordersByHash;
+    private boolean ordersByHash;
 
     ProgramCheck(Input input) {
         this.input = input;

@@ -220,8 +220,8 @@ final class ActorStart {
                 var isAlive = new AtomicBoolean(true);
                 runtime.process().actors().callsTo(spec.id()).whenDead(() -> isAlive.set(false));
                 runtime.stoppedWork().add("Detached actors", spec.name(), isAlive::get);
-}
-if (spec.detached()) runtime.files().leaveOnNodes(runtime.root()).ifPresent(runtime.beforeEnd()::add);
+            }
+            if (spec.detached()) runtime.files().leaveOnNodes(runtime.root()).ifPresent(runtime.beforeEnd()::add);
             return handle();
         }
 

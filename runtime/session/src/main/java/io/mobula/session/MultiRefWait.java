@@ -90,7 +90,7 @@ final class MultiRefWait<T> {
             try {
                 ObjectRef<T> next = arrived.take();
                 left--;
-refs.getFirst().runtime().files().awaitKnown();
+                refs.getFirst().runtime().files().awaitKnown();
                 return next;
             } catch (InterruptedException e) {
                 throw InterruptedWaits.exception("asCompleted");

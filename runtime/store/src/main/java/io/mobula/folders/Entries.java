@@ -27,10 +27,10 @@ final class Entries {
 
     static boolean isWithheld(FileEntry entry) {
         return isWithheld(entry.getKind());
-}
+    }
 
-static boolean isWithheld(FileKind kind) {
-return kind == FileKind.WITHHELD_FILE || kind == FileKind.WITHHELD_FOLDER;
+    static boolean isWithheld(FileKind kind) {
+        return kind == FileKind.WITHHELD_FILE || kind == FileKind.WITHHELD_FOLDER;
     }
 
     /** Whether a copy of the folder has the path. */

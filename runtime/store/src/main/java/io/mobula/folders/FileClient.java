@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.core.message.Message;
@@ -26,6 +27,9 @@ import java.util.concurrent.FutureTask;
 
 /** An executor's side of the files of one program. Thread safety: any thread. */
 public final class FileClient implements JobFiles, ProgramFiles, BlobSource, AutoCloseable {
+    /** The version of a task that waits for no file, even if it is repeated. */
+    private static final long NO_FILES = -1;
+
     private final ProgramLink link;
     private final FileVersions versions;
     private final FileCache cache;
@@ -126,7 +130,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public long publish() {
-        if (FolderCopy.isAskingPeers()) return 0; // those tasks must not wait for files themselves
+        if (PeerPull.isAsking()) return NO_FILES;
         copy.ifPresent(FolderCopy::publish);
         return versions.of(link.program());
     }
@@ -145,7 +149,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
     @Override
     public void awaitCaller(Message.Push push) {
-        if (copy.isEmpty()) return;
+        if (copy.isEmpty() || (push.work() instanceof EncodedWork work && work.filesVersion() == NO_FILES)) return;
         if (push.attempt() > 1) awaitNewest();
         else if (!push.dependencies().isEmpty()) awaitKnown();
         else if (push.job().equals(link.program())) await(((EncodedWork) push.work()).filesVersion());
@@ -213,6 +217,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
                         .build());
         if (copy.isPresent()) copy.get().slot.reserveFor(kept.fileOf(link.program()));
         else kept.forgetEnded();
+        SubmittedFolder.keep(workingFolder());
     }
 
     @Override

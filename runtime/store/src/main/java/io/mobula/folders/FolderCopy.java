@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.Commit;
 import io.mobula.folders.proto.FileEntry;
@@ -48,7 +49,7 @@ import org.slf4j.Logger;
  */
 final class FolderCopy implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
-    private static final ScopedValue<Boolean> ASKS_PEERS = ScopedValue.newInstance();
+
     private static final Logger LOG = LazyLogger.of(FolderCopy.class);
 
     final FolderIndex index;
@@ -67,6 +68,7 @@ final class FolderCopy implements AutoCloseable {
     private final Object asking = new Object();
     private final ExecutorService worker =
             Executors.newSingleThreadExecutor(Threads.daemon("mobula-files").factory());
+    private final Set<String> lateConflicts = new HashSet<>();
     private long commits;
 
     /** The paths that a process was seen to have open for appending. */
@@ -150,25 +152,14 @@ final class FolderCopy implements AutoCloseable {
         if (link.hasEnded() && lacks(wanted)) awaitPeers(wanted);
     }
 
-    static boolean isAskingPeers() {
-        return ASKS_PEERS.isBound();
-    }
-
     /** The copy's own thread does not ask, because the answering tasks may need it. */
     private void awaitPeers(long wanted) {
         synchronized (asking) {
             for (int round = 1; wanted > version; round++) {
                 long known = Math.max(versions.of(link.program()), wanted == Long.MAX_VALUE ? 0 : wanted);
-                try {
-                    var _ = ScopedValue.where(ASKS_PEERS, true).call(() -> {
-                        peers.list(PeerQuestion.newBuilder()
-                                .setAfterVersion(own.ofProgram())
-                                .setKnownVersion(known));
-                        return true;
-                    });
-                } catch (IOException failure) {
-                    throw FileFailures.notSent(failure);
-                }
+                peers.list(PeerQuestion.newBuilder()
+                        .setAfterVersion(own.ofProgram())
+                        .setKnownVersion(known));
                 var missed = new ArrayList<String>();
                 run(() -> takeFromPeers().ifPresent(missed::add));
                 if (missed.isEmpty()) {
@@ -182,19 +173,29 @@ final class FolderCopy implements AutoCloseable {
 
     private Optional<String> takeFromPeers() throws IOException {
         var open = new OpenFiles(index.root());
-        return peers.apply(
-                entry -> {
-                    if (!admits(entry, open)) return false;
-                    left.begin(name, index);
-                    left.forget(name, entry);
-                    return true;
-                },
-                message -> conflict.compareAndSet(null, message));
+        return peers.apply(entry -> {
+            if (!admits(entry, open)) return false;
+            left.begin(name, index);
+            if (peers.replacesUnseen(entry.getPath())) setAside(entry.getPath());
+            else left.forget(name, entry);
+            return true;
+        });
+    }
+
+    /** Only the first conflict of a path fails a task, because nobody is there to correct a service. */
+    private void setAside(String path) throws IOException {
+        left.setAside(name, path);
+        if (lateConflicts.add(path))
+            conflict.compareAndSet(
+                    null,
+                    PrintableText.of(
+                            "Work on two nodes has changed " + path
+                                    + " after the end of its program. `mobula fetch` gets both versions. Give each task a file of its own"));
     }
 
     boolean lacks(long wanted) {
         if (wanted <= version) return changes.hasOtherWriters() && !link.hasEnded();
-        return !link.hasEnded() || (!isAskingPeers() && link.canAskCopies() && !worker.isShutdown());
+        return !link.hasEnded() || (!PeerPull.isAsking() && link.canAskCopies() && !worker.isShutdown());
     }
 
     /** A file that is being written must stay the same file, or the later writes would be lost. */

@@ -1,7 +1,5 @@
 package io.mobula.folders;
 
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
@@ -10,35 +8,34 @@ import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
 import io.mobula.folders.proto.SavedIndex;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The entries of a folder when it was last compared with its peer. Serves the files by their hashes. Thread safety: any thread. */
 final class FolderIndex implements BlobSource {
     /** The time to save an entry, and that to open a file, each as the bytes that can be hashed in it. */
-private static final int COST_OF_SAVING = 500;
+    private static final int COST_OF_SAVING = 500;
 
-private static final int COST_OF_OPENING = 10_000;
+    private static final int COST_OF_OPENING = 10_000;
 
-private final Path root;
+    private final Path root;
     private final Map<String, IndexedFile> byPath = new HashMap<>();
 
-/** Empty until an inner folder is asked for, which most starts never do. */
-private final NavigableSet<String> sorted = new TreeSet<>();
-    
-/** Empty until a file is asked for. */
-private final Map<String, SequencedSet<String>> pathsByHash = new HashMap<>();
+    /** Empty until an inner folder is asked for, which most starts never do. */
+    private final NavigableSet<String> sorted = new TreeSet<>();
 
-private long unsavedCost;
+    /** Empty until a file is asked for. */
+    private final Map<String, SequencedSet<String>> pathsByHash = new HashMap<>();
+
+    private long unsavedCost;
 
     FolderIndex(Path root) {
         this.root = root;
@@ -62,7 +59,9 @@ private long unsavedCost;
     }
 
     synchronized FileKind kind(String path) {
-        return byPath.getOrDefault(path, IndexedFile.getDefaultInstance()).getEntry().getKind();
+        return byPath.getOrDefault(path, IndexedFile.getDefaultInstance())
+                .getEntry()
+                .getKind();
     }
 
     synchronized boolean has(IndexedFile file) {
@@ -75,17 +74,17 @@ private long unsavedCost;
         String path = entry.getPath();
         IndexedFile before = entry.getKind() == FileKind.ABSENT ? byPath.remove(path) : byPath.put(path, file);
         if (!file.equals(before)) unsavedCost += COST_OF_OPENING + entry.getSizeBytes();
-if (entry.getKind() == FileKind.ABSENT) sorted.remove(path);
-else if (!sorted.isEmpty()) sorted.add(path);
-if (pathsByHash.isEmpty()) return;
-if (before != null)
+        if (entry.getKind() == FileKind.ABSENT) sorted.remove(path);
+        else if (!sorted.isEmpty()) sorted.add(path);
+        if (pathsByHash.isEmpty()) return;
+        if (before != null)
             pathsByHash.computeIfPresent(
                     before.getEntry().getSha256(), (_, paths) -> paths.remove(path) && paths.isEmpty() ? null : paths);
         addHash(entry);
-}
+    }
 
-private void addHash(FileEntry entry) {
-if (entry.getKind() == FileKind.FILE)
+    private void addHash(FileEntry entry) {
+        if (entry.getKind() == FileKind.FILE)
             pathsByHash
                     .computeIfAbsent(entry.getSha256(), _ -> new LinkedHashSet<>(1))
                     .add(entry.getPath());
@@ -94,8 +93,8 @@ if (entry.getKind() == FileKind.FILE)
     /** The paths within a folder, at any depth. */
     synchronized List<String> below(String folder) {
         if (folder.isEmpty()) return List.copyOf(byPath.keySet());
-if (sorted.isEmpty()) sorted.addAll(byPath.keySet());
-char afterSlash = '/' + 1;
+        if (sorted.isEmpty()) sorted.addAll(byPath.keySet());
+        char afterSlash = '/' + 1;
         return List.copyOf(sorted.subSet(folder + '/', folder + afterSlash));
     }
 
@@ -103,7 +102,7 @@ char afterSlash = '/' + 1;
     @Override
     public synchronized Optional<Blob> find(String sha256) {
         if (pathsByHash.isEmpty()) byPath.values().forEach(file -> addHash(file.getEntry()));
-return Optional.ofNullable(pathsByHash.get(sha256))
+        return Optional.ofNullable(pathsByHash.get(sha256))
                 .map(SequencedSet::getFirst)
                 .map(path -> new Blob.InFile(root.resolve(path), entry(path).getSizeBytes()));
     }
@@ -131,6 +130,6 @@ return Optional.ofNullable(pathsByHash.get(sha256))
                 .addAllFiles(byPath.values())
                 .build();
         AtomicFile.shared(file).write(saved::writeTo);
-unsavedCost = 0;
+        unsavedCost = 0;
     }
 }

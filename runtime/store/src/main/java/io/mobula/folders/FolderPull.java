@@ -1,10 +1,7 @@
 package io.mobula.folders;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.code.BlobFetcher;
-import io.mobula.code.BlobSource;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -21,10 +18,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -62,13 +61,13 @@ final class FolderPull {
     private final Map<String, FileEntry> pending = new HashMap<>();
 
     /** The paths of an earlier program that this one has not named so far. */
-private final Set<String> unlisted;
+    private final Set<String> unlisted;
 
-private final Map<String, String> withheld = new ConcurrentHashMap<>();
+    private final Map<String, String> withheld = new ConcurrentHashMap<>();
     private final List<String> received = new ArrayList<>();
     private Optional<String> missed = Optional.empty();
     private Optional<FolderIndex> earlier = Optional.empty();
-private long position;
+    private long position;
     private volatile boolean hasOtherWriters;
 
     /** @param subject names the folder. Paths of the index that the program lacks will be deleted */
@@ -85,8 +84,8 @@ private long position;
     long pull(LocalCheck check) throws IOException {
         for (int round = 1; ; round++) {
             long version = list();
-unlisted.forEach(path -> pending.put(path, Entries.absent(path)));
-unlisted.clear();
+            unlisted.forEach(path -> pending.put(path, Entries.absent(path)));
+            unlisted.clear();
             missed = Optional.empty();
             applyPending(check);
             if (missed.isEmpty()) return version;
@@ -100,8 +99,8 @@ unlisted.clear();
                     subject.toBuilder().setList(ListRequest.newBuilder().setAfter(position)));
             for (FileEntry entry : reply.getPage().getEntriesList()) {
                 String path = entry.getPath();
-if (unlisted.remove(path) && entry.equals(index.entry(path))) continue;
-Entries.check(entry);
+                if (unlisted.remove(path) && entry.equals(index.entry(path))) continue;
+                Entries.check(entry);
                 pending.put(path, Entries.travels(entry) ? entry : Entries.absent(path));
                 if (Entries.isWithheld(entry)) withheld.put(path, Entries.shown(entry));
                 else withheld.remove(path);
@@ -121,7 +120,7 @@ Entries.check(entry);
                 .sum();
         boolean isShared = totalBytes >= MIN_SHARED_BYTES;
         if (isShared && earlier.isEmpty()) earlier = Optional.of(FolderIndex.read(target.earlier));
-if (totalBytes >= BATCH_BYTES) target.cache.makeRoom(totalBytes);
+        if (totalBytes >= BATCH_BYTES) target.cache.makeRoom(totalBytes);
         LongConsumer progress = reporter(totalBytes);
         try {
             while (!due.isEmpty()) {

@@ -79,9 +79,7 @@ final class FolderScan {
         } catch (UncheckedIOException failure) {
             throw failure.getCause();
         }
-        return found.values().stream()
-                .filter(file -> !index.has(file))
-                .toList();
+        return found.values().stream().filter(file -> !index.has(file)).toList();
     }
 
     /** New rules may affect the whole folder. */
@@ -125,7 +123,7 @@ final class FolderScan {
     /** A path that has travelled goes on doing so, or a new rule would look like its deletion. */
     private FileKind kindThatTravels(String path, FileKind kind) throws IOException {
         FileKind known = index.kind(path);
-if (kind == FileKind.ABSENT || (known != FileKind.ABSENT && !Entries.isWithheld(known))) return kind;
+        if (kind == FileKind.ABSENT || (known != FileKind.ABSENT && !Entries.isWithheld(known))) return kind;
         Path place = index.root().resolve(path);
         Selection.Choice choice = choose(path, kind);
         if (choice == Selection.Choice.SKIP) return FileKind.ABSENT;

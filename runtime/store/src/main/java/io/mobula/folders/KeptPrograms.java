@@ -1,17 +1,17 @@
 package io.mobula.folders;
 
 import io.mobula.api.spi.AtomicFile;
-import java.nio.file.DirectoryStream;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.mobula.folders.proto.KeptProgram;
-import java.nio.file.NoSuchFileException;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.function.Predicate;
 import io.mobula.core.id.ProcessId;
+import io.mobula.folders.proto.KeptProgram;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The programs of one cluster whose work may start on this machine after their end. Each has a file with its settings. As
@@ -47,7 +47,8 @@ public record KeptPrograms(FileCache cache, UUID cluster, Predicate<ProcessId> i
         long now = System.currentTimeMillis();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(cache.keptPrograms())) {
             for (Path file : files) {
-                Optional<ProcessId> job = ProcessId.parseDriver(String.valueOf(file.getFileName()).replace(prefix(), ""));
+                Optional<ProcessId> job =
+                        ProcessId.parseDriver(String.valueOf(file.getFileName()).replace(prefix(), ""));
                 boolean isOld = file.toFile().lastModified() < now - MAX_UNUSED.toMillis();
                 if (job.map(isOver::test).orElse(isOld)) Files.deleteIfExists(file);
                 else if (job.isPresent()) {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -46,6 +47,12 @@ record LeftFiles(Path folder) {
         Path kept = folder.resolve(name).resolve(newer.getPath());
         if (Files.isRegularFile(kept) || (Files.isDirectory(kept) && newer.getKind() != FileKind.FOLDER))
             FileTrees.delete(kept);
+    }
+
+    /** Keeps a file under another name, because the copy gets the version of another node. */
+    void setAside(String name, String path) throws IOException {
+        Path kept = folder.resolve(name).resolve(path);
+        if (Files.exists(kept)) Files.move(kept, Path.of(kept + ".left-" + UUID.randomUUID()));
     }
 
     void add(String name, FolderIndex known, Collection<IndexedFile> changed) throws IOException {

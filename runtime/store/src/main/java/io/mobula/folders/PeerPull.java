@@ -1,6 +1,5 @@
 package io.mobula.folders;
 
-import io.mobula.api.spi.PrintableText;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -11,19 +10,23 @@ import io.mobula.wire.CommonProtos;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /** Brings the changes of the other copies into one copy, after the program's end (FILE-6). Thread safety: any thread. */
 final class PeerPull {
+    private static final ScopedValue<Boolean> IS_ASKING = ScopedValue.newInstance();
+
+    /** All copies must choose the same one of two changes with one version. */
+    private static final Comparator<Offered> BY_AGE =
+            Comparator.comparingLong((Offered one) -> one.own.getVersion()).thenComparing(Offered::holder);
+
     private record Offered(OwnChange own, ProcessId holder) {
         FileEntry entry() {
             return own.getChange().getAfter();
@@ -40,7 +43,7 @@ final class PeerPull {
     /** The paths whose newest change is not applied yet, with the states that their writers have replaced. */
     private final Map<String, List<FileEntry>> pending = new HashMap<>();
 
-    private final Set<String> toldConflicts = new HashSet<>();
+    private final Map<String, FileEntry> ownNewest = new HashMap<>();
 
     PeerPull(ProgramLink link, FolderIndex index, Path drafts) {
         this.link = link;
@@ -49,8 +52,23 @@ final class PeerPull {
         writer = new FolderWriter(index);
     }
 
+    /** Whether this thread is in {@link #list}, whose tasks must not wait for files themselves. */
+    static boolean isAsking() {
+        return IS_ASKING.isBound();
+    }
+
     /** Reads the new entries of all logs, also of this copy's own. */
-    void list(PeerQuestion.Builder question) throws IOException {
+    void list(PeerQuestion.Builder question) {
+        ScopedValue.where(IS_ASKING, true).run(() -> {
+            try {
+                readLogs(question);
+            } catch (IOException failure) {
+                throw FileFailures.notSent(failure);
+            }
+        });
+    }
+
+    private void readLogs(PeerQuestion.Builder question) throws IOException {
         for (boolean hasMore = true; hasMore; ) {
             hasMore = false;
             for (byte[] answer :
@@ -68,28 +86,34 @@ final class PeerPull {
     private synchronized void note(Offered change) throws IOException {
         Entries.check(change.entry());
         String path = change.entry().getPath();
-        newest.merge(path, change, (known, _) -> known.own.getVersion() > change.own.getVersion() ? known : change);
+        newest.merge(path, change, (known, _) -> BY_AGE.compare(known, change) > 0 ? known : change);
+        if (change.holder.equals(link.self())) ownNewest.put(path, change.entry());
         pending.computeIfAbsent(path, _ -> new ArrayList<>())
                 .add(change.own.getChange().getBefore());
     }
 
-    /** Returns why a file did not arrive. A path that was changed in two copies keeps its state here. */
-    synchronized Optional<String> apply(FolderPull.LocalCheck check, Consumer<String> conflicts) throws IOException {
-        var due = new ArrayList<FileEntry>();
-        for (String path : List.copyOf(pending.keySet())) {
-            Offered change = newestOf(path);
-            FileEntry present = index.entry(path);
-            if (change.holder.equals(link.self())
-                    || (Entries.haveSameContent(change.entry(), present)
-                            && change.entry().getPermissions() == present.getPermissions())) pending.remove(path);
-            else if (pending.getOrDefault(path, List.of()).stream()
-                    .anyMatch(old -> Entries.haveSameContent(old, present))) due.add(change.entry());
-            else if (pending.remove(path) != null && toldConflicts.add(path))
-                conflicts.accept(
-                        PrintableText.of(
-                                "Work on two nodes has changed " + path
-                                        + " after the end of its program. Each keeps its version for `mobula fetch`. Give each task a file of its own"));
-        }
+    /** Whether the present state of the path is this copy's own, and the newest writer has not seen it. */
+    synchronized boolean replacesUnseen(String path) {
+        FileEntry present = index.entry(path);
+        FileEntry own = ownNewest.get(path);
+        return own != null
+                && Entries.haveSameContent(own, present)
+                && pending.getOrDefault(path, List.of()).stream()
+                        .noneMatch(old -> Entries.haveSameContent(old, present));
+    }
+
+    private boolean isHere(Offered change) {
+        FileEntry present = index.entry(change.entry().getPath());
+        return change.holder.equals(link.self())
+                || (Entries.haveSameContent(change.entry(), present)
+                        && change.entry().getPermissions() == present.getPermissions());
+    }
+
+    /** Returns why a file did not arrive. */
+    synchronized Optional<String> apply(FolderPull.LocalCheck check) throws IOException {
+        pending.keySet().removeIf(path -> isHere(newestOf(path)));
+        List<FileEntry> due =
+                pending.keySet().stream().map(path -> newestOf(path).entry()).toList();
         Optional<String> missed = Optional.empty();
         for (List<FileEntry> batch : Entries.inOrder(due).stream()
                 .gather(Gatherers.windowFixed(Drafts.MAX_FILES))

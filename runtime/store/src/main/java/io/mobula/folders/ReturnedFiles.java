@@ -2,7 +2,6 @@ package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import java.util.regex.Pattern;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.code.Blob;
@@ -20,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Applies the changes of executors to the program's folder, and destroys nothing that they have not seen (FILE-4). Thread safety: any thread. */
 final class ReturnedFiles {

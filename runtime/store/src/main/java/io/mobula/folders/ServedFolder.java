@@ -1,20 +1,17 @@
 package io.mobula.folders;
 
-import java.util.ArrayList;
-import java.util.List;
-import io.mobula.folders.proto.FileKind;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
 import io.mobula.folders.proto.ListPage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** A folder of the program, with the order of its changes. It is first read when an executor asks. Thread safety: any thread. */
 final class ServedFolder {
@@ -57,11 +54,11 @@ final class ServedFolder {
         Set<String> suspects = watch.take(_ -> true);
         if (suspects.isEmpty()) return;
         FolderIndex hashes = isRead ? index : FolderIndex.read(source.savedIndex);
-try {
-for (IndexedFile file : scan().differences(suspects, hashes)) {
-record(file);
-if (!isRead) hashes.put(file);
-}
+        try {
+            for (IndexedFile file : scan().differences(suspects, hashes)) {
+                record(file);
+                if (!isRead) hashes.put(file);
+            }
         } catch (IOException | RuntimeException failure) {
             suspects.forEach(watch::suspect);
             throw failure;
@@ -73,15 +70,16 @@ if (!isRead) hashes.put(file);
     synchronized void record(IndexedFile file) {
         FileEntry before = index.entry(file.getEntry().getPath());
         index.put(file);
-        if (before.getKind() == FileKind.FILE && index.find(before.getSha256()).isEmpty()) holders.forget(before.getSha256());
+        if (before.getKind() == FileKind.FILE && index.find(before.getSha256()).isEmpty())
+            holders.forget(before.getSha256());
         if (!before.equals(file.getEntry())) announce(before.getPath());
     }
 
     /** Lists the path in the next page of each executor. */
     synchronized void announce(String path) {
         Integer earlier = positions.put(path, log.size());
-if (earlier != null) log.set(earlier, "");
-log.add(path);
+        if (earlier != null) log.set(earlier, "");
+        log.add(path);
     }
 
     synchronized ListPage.Builder page(long after) throws IOException {
@@ -89,7 +87,7 @@ log.add(path);
         ListPage.Builder page = ListPage.newBuilder().setPosition(after);
         int bytes = 0;
         for (int at = Math.clamp(after, 0, log.size()); at < log.size(); at++) {
-if (log.get(at).isEmpty()) continue;
+            if (log.get(at).isEmpty()) continue;
             if (bytes > MAX_PAGE_BYTES) return page.setHasMore(true);
             FileEntry entry = index.entry(log.get(at));
             page.addEntries(entry).setPosition(at + 1L);

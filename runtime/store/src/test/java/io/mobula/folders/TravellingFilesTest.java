@@ -330,7 +330,7 @@ class TravellingFilesTest {
     }
 
     @Test
-    void twoLateWritersOfOnePathGetAConflictAndTheNewerVersionGetsTheName() throws IOException {
+    void twoLateWritersOfOnePathGetAConflictAndBothVersionsComeHome() throws IOException {
         List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
         cluster.hasEnded = true;
         Files.setLastModifiedTime(write(nodes.getFirst().workingFolder(), "a", "1"), FileTime.fromMillis(1));

@@ -209,7 +209,7 @@ class WarmJvmProcessIT {
             strings = {
                 "ClassLoader.getSystemClassLoader().loadClass(\"Own\")",
                 "ProcessHandle.current()",
-"enum Site { NORTH } new java.util.HashSet<Site>().add(Site.NORTH)",
+                "enum Site { NORTH } new java.util.HashSet<Site>().add(Site.NORTH)",
                 "com.typesafe.config.ConfigFactory.invalidateCaches()",
                 "System.setProperty(\"javax.net.ssl.trustStore\", \"own\")"
             })

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Collections;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ConnectOptions.TaskOutput;
 import io.mobula.api.Mobula;
@@ -14,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -179,14 +179,19 @@ class TaskOutputIT {
         try (Mobula mobula = connect(TaskOutput.SHOWN)) {
             var refs = IntStream.range(0, 12)
                     .mapToObj(i -> mobula.task().name("warn").submit(() -> {
-System.out.println("1");
-System.err.println("deprecated");
-}))
+                        System.out.println("1");
+                        System.err.println("deprecated");
+                    }))
                     .toList();
             mobula.all(refs).get();
         }
-        assertEquals(List.of("(warn one) deprecated", "(warn one) deprecated [12 times in total]"), err.toString(StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("(warn")).toList());
-assertEquals(Collections.nCopies(12, "(warn one) 1"), lines());
+        assertEquals(
+                List.of("(warn one) deprecated", "(warn one) deprecated [12 times in total]"),
+                err.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("(warn"))
+                        .toList());
+        assertEquals(Collections.nCopies(12, "(warn one) 1"), lines());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.mobula.controlapi.definitions;
 
-import java.util.zip.ZipEntry;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.cli.job.JobList;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Accepts definitions with their code, and tells their outcome. */
@@ -43,7 +43,7 @@ public final class DefinitionOperations implements Operations {
     private final ClusterReads reads;
     private static final long MAX_QUICK_UNPACKED_BYTES = 64 << 20;
 
-private static final Semaphore UPLOADS = new Semaphore(MAX_UPLOADS, true);
+    private static final Semaphore UPLOADS = new Semaphore(MAX_UPLOADS, true);
 
     public DefinitionOperations(ClusterReads reads) {
         this.reads = reads;

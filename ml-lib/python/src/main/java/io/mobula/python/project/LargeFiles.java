@@ -1,21 +1,22 @@
 package io.mobula.python.project;
 
-import java.util.ArrayList;
-import java.nio.file.attribute.BasicFileAttributes;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.log.Digests;
-import java.nio.file.Files;
-import java.util.HashMap;
 import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import io.mobula.api.spi.ProgramFiles;
-import io.mobula.api.spi.Providers;
 import java.util.SortedMap;
-import io.mobula.api.spi.ThisProgram;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The files that are too large for the archive of a project from a folder. They travel as the files of the program that has
@@ -37,8 +38,12 @@ record LargeFiles(String folder, List<ProjectLayout.DataFile> files) {
         var hashes = new StringBuilder();
         for (var file : large.entrySet()) {
             String name = file.getKey();
-            files.add(ProjectLayout.DataFile.of(name, Files.readAttributes(file.getValue(), BasicFileAttributes.class)));
-            hashes.append(Digests.sha256Hex(file.getValue())).append("  ").append(name).append('\n');
+            files.add(
+                    ProjectLayout.DataFile.of(name, Files.readAttributes(file.getValue(), BasicFileAttributes.class)));
+            hashes.append(Digests.sha256Hex(file.getValue()))
+                    .append("  ")
+                    .append(name)
+                    .append('\n');
             if (name.contains("/")) entries.put(name.substring(0, name.lastIndexOf('/') + 1), Archive.FOLDER);
         }
         var list = new LargeFiles(project.toRealPath().toString(), files);
@@ -53,7 +58,11 @@ record LargeFiles(String folder, List<ProjectLayout.DataFile> files) {
         if (!Files.exists(copy.resolve(FILE))) return;
         LargeFiles list = JsonMapper.shared().readValue(Files.readAllBytes(copy.resolve(FILE)), LargeFiles.class);
         Path original = Path.of(list.folder);
-        Path here = Providers.get().programFiles().flatMap(ProgramFiles::copy).flatMap(own -> own.find(original)).orElse(original);
+        Path here = Providers.get()
+                .programFiles()
+                .flatMap(ProgramFiles::copy)
+                .flatMap(own -> own.find(original))
+                .orElse(original);
         ProjectLayout.addFiles(list.files, copy, Optional.of(here));
     }
 }

@@ -157,7 +157,7 @@ public record PackedProject(String code, Environment environment, List<String> p
                 case Environment.LOCK -> "the lock of the Python packages";
                 case SnapshotFiles.VERSIONS -> "the code or a global of the notebook or program";
                 case LargeFiles.HASHES -> "a large file";
-default -> "the file " + name;
+                default -> "the file " + name;
             };
             if (!name.endsWith(".java") && !NO_CODE.contains(name) && !SnapshotFiles.isUnstable(name))
                 versions.put(label, Digests.hex(Digests.sha256(bytes)));
@@ -250,7 +250,7 @@ default -> "the file " + name;
 
     void copyTo(Path folder, NodeCache cache) throws IOException, InterruptedException {
         Archive.write(Archive.read(Files.readAllBytes(fetch(cache))), folder);
-LargeFiles.addTo(folder);
+        LargeFiles.addTo(folder);
     }
 
     /**

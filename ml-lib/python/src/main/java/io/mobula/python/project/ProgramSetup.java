@@ -1,19 +1,17 @@
 package io.mobula.python.project;
 
-import java.util.function.Function;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The facts that a running Python program tells its workers. {@code mobula._remote.offer} collects them. They are texts,
  * because they travel as {@link ProgramFiles#settings}.
  */
 public record ProgramSetup(Map<String, String> texts) {
-    
 
     public String id() {
         return text("id");

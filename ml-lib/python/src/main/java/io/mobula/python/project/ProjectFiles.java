@@ -156,7 +156,7 @@ final class ProjectFiles {
             if (totalBytes <= MAX_BYTES_BESIDE_LARGE) break;
             if (CODE.matcher(name).matches() || Requirements.FILES.contains(name)) continue;
             large.put(name, files.remove(name));
-            totalBytes -= sizes.get(name);
+            totalBytes -= sizes.getOrDefault(name, 0L);
         }
         return large;
     }

@@ -1,6 +1,5 @@
 package io.mobula.python.worker;
 
-import java.util.List;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.PythonException;
@@ -14,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -225,8 +225,17 @@ public record ClusterFolder(Path dir) {
         rememberSize(size().orElseThrow());
         try {
             createPrivateFolder(aside.dir);
-            for (Path part : List.of(conf(), token(), dir.resolve("tls"), logs(), nodes(), state(), dir.resolve("autoscale"), dir.resolve(LastOptions.CPUS), dir.resolve(LastOptions.SETTINGS), sizeFile()))
-                if (Files.exists(part)) Files.move(part, aside.dir.resolve(dir.relativize(part)));
+            for (Path part : List.of(
+                    conf(),
+                    token(),
+                    dir.resolve("tls"),
+                    logs(),
+                    nodes(),
+                    state(),
+                    dir.resolve("autoscale"),
+                    dir.resolve(LastOptions.CPUS),
+                    dir.resolve(LastOptions.SETTINGS),
+                    sizeFile())) if (Files.exists(part)) Files.move(part, aside.dir.resolve(dir.relativize(part)));
         } catch (IOException failed) {
             throw CommandFailed.of("Cannot move the cluster of " + dir + " to " + aside.dir, failed);
         }

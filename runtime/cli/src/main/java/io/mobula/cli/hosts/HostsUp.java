@@ -1,6 +1,5 @@
 package io.mobula.cli.hosts;
 
-import java.nio.file.Path;
 import io.mobula.api.spi.ShellWords;
 import io.mobula.cli.StatusSource;
 import io.mobula.cli.cluster.ClusterFolder;
@@ -15,6 +14,7 @@ import io.mobula.cli.text.Table.Column;
 import io.mobula.report.ClusterStatus;
 import io.mobula.ssh.Tunnels;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,13 +49,17 @@ public final class HostsUp {
     public static void makeRoom(ClusterFolder folder, Console console) {
         String remedy = "the hosts a folder of their own, for example with `export MOBULA_DIR=~/lab`.";
         if (Files.exists(folder.slurmClaims()) || Files.exists(folder.dir().resolve(HostSupervisor.SETTINGS)))
-            throw new CommandFailed(folder.dir() + " has a node of another cluster, or a cluster in Slurm. Give " + remedy);
+            throw new CommandFailed(
+                    folder.dir() + " has a node of another cluster, or a cluster in Slurm. Give " + remedy);
         if (folder.size().isEmpty()) return;
         if (folder.runningAddress().isPresent())
-            throw new CommandFailed("A cluster runs on this machine from " + folder.dir() + ". Stop it with `mobula cluster down`, or give " + remedy);
+            throw new CommandFailed("A cluster runs on this machine from " + folder.dir()
+                    + ". Stop it with `mobula cluster down`, or give " + remedy);
         Path aside = folder.moveAside().dir();
-        console.line("  The hosts get a new cluster. That of this machine has moved, with its runs, secrets and settings.");
-        console.line("  To use it again: export MOBULA_DIR=" + ShellWords.quote(aside.toString()) + "; mobula cluster up");
+        console.line(
+                "  The hosts get a new cluster. That of this machine has moved, with its runs, secrets and settings.");
+        console.line(
+                "  To use it again: export MOBULA_DIR=" + ShellWords.quote(aside.toString()) + "; mobula cluster up");
     }
 
     /** Lets cron start each node after a reboot of its host, until {@code cluster down}. */
