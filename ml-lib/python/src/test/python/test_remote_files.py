@@ -192,11 +192,17 @@ def test_fetch_collects_the_file_that_an_actor_has_written_after_its_program(run
                 pathlib.Path(name).write_text(pathlib.Path("data/größe").read_text() + os.environ["COLOUR"])
                 return int(pathlib.Path(f"/proc/{os.getppid()}/stat").read_text().split()[3])  # the executor
 
+            def count_parts(self):
+                touch = mobula.remote(num_cpus=0, scheduling_strategy="SPREAD")(lambda path: path.touch())
+                mobula.get([touch.remote(pathlib.Path(f"results/{number}")) for number in range(6)])
+                return len(os.listdir("results"))
+
         clerk = Clerk.remote()
         if os.path.exists("early"):
             os.kill(mobula.get(clerk.write.remote("late")), 9)
             mobula.get(clerk.write.options(max_task_retries=3).remote("restarted"))
-            subprocess.run([sys.executable, "-m", "mobula", "fetch"])
+            assert mobula.get(clerk.count_parts.remote()) == 6
+            subprocess.run([sys.executable, "-m", "mobula", "fetch"], check=True)
             mobula.kill(clerk)
             print(pathlib.Path("late").read_text(), pathlib.Path("restarted").read_text())
         else:

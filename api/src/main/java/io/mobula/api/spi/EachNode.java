@@ -3,6 +3,7 @@ package io.mobula.api.spi;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.JobException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.resource.Resources;
@@ -12,20 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a task of a program on each node that can do its work. A node that is leaving passes its task on to another. */
 public final class EachNode {
     private EachNode() {}
 
     public static <T> List<ObjectRef<T>> submit(Mobula session, String name, Task<T> task) {
+        return nodes(session).map(node -> node.name(name).<T>submit(task)).toList();
+    }
+
+    private static Stream<TaskBuilder> nodes(Mobula session) {
         return session.cluster().nodes().stream()
                 .filter(node -> node.capacity().amount(Resources.CPU) > 0)
-                .map(node -> session.task()
-                        .name(name)
-                        .cpus(0)
-                        .preferNode(node.name())
-                        .<T>submit(task))
-                .toList();
+                .map(node -> session.task().cpus(0).preferNode(node.name()));
     }
 
     /** Waits for tasks that fetch the program. One node's failure is only noted, because the work may never run there. */
@@ -61,7 +62,11 @@ public final class EachNode {
         for (Map<String, Long> ofNode : results(session, "list left files", new ListLeft()))
             ofNode.forEach((path, millis) -> newest.merge(path, millis, Math::max));
         if (newest.isEmpty()) return List.of();
-        return results(session, "collect files", new Collect(newest)).stream()
+        // One after the other, because the nodes of one machine have the same files.
+        return nodes(session)
+                .map(node -> node.name("collect files")
+                        .<List<String>>submit(new Collect(newest))
+                        .get())
                 .flatMap(List::stream)
                 .sorted()
                 .toList();

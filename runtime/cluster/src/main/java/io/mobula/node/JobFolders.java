@@ -33,6 +33,7 @@ import org.slf4j.Logger;
 final class JobFolders implements AutoCloseable {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
     private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
+    private static final ScopedValue<Mobula> SESSION = ScopedValue.newInstance();
     private static final Logger LOG = LazyLogger.of(JobFolders.class);
 
     /** Otherwise each waiting task would have the program read a folder that is too large. */
@@ -178,14 +179,23 @@ final class JobFolders implements AutoCloseable {
         }
 
         @Override
+        public void withSession(Mobula session, Runnable work) {
+            ScopedValue.where(SESSION, session).run(work);
+        }
+
+        @Override
         public boolean canAskCopies() {
+            return isInTask() || SESSION.isBound();
+        }
+
+        private static boolean isInTask() {
             return Providers.get().programFiles().isPresent();
         }
 
         @Override
         public List<byte[]> askCopies(byte[] question) throws IOException {
             try {
-                return EachNode.askCopies(Mobula.current(), question);
+                return EachNode.askCopies(isInTask() ? Mobula.current() : SESSION.get(), question);
             } catch (TaskFailedException failure) {
                 throw new IOException(failure.detail(), failure);
             }

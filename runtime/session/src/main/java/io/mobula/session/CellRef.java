@@ -156,7 +156,7 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
     }
 
     private <R extends @Nullable Object> R reading(Outcome outcome, long deadlineNanos, Function<Outcome, R> how) {
-        session.runtime().files().awaitKnown();
+        awaitFiles();
         Outcome present = outcome;
         for (int misses = 0; ; misses++) {
             if (present instanceof Outcome.Failed(var failure)) throw session.exception(failure, cell);
@@ -169,6 +169,13 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
                 Reference.reachabilityFence(this); // keeps the ref's hold on the object until here
             }
         }
+    }
+
+    /** The root session cannot run tasks after the end of its program. */
+    void awaitFiles() {
+        JobRuntime runtime = session.runtime();
+        if (session.equals(runtime.root())) runtime.files().awaitKnown();
+        else runtime.files().awaitKnown(session);
     }
 
     /** Reports to the owner that the bytes are missing, and waits for its new outcome. */
@@ -191,7 +198,7 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
     @Override
     public io.mobula.api.Outcome<T> outcome() {
         Outcome outcome = waitFor(Long.MAX_VALUE);
-        session.runtime().files().awaitKnown();
+        awaitFiles();
         if (outcome instanceof Outcome.Failed(var failure)) return new Failure<>(session.exception(failure, cell));
         try {
             return new Success<>(value(outcome));

@@ -34,7 +34,7 @@ final class MultiRefWait<T> {
         var ready = new ArrayList<ObjectRef<T>>();
         var pending = new ArrayList<ObjectRef<T>>();
         for (CellRef<T> ref : refs) (ready.size() < count && ref.cell.isDone() ? ready : pending).add(ref);
-        if (!ready.isEmpty()) refs.getFirst().runtime().files().awaitKnown();
+        if (!ready.isEmpty()) refs.getFirst().awaitFiles();
         return new Ready<>(List.copyOf(ready), List.copyOf(pending));
     }
 
@@ -90,7 +90,7 @@ final class MultiRefWait<T> {
             try {
                 ObjectRef<T> next = arrived.take();
                 left--;
-                refs.getFirst().runtime().files().awaitKnown();
+                refs.getFirst().awaitFiles();
                 return next;
             } catch (InterruptedException e) {
                 throw InterruptedWaits.exception("asCompleted");

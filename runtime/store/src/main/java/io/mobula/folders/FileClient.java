@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -163,6 +164,11 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     @Override
     public void awaitKnown() {
         await(versions.of(link.program()));
+    }
+
+    @Override
+    public void awaitKnown(Mobula session) {
+        if (isBehind()) link.withSession(session, this::awaitKnown);
     }
 
     @Override

@@ -143,13 +143,14 @@ final class FolderCopy implements AutoCloseable {
 
     void await(long wanted) {
         if (!lacks(wanted)) return;
-        runUnlessEnded(() -> {
-            if (!lacks(wanted) || link.hasEnded()) return;
-            returnChanges();
-            var open = new OpenFiles(index.root());
-            reached(changes.pull(entry -> admits(entry, open)));
-        });
-        if (link.hasEnded() && lacks(wanted)) awaitPeers(wanted);
+        if (!link.hasEnded())
+            runUnlessEnded(() -> {
+                if (!lacks(wanted) || link.hasEnded()) return;
+                returnChanges();
+                var open = new OpenFiles(index.root());
+                reached(changes.pull(entry -> admits(entry, open)));
+            });
+        if (link.hasEnded() && lacks(wanted) && link.canAskCopies()) awaitPeers(wanted);
     }
 
     /** The copy's own thread does not ask, because the answering tasks may need it. */
@@ -195,7 +196,7 @@ final class FolderCopy implements AutoCloseable {
 
     boolean lacks(long wanted) {
         if (wanted <= version) return changes.hasOtherWriters() && !link.hasEnded();
-        return !link.hasEnded() || (!PeerPull.isAsking() && link.canAskCopies() && !worker.isShutdown());
+        return !link.hasEnded() || (!PeerPull.isAsking() && !worker.isShutdown());
     }
 
     /** A file that is being written must stay the same file, or the later writes would be lost. */

@@ -43,6 +43,9 @@ public interface JobFiles {
     /** Returns when this process has the newest version of which it has heard. */
     default void awaitKnown() {}
 
+    /** The same for any thread that reads a result of this session of a task or an actor. */
+    default void awaitKnown(Mobula session) {}
+
     /** Like {@link #awaitKnown}, but asks the program for its newest version. */
     default void awaitNewest() {}
 

@@ -32,7 +32,7 @@ public record KeptPrograms(FileCache cache, UUID cluster, Predicate<ProcessId> i
     }
 
     void save(ProcessId job, KeptProgram program) throws IOException {
-        AtomicFile.at(fileOf(job)).write(program::writeTo);
+        AtomicFile.shared(fileOf(job)).write(program::writeTo);
     }
 
     Optional<KeptProgram> find(ProcessId job) throws IOException {

@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import com.google.protobuf.ByteString;
+import io.mobula.api.Mobula;
 import io.mobula.code.BlobFetcher;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileQuestion;
@@ -20,6 +21,11 @@ public interface ProgramLink {
     boolean hasEnded();
 
     ProcessId self();
+
+    /** Lets a thread outside a task ask the copies. */
+    default void withSession(Mobula session, Runnable work) {
+        work.run();
+    }
 
     /** Whether this thread works for a task or an actor, as {@link #askCopies} needs. */
     boolean canAskCopies();
