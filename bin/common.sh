@@ -37,7 +37,7 @@ use_jdk() {
     JAVA_HOME=$(source "$root/bin/find-jdk") || exit 1
   fi
   export JAVA_HOME
-  [[ $own == "$JAVA_HOME" ]] || export MOBULA_USER_JAVA_HOME=$own # Python's workers get it back
+  [[ $own == "$JAVA_HOME" ]] || export JAVA_HOME_OF_USER=$own # Python's workers get it back
   java=$JAVA_HOME/bin/java
 }
 

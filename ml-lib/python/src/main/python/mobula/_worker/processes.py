@@ -51,7 +51,7 @@ def main(role: str, *arguments: str) -> None:
 
 def _restore_java_home() -> None:
     """The script `mobula` has replaced it, and a library such as PySpark may need the user's own Java."""
-    if own := os.environ.pop("MOBULA_USER_JAVA_HOME", None):
+    if own := os.environ.pop("JAVA_HOME_OF_USER", None):
         os.environ["JAVA_HOME"] = own
     elif own is not None:
         os.environ.pop("JAVA_HOME", None)

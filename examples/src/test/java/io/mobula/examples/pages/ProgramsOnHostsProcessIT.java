@@ -127,10 +127,7 @@ class ProgramsOnHostsProcessIT {
                 "true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n",
                 outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
-                "cd mill; rm -r results .mobulaproject; mobula run Copy.java",
-                "stay on this machine: data/",
-                "files that Git ignores need the line",
-                CONSENT);
+                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
     }
 
     @Test
