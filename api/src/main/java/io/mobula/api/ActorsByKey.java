@@ -37,6 +37,8 @@ public interface ActorsByKey<A> {
      * <p>If the program, the factory's captured values or the options differ from the last definition, this is a new
      * version. It takes over the saved state and the waiting calls.
      *
+     * <p>Failure: {@code CodeException} if this version cannot read a sample of the stored states. The earlier version stays.
+     *
      * @param factory creates the object of a key, each time the key wakes. It may run for several keys at once. It may
      *     capture the same as the factory of a {@linkplain ActorBuilder#detached detached} actor
      */

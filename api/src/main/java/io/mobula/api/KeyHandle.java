@@ -26,10 +26,11 @@ public interface KeyHandle<A> {
     ObjectRef<Void> run(ActorAction<? super A> action);
 
     /**
-     * Calls a method without waiting for its end. If the call fails, this process logs the failure.
+     * Calls a method without waiting for its end.
      *
-     * <p>Delivery: a key saves the call with its own state, and sends it then. If such a call fails, its changes are undone,
-     * and it is repeated with growing pauses until it succeeds. Later calls overtake it meanwhile.
+     * <p>Delivery: a key saves the call with its own state, and sends it then. A program waits for its sends when it closes
+     * its session. If the call fails, its changes are undone, and it is repeated with growing pauses. Later calls overtake
+     * it meanwhile.
      */
     void send(ActorAction<? super A> action);
 

@@ -136,6 +136,16 @@ public enum ErrorCode {
      */
     KEY_DEADLOCK(ActorUnavailableException.class),
     /**
+     * The call of a key ran longer than its {@code callTimeout}, or an operator has interrupted it. Its changes are undone.
+     * Remedy: Find out why it hangs, or raise the limit.
+     */
+    KEY_CALL_STOPPED(ActorUnavailableException.class),
+    /**
+     * The call of a key has crashed its JVM, and was not run again. Remedy: Find the crash with {@code mobula logs}, and
+     * define a fixed version.
+     */
+    KEY_CALL_CRASHED(ActorUnavailableException.class),
+    /**
      * Resources, labels, quota or node name rule out all nodes, also those that a running autoscaler could start. A
      * task beyond its project's quota has {@code limit=quota} in the context. Actor calls throw
      * {@code ActorDiedException} with this code. Remedy: Ask for less, add a node, or raise the quota. Start an actor

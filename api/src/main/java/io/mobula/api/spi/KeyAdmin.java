@@ -3,6 +3,7 @@ package io.mobula.api.spi;
 import io.mobula.api.Mobula;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * another embedded program uses. Thread safety: any thread; methods block.
  */
 public interface KeyAdmin {
-    /** A {@link Key} lists at most this many saved maps, and as many timers. It also limits {@link FailedSends}. */
+    /** A {@link Key} lists at most this many saved maps, and as many timers. It also limits the lists of an {@link Activity}. */
     int MAX_PARTS = 100;
 
     static KeyAdmin of(Mobula session) {
@@ -86,11 +87,71 @@ public interface KeyAdmin {
 
     record Timer(String name, Instant due) {}
 
-    /** The receiver of a saved send, and the error of its last attempt. */
-    record FailedSend(Name name, String key, String error) {}
+    /** A key of any name. */
+    record Receiver(Name name, String key) {}
 
-    /** @param count includes the sends that are not listed */
-    record FailedSends(List<FailedSend> oldest, long count) {}
+    enum FailedState {
+        /** It waits for its next attempt. */
+        PAUSING,
+        RUNNING,
+        /** It has used up its attempts, and waits for an operator or a new version. */
+        KEPT
+    }
+
+    /**
+     * A send or a timer whose last attempt has failed.
+     *
+     * @param key has made the send, or has the timer. The send of a program or a task belongs to its receiver
+     * @param receiver present for a send
+     * @param timer present for a timer
+     * @param time the end of the last attempt
+     */
+    record FailedWork(
+            String id,
+            String key,
+            Optional<Receiver> receiver,
+            Optional<String> timer,
+            FailedState state,
+            int attempts,
+            Instant time,
+            String error) {}
+
+    /** The failed sends and timers that match all the values that are present. */
+    record Selection(Optional<String> key, Optional<String> id) {
+        /** The text for the audit log. */
+        public String text() {
+            return id.or(() -> key).orElse("all keys");
+        }
+    }
+
+    record LastError(Instant time, String message) {}
+
+    /**
+     * The present work of one key.
+     *
+     * @param runningMillis zero without a running call
+     * @param callsPerSecond an average over about the last minute
+     * @param lastError forgotten when the key moves to another process
+     */
+    record Load(
+            String key,
+            Optional<String> runningCall,
+            long runningMillis,
+            int waitingCalls,
+            double callsPerSecond,
+            Optional<LastError> lastError) {}
+
+    /** Sums over all selected keys, also those that are not listed. */
+    record Totals(long awakeKeys, long waitingCalls, double callsPerSecond, long longestCallMillis, long failedWork) {}
+
+    /**
+     * The present work of some keys, and their failures.
+     *
+     * @param busiest first the keys whose call has run for a second or more, then by the length of the queue, then by rate
+     * @param failed the sends and timers with the most attempts
+     * @param silentShards shards that should run, but have not answered. Their keys are missing
+     */
+    record Activity(List<Load> busiest, List<FailedWork> failed, Totals totals, int silentShards) {}
 
     /** The names in all namespaces, sorted. */
     List<Name> names();
@@ -109,11 +170,26 @@ public interface KeyAdmin {
     Optional<Key> inspect(Name name, String key);
 
     /**
-     * The sends of this key that have failed and are still saved. A deleted key may have some, too.
+     * The activity of one key, or of all. A key without a state may have some, too.
      *
-     * @return empty if its node cannot be asked, because the cluster does not speak protocol version 7 yet
+     * @return empty while some nodes run a release that cannot tell
      */
-    Optional<FailedSends> failedSends(Name name, String key);
+    Optional<Activity> activity(Name name, Optional<String> key);
+
+    /** Interrupts the key's running call, whose changes are then undone. Returns false if it runs none. */
+    boolean interrupt(Name name, String key);
+
+    /** Ends the pauses of failed sends and timers, and gives them all attempts again. Returns their number. */
+    int repeatFailed(Name name, Selection which);
+
+    /** Drops failed sends and timers for good, except for those that run now. Returns their number. */
+    int discardFailed(Name name, Selection which);
+
+    /** Like {@link #delete}, but interrupts the running call. The waiting calls then find a new object. */
+    boolean deleteNow(Name name, String key);
+
+    /** The stored states on which a new version is tried, by their keys. Empty for an unknown name. */
+    Map<String, SavedValue> sampleStates(Name name);
 
     /** Deletes the key after its earlier calls. Returns false if it has no state. */
     boolean delete(Name name, String key);

@@ -48,6 +48,9 @@ public final class KeyHandles {
         return Providers.get().keys();
     }
 
+    /** A factory with the function of {@link KeyOptions#migrateState}. Definitions store it. */
+    public record Migrating(Fn<String, ?> factory, Fn<Object, ?> migration) {}
+
     public record All<A>(KeyService.Group group) implements ActorsByKey<A> {
         @Override
         public <R extends Restorable<?>> ActorsByKey<A> define(KeyOptions options, Fn<String, R> factory) {

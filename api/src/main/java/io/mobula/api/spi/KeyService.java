@@ -7,6 +7,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import java.io.Serializable;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,9 @@ public interface KeyService {
     <T> ObjectStream<T> stream(Target target, ActorStream<?, T> body);
 
     ObjectRef<Void> delete(Target target);
+
+    /** Waits for the program's sends as long as they make progress. Returns a warning if some have not arrived. */
+    Optional<String> awaitSends(Mobula session);
 
     KeyAdmin admin(Mobula session);
 

@@ -12,12 +12,21 @@ public interface LostProcess {
     /** How the process has ended, as a part of a sentence. */
     String why();
 
-    /** Searches the exception and its causes, but not the failures of other tasks and actors. */
+    /** Whether the process also did the work of others, which may have caused its death. */
+    default boolean wasShared() {
+        return false;
+    }
+
+    /** The masked {@link #why} of the loss that {@link #find} finds. */
     static Optional<String> in(Throwable thrown) {
+        return find(thrown).map(lost -> SecretMask.ofProcess().apply(lost.why()));
+    }
+
+    /** Searches the exception and its causes, but not the failures of other tasks and actors. */
+    static Optional<LostProcess> find(Throwable thrown) {
         Throwable cause = PrintableError.of(thrown); // the methods of a user's exception may throw
         for (int depth = 0; depth < 100 && cause != null && !(cause instanceof MobulaException); depth++) {
-            if (cause instanceof LostProcess lost)
-                return Optional.of(SecretMask.ofProcess().apply(lost.why()));
+            if (cause instanceof LostProcess lost) return Optional.of(lost);
             cause = cause.getCause();
         }
         return Optional.empty();

@@ -4,6 +4,7 @@ import io.mobula.api.ActorCall;
 import io.mobula.api.ActorFactory;
 import java.io.Serializable;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A request to a shard: a detached actor that runs a fixed part of the keys of some actors by key. Requests are in the api
@@ -55,14 +56,16 @@ public sealed interface ShardRequest {
      * @param level how deeply the call is nested in others (KEY-6)
      * @param isSavedSend the sender repeats it after a failure, so an exception undoes it (KEY-11). A node that skips this
      *     field saves the exception in a receipt, which keeps the repeats from running
+     * @param hash replaces the receiver's hash of the values and the code, which a new version may change
      */
     record Once(
             String id,
             int level,
             InTurn request,
-            @AddedField boolean isSavedSend) implements InTurn {
+            @AddedField boolean isSavedSend,
+            @AddedField Optional<String> hash) implements InTurn {
         public Once(String id, int level, InTurn request) {
-            this(id, level, request, false);
+            this(id, level, request, false, Optional.empty());
         }
 
         @Override
@@ -86,8 +89,32 @@ public sealed interface ShardRequest {
     /** Asks for an {@code Optional<KeyAdmin.Key>}. */
     record Inspect(String key) implements ShardRequest {}
 
-    /** Asks for {@link KeyAdmin.FailedSends}. Since protocol version 7. */
-    record ListFailedSends(String key) implements ShardRequest {}
+    /**
+     * A send in the form in which shards store it. If it fails and is not within a {@link Once}, the receiver keeps it
+     * (KEY-11). Since protocol version 7, like the next six requests.
+     *
+     * @param classFile has the lambda, if the sender's present version lacks it (KEY-14)
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record StoredSend(String key, byte[] entry, Optional<byte[]> classFile) implements InTurn {}
+
+    /** Like {@link Delete}, but overtakes the waiting calls, and interrupts the running one. */
+    record DeleteNow(String key) implements InTurn {}
+
+    /** Interrupts the running call. The answer is false if there is none. */
+    record Interrupt(String key) implements ShardRequest {}
+
+    /** Asks for the {@link KeyAdmin.Activity} of one key, or of all. */
+    record Report(Optional<String> key) implements ShardRequest {}
+
+    /** The answer is the number of the repeated sends and timers. */
+    record RepeatFailed(KeyAdmin.Selection which) implements ShardRequest {}
+
+    /** The answer is the number of the discarded sends and timers. */
+    record DiscardFailed(KeyAdmin.Selection which) implements ShardRequest {}
+
+    /** Asks for the stored states of some keys, as a {@code Map<String, byte[]>}. */
+    record SampleStates() implements ShardRequest {}
 
     /** Asks what holds up a call at its key. The answer is a {@link Wait}, or null if the call does not wait for a key. */
     record FindWait(Wait of) implements ShardRequest {}

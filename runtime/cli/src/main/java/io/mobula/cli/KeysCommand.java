@@ -8,6 +8,7 @@ import io.mobula.cli.cluster.CommandFailed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "keys",
         description = {
-            "List, inspect and delete actors by key.",
+            "List, inspect, repair and delete actors by key.",
             "",
             "With --local, or without a cluster, these are the keys that embedded programs have saved."
         },
@@ -27,22 +28,28 @@ import picocli.CommandLine.Parameters;
             "  mobula keys list",
             "  mobula keys list carts --prefix ad",
             "  mobula keys show carts ada",
+            "  mobula keys repeat carts --all",
             "  mobula keys delete carts -- --a-key-with-dashes"
         },
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             KeysCommand.ListAll.class,
             KeysCommand.Show.class,
+            KeyRepairs.Top.class,
+            KeyRepairs.Interrupt.class,
+            KeyRepairs.Failed.class,
+            KeyRepairs.Repeat.class,
+            KeyRepairs.Discard.class,
             KeysCommand.Delete.class,
             KeysCommand.Remove.class
         })
 final class KeysCommand extends Subcommand implements Runnable {
-    private static final String NAME = "The name in byKey(type, name).";
-    private static final String JSON = "Print JSON.";
+    static final String NAME = "The name in byKey(type, name).";
+    static final String JSON = "Print JSON.";
 
     @Override
     public void run() {
-        throw misused("Add a command: list, show, delete or remove.");
+        throw misused("Add a command: list, show, top, interrupt, failed, repeat, discard, delete or remove.");
     }
 
     abstract static class Action extends Subcommand implements Runnable {
@@ -116,7 +123,7 @@ final class KeysCommand extends Subcommand implements Runnable {
             else if (all.isEmpty())
                 say("There are no actors by key%s for %s."
                         .formatted(namespace.map(" in the namespace "::concat).orElse(""), store.owner()));
-            else KeysReport.summaries(all, console);
+            else KeysReport.summaries(all, each -> admin.activity(each, Optional.empty()), console);
         }
 
         private void keys(KeyAdmin admin, Name of, int count) {
@@ -141,9 +148,9 @@ final class KeysCommand extends Subcommand implements Runnable {
         }
     }
 
-    @Command(name = "show", description = "Show the state, the saved maps and the timers of a key, without waking it.")
+    @Command(name = "show", description = "Show the state, the calls and the failures of a key, without waking it.")
     static final class Show extends Action {
-        private record Details(@JsonUnwrapped KeyAdmin.Key found, Optional<KeyAdmin.FailedSends> failedSends) {}
+        private record Details(@JsonUnwrapped KeyAdmin.@Nullable Key found, Optional<KeyAdmin.Activity> activity) {}
 
         @Parameters(index = "0", paramLabel = "NAME", description = NAME)
         private String name;
@@ -158,18 +165,21 @@ final class KeysCommand extends Subcommand implements Runnable {
         public void run() {
             use(admin -> {
                 Optional<KeyAdmin.Key> found = admin.inspect(named(name), key);
-                Optional<KeyAdmin.FailedSends> sends = admin.failedSends(named(name), key);
+                Optional<KeyAdmin.Activity> activity = admin.activity(named(name), Optional.of(key));
+                // A key without a state may be in its first call, or may have failed sends.
+                if (found.isEmpty()
+                        && activity.filter(some -> !some.busiest().isEmpty()
+                                        || !some.failed().isEmpty())
+                                .isEmpty()) throw unknown(named(name), key);
                 if (json) {
-                    found.ifPresent(state -> printJson(new Details(state, sends)));
-                } else {
-                    found.ifPresent(state -> KeysReport.key(named(name), state, console));
-                    sends.ifPresent(failed -> KeysReport.failedSends(failed, console)); // they outlive a deleted key
-                    if (found.isPresent() && sends.isEmpty()) {
-                        say("");
-                        say("Failed sends are listed only after all nodes are upgraded.");
-                    }
+                    printJson(new Details(found.orElse(null), activity));
+                    return;
                 }
-                if (found.isEmpty()) throw unknown(named(name), key);
+                found.ifPresentOrElse(
+                        state -> KeysReport.key(named(name), state, console),
+                        () -> say("Key '%s' of %s has no saved state."
+                                .formatted(key, named(name).text())));
+                activity.ifPresent(some -> new KeyActivityReport(some, console).ofOneKey());
             });
         }
     }
@@ -182,11 +192,14 @@ final class KeysCommand extends Subcommand implements Runnable {
         @Parameters(index = "1", paramLabel = "KEY", description = "The key.")
         private String key;
 
+        @Option(names = "--force", description = "Interrupt its running call, and overtake the waiting ones.")
+        private boolean force;
+
         @Override
         public void run() {
             Name of = named(name);
             use(admin -> {
-                if (!admin.delete(of, key)) throw unknown(of, key);
+                if (!(force ? admin.deleteNow(of, key) : admin.delete(of, key))) throw unknown(of, key);
             });
             store.recordChange(changes(), "deleteKey", of.text() + ": " + key);
             say("Deleted key '%s' of %s.".formatted(key, of.text()));

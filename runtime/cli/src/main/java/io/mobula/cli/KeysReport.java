@@ -10,6 +10,8 @@ import io.mobula.cli.text.Table.Column;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
@@ -17,12 +19,15 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Prints actors by key for people. */
 final class KeysReport {
-    private static final DateTimeFormatter TIME =
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private KeysReport() {}
 
-    static void summaries(List<KeyAdmin.Summary> all, Console console) {
+    static void summaries(
+            List<KeyAdmin.Summary> all,
+            Function<KeyAdmin.Name, Optional<KeyAdmin.Activity>> activities,
+            Console console) {
         var table = new Table(
                 Column.word("NAME"),
                 Column.word("NAMESPACE"),
@@ -39,7 +44,13 @@ final class KeysReport {
                     each.state().name(),
                     Figures.bytes(each.sizeBytes()),
                     each.nodes().isEmpty() ? "-" : String.join(", ", each.nodes()),
-                    each.remark().orElse(""));
+                    each.remark()
+                            .or(() -> activities
+                                    .apply(new KeyAdmin.Name(each.namespace(), each.name()))
+                                    .map(activity -> activity.totals().failedWork())
+                                    .filter(count -> count > 0)
+                                    .map(KeyActivityReport::failedWork))
+                            .orElse(""));
         table.print(console);
     }
 
@@ -58,18 +69,6 @@ final class KeysReport {
         var timers = new Table(Column.word("TIMER"), Column.word("DUE"));
         key.timers().forEach(timer -> timers.row(timer.name(), TIME.format(timer.due())));
         part(timers, key.timerCount(), console);
-    }
-
-    /** Not a table, which would cut the errors. */
-    static void failedSends(KeyAdmin.FailedSends sends, Console console) {
-        for (KeyAdmin.FailedSend send : sends.oldest()) {
-            console.line("");
-            console.line(PrintableText.of("  A send to key '%s' of %s has failed, and stays saved:"
-                    .formatted(send.key(), send.name().text())));
-            send.error().lines().forEach(line -> console.line("    " + PrintableText.of(line)));
-        }
-        long more = sends.count() - sends.oldest().size();
-        if (more > 0) console.line("  and " + more + " more");
     }
 
     private static void snapshot(ValueOutline outline, long sizeBytes, Console console) {

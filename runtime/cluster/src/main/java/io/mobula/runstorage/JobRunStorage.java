@@ -87,9 +87,24 @@ abstract class JobRunStorage implements StateStorage {
 
     @Override
     public final @Nullable Object loadState(SavedValue saved, MobulaSession session) {
+        return loadState(saved, session, actorClasses(session));
+    }
+
+    @Override
+    public final @Nullable Object loadState(SavedValue saved, MobulaSession session, ClassLoader classes) {
         SealedValues.Opened opened = sealed.open(saved);
         opened.addSecretsToProcess();
-        return values.loadState(opened.value(), session);
+        return values.loadState(opened.value(), session, classes);
+    }
+
+    @Override
+    public final ClassLoader programClasses() {
+        return values.programClasses();
+    }
+
+    @Override
+    public final ClassLoader actorClasses(MobulaSession session) {
+        return values.actorClasses(session.runtime());
     }
 
     @Override

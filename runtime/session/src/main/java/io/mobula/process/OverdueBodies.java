@@ -101,6 +101,18 @@ public final class OverdueBodies {
         if (first) listener.overdue(new Subject.Body(task), stack.get(), limit);
     }
 
+    public Duration grace() {
+        return grace;
+    }
+
+    /** Reports a body that its actor has interrupted and given up. The actor answers the call, and calls {@link #ended}. */
+    public void abandoned(HostedTask task, BodyRun run) {
+        boolean first = note(task);
+        Optional<List<StackTraceElement>> stack = stack(run);
+        if (stack.isEmpty()) ended(task);
+        else if (first) listener.overdue(new Subject.Body(task), stack.get(), grace);
+    }
+
     private synchronized boolean note(HostedTask task) {
         any = true;
         return bodies.putIfAbsent(task, new Entry()) == null;
@@ -117,7 +129,7 @@ public final class OverdueBodies {
         }
     }
 
-    void ended(HostedTask task) {
+    public void ended(HostedTask task) {
         if (!any) return;
         Entry entry;
         synchronized (this) {

@@ -27,6 +27,7 @@ import io.mobula.core.message.Failure;
 import io.mobula.core.owner.TaskOptions;
 import io.mobula.process.Cell;
 import io.mobula.session.error.FailureMessages;
+import io.mobula.system.LazyLogger;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -428,6 +429,9 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
     @SuppressWarnings("ReferenceEquality") // compares identity: of the sessions of one job, only the root can be closed
     public void close() {
         if (RunningTask.current() != null || this != runtime().root()) return;
+        lifecycle()
+                .awaitSends()
+                .ifPresent(warning -> LazyLogger.of(MobulaSession.class).warn(warning));
         runtime().warnings().await();
         // The other actions come first, because they may add work.
         runtime().beforeEnd().add(runtime().stoppedWork()::warn);

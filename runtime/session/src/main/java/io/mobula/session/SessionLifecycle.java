@@ -20,6 +20,7 @@ public final class SessionLifecycle {
     private final Optional<LocalProcess> process;
     private final String name;
     private final Runnable end;
+    private final OpenSends sends = new OpenSends();
     private volatile boolean closed;
     private volatile boolean readOnly;
     /** The reason why the cluster has given up this session; null if it has not. */
@@ -57,6 +58,16 @@ public final class SessionLifecycle {
 
     private static long unended(LocalProcess process) {
         return process.openTasks() == 0 ? 0 : process.reports().unended();
+    }
+
+    /** Lets the end of a program wait for this send. */
+    public void awaitAtEnd(CellRef<?> send) {
+        if (process.isPresent()) sends.add(send);
+    }
+
+    /** Implements {@link io.mobula.api.spi.KeyService#awaitSends}. */
+    public Optional<String> awaitSends() {
+        return sends.await();
     }
 
     void checkOpen() {

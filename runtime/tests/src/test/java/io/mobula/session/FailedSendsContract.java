@@ -9,11 +9,13 @@ import io.mobula.api.ActorContext;
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.KeyHandle;
 import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.KeyAdmin.FailedWork;
 import io.mobula.session.NestedKeysContract.Crash;
 import io.mobula.session.NestedKeysContract.Numbers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Saved sends whose receivers fail. */
@@ -22,11 +24,11 @@ interface FailedSendsContract extends ContractBase {
         return Numbers.define(mobula(), "numbers").of(key);
     }
 
-    private List<KeyAdmin.FailedSend> failedSends(String name, KeyHandle<?> sender) {
+    private List<FailedWork> failedSends(String name, KeyHandle<?> sender) {
         return KeyAdmin.of(mobula())
-                .failedSends(new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name), sender.key())
+                .activity(new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name), Optional.of(sender.key()))
                 .orElseThrow()
-                .oldest();
+                .failed();
     }
 
     private void awaitFailedSends(int count, KeyHandle<?> sender) {
@@ -45,8 +47,8 @@ interface FailedSendsContract extends ContractBase {
         payer.run(_ -> payee.send(n -> n.add(40))).get();
 
         until("the send fails", () -> !failedSends("rolled back", payer).isEmpty());
-        KeyAdmin.FailedSend failed = failedSends("rolled back", payer).getFirst();
-        assertEquals("payee", failed.key());
+        FailedWork failed = failedSends("rolled back", payer).getFirst();
+        assertEquals("payee", failed.receiver().orElseThrow().key());
         assertTrue(failed.error().contains("a bad version"), failed.error());
 
         Numbers.define(mobula(), "rolled back");

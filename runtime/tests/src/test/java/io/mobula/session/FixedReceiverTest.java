@@ -77,21 +77,30 @@ class FixedReceiverTest {
     }
 
     @Test
-    void theyArriveInOrderWithAFixedMethodButNotWithAnotherLambda() throws Exception {
+    void theyArriveInOrderWithTheirOwnLambdaAndTheFixedMethod() throws Exception {
         program(SOURCE.replace("+= n;", "+= n; throw new IllegalStateException(\"a bug\");"), accounts -> {
             accounts.of("payer").run(payer -> ((Runnable) payer).run()).get();
             until("the error is shown", () -> show("payer").contains("a bug"));
             JsonNode json = JsonMapper.shared().readTree(show("payer", "--json"));
             assertEquals("payer", json.at("/key").asString());
-            assertEquals("payee", json.at("/failedSends/oldest/0/key").asString());
+            assertEquals("payee", json.at("/activity/failed/0/receiver/key").asString());
             accounts.of("payer").delete().get();
         });
-        program(
-                SOURCE.replace("a.receive(n)", "a.receive(-n)"),
-                _ -> until("the lambda is refused", () -> show("payer").contains("lambda has changed")));
-        program(SOURCE, _ -> {
+        program(SOURCE.replace("a.receive(n)", "a.receive(-n)"), _ -> {
             until("the sends arrive", () -> show("payee").contains("\"123\""));
             until("the errors are gone", () -> !show("payer").contains("failed"));
         });
+    }
+
+    @Test
+    void theyArriveAlthoughTheirLambdaIsGone() throws Exception {
+        program(
+                SOURCE.replace("+= n;", "+= n / 0;"),
+                accounts -> accounts.of("payer")
+                        .run(payer -> ((Runnable) payer).run())
+                        .get());
+        program(
+                SOURCE.replace(".send(a -> a.receive(n))", ""),
+                _ -> until("the sends arrive", () -> show("payee").contains("\"123\"")));
     }
 }

@@ -109,6 +109,25 @@ class KeysCommandTest {
     }
 
     @Test
+    void listsAndDiscardsTheFailedSendsThatAProgramHasLeft() {
+        try (Mobula program = program()) {
+            carts(program).of("ada").send(_ -> {
+                throw new IOException("no tea");
+            });
+        }
+        assertHas("1 failed send or timer", keys(0, "list"));
+        assertHas("0 keys awake", keys(0, "top", "carts"));
+        assertHas("no tea", keys(0, "failed", "carts"));
+        assertHas("no tea", keys(0, "show", "carts", "ada", "--json"));
+        assertHas("runs no call", keys(1, "interrupt", "carts", "ada"));
+        assertHas("The next program", keys(1, "repeat", "carts", "--all"));
+        assertHas("--all", keys(2, "discard", "carts"));
+        assertHas("No such send", keys(1, "discard", "carts", "--id", "unknown"));
+        assertHas("Discarded 1 failed send", keys(0, "discard", "carts", "--key", "ada"));
+        assertHas("0 failed sends", keys(0, "failed", "carts"));
+    }
+
+    @Test
     void aSecretInTheStateIsEncryptedAndMasked() throws IOException {
         String padding = "x".repeat(200_000);
         try (Mobula program = program()) {

@@ -19,6 +19,7 @@ import io.mobula.api.ObjectStream;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
 import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
@@ -440,7 +441,9 @@ interface KeysContract extends ContractBase {
         // The refusal has dropped the object, so these items come from the store.
         assertEquals(List.of("tea", "rice", "salt"), key.call(b -> b.items).get());
 
-        baskets.define(_ -> new BasketOfLongs());
+        assertThrows(CodeException.class, () -> baskets.define(_ -> new BasketOfLongs()));
+        assertEquals(3, key.call(b -> b.items.size()).get());
+        baskets.define(KeyOptions.DEFAULT.withoutStateCheck(), _ -> new BasketOfLongs());
         var unfit = assertThrows(MobulaException.class, key.call(b -> b.items)::get);
         assertTrue(unfit.getMessage().contains("cannot read the saved state of key 'ada'"), unfit.getMessage());
         baskets.remove();

@@ -33,6 +33,7 @@ abstract class MobulaContract
                 KeysContract,
                 NestedKeysContract,
                 FailedSendsContract,
+                KeyFaultsContract,
                 KeyAdminContract,
                 GroupsContract,
                 RunStorageContract,

@@ -10,10 +10,11 @@ import io.mobula.api.KeyHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Restorable;
+import io.mobula.api.TaskContext;
 import io.mobula.api.TimerListener;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
-import io.mobula.api.spi.LostProcess;
+import io.mobula.api.spi.Providers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,20 +25,16 @@ import org.junit.jupiter.api.Test;
 
 /** Keys that call keys while their shards lose their lives. */
 interface NestedKeysContract extends ContractBase {
-    /** Ends the life of the shard in which it is thrown, as the death of its node would. */
-    final class Crash extends RuntimeException implements LostProcess {
-        private static final long serialVersionUID = 1L;
+    final class Crash {
+        private Crash() {}
 
-        /** Only at the first call with this name. */
+        /** Ends the life of this shard, as the death of its node would. Only at the first call with this name. */
         static void once(Gate gate, String name) {
             if (gate.isMarked(name)) return;
             gate.mark(name);
-            throw new Crash();
-        }
-
-        @Override
-        public String why() {
-            return "a test has ended it";
+            Providers.get().actorLoss().accept("a test has ended it");
+            ContractBase.until("the call is interrupted", TaskContext.current()::isCancelled);
+            throw new IllegalStateException("its life has ended");
         }
     }
 

@@ -60,6 +60,11 @@ public final class CallerLoader extends ClassLoader {
         return snippet != null ? snippet : super.getResource(name);
     }
 
+    /** The classes of the caller's job alone. */
+    public ClassLoader caller() {
+        return caller;
+    }
+
     /** Runs bodies with the code of both jobs. */
     public CallerCode code() {
         return code;

@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
 import io.mobula.api.error.CodeException;
+import io.mobula.api.spi.ChildObject;
 import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
@@ -11,7 +12,6 @@ import io.mobula.entries.Changes;
 import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMaps;
 import io.mobula.system.LazyLogger;
-import io.mobula.wire.value.ItemTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ final class AwakeKey {
     private final OpenShard open;
     private @Nullable Restorable<?> object;
     private byte @Nullable [] saved;
+    private boolean isInCall = true;
 
     // A million keys may be awake, and most use none of these.
     private @Nullable SavedMaps maps;
@@ -43,8 +44,22 @@ final class AwakeKey {
         this.open = open;
     }
 
-    boolean hasObject() {
-        return object != null;
+    /** For an object that is awake. Returns false if the key needs a new one. */
+    boolean beginCall() {
+        isInCall = !(object instanceof ChildObject child) || child.beginCall();
+        return isInCall;
+    }
+
+    /** Whether the present turn has used the object. */
+    boolean isInCall() {
+        return isInCall;
+    }
+
+    /** Returns false if the key should sleep now. */
+    boolean endCall() {
+        boolean stays = !isInCall || !(object instanceof ChildObject child) || child.endCall();
+        isInCall = false;
+        return stays;
     }
 
     /** Runs the factory and restores the state. After a failure, call {@link #close}. */
@@ -58,12 +73,15 @@ final class AwakeKey {
         byte[] state = open.store().get(KeyEntries.state(key));
         saved = state;
         if (state == null) return;
-        ((Restorable<Object>) restorable).restore(load(state));
+        StoredStates.Read read = load(state);
+        ((Restorable<Object>) restorable).restore(read.state());
+        if (read.isMigrated()) return;
         // Other bytes alone are no change: another version may have stored the state, with fields that a write would
         // drop. The state is loaded again, because restore may have changed the first copy.
         Object snapshot = snapshot();
         byte[] restored = encode(snapshot);
-        if (!Arrays.equals(restored, state) && digest(snapshot).equals(digest(load(state)))) saved = restored;
+        if (!Arrays.equals(restored, state)
+                && digest(snapshot).equals(digest(load(state).state()))) saved = restored;
     }
 
     private Object snapshot() {
@@ -83,16 +101,19 @@ final class AwakeKey {
                 .sha256();
     }
 
-    private Object load(byte[] state) {
+    private StoredStates.Read load(byte[] state) {
+        ClassLoader classes = shard.storage().actorClasses(shard.session());
         try {
-            Object loaded = Objects.requireNonNull(
-                    shard.storage().loadState(new SavedValue(state, List.of()), shard.session()));
-            ItemTypes.checkSnapshot(object(), loaded);
-            return loaded;
+            return new StoredStates(
+                            shard.session(),
+                            classes,
+                            object().getClass(),
+                            shard.host().migration())
+                    .read(new SavedValue(state, List.of()));
         } catch (CodeException changed) {
             throw new CodeException(
                     changed.code(),
-                    "This version cannot read the saved state of %s. The state is kept: define the earlier version again, or give its classes their earlier names and types. %s"
+                    "This version cannot read the saved state of %s. The state is kept: define the earlier version again, or convert the state with KeyOptions.migrateState. %s"
                             .formatted(shard.describe(key), changed.detail()),
                     changed);
         }
@@ -130,7 +151,7 @@ final class AwakeKey {
         timers = null;
         return () -> {
             mapsApplied.run();
-            set.forEach(open.timers()::added);
+            set.forEach(open.timers::added);
         };
     }
 

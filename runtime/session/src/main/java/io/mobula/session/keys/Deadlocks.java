@@ -32,11 +32,13 @@ final class Deadlocks {
 
     /** Answers {@link ShardRequest.FindWait}. */
     static @Nullable Wait next(KeyShard shard, Wait of) {
-        Optional<KeyTurn> holder = shard.queues().running(of.key());
+        Optional<KeyTurn> holder = shard.turns().ask(core -> core.running(of.key()));
         Optional<Wait> awaited = holder.flatMap(KeyTurn::awaited);
         // Asked last: the call was held up while the holder waited.
         boolean isHeldUp = holder.filter(turn -> turn.is(of)).isPresent()
-                || shard.queues().waiting(of).isPresent();
+                || shard.turns()
+                        .ask(core -> core.findWaiting(of.key(), turn -> turn.is(of)))
+                        .isPresent();
         return isHeldUp ? awaited.orElse(null) : null;
     }
 
@@ -69,9 +71,8 @@ final class Deadlocks {
 
     private static void fail(KeyShard shard, Wait last, SequencedSet<String> path) {
         String cycle = String.join(" waits for ", path) + " waits for " + path.getFirst();
-        shard.queues()
-                .waiting(last)
-                .filter(shard.queues()::withdraw)
+        shard.turns()
+                .ask(core -> core.findWaiting(last.key(), turn -> turn.is(last)).filter(core::withdraw))
                 .ifPresent(victim -> victim.commit(
                         new Changes(),
                         victim.failed(new ActorUnavailableException(

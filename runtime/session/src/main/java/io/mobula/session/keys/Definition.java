@@ -1,6 +1,7 @@
 package io.mobula.session.keys;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.mobula.api.KeyOptions;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
@@ -65,6 +66,14 @@ record Definition(GroupName group, long streamVersion, KeyDefinitionProto fields
 
     int shards() {
         return fields.getShards();
+    }
+
+    long callTimeoutNanos() {
+        return fields.hasCallTimeoutNanos() ? fields.getCallTimeoutNanos() : Long.MAX_VALUE;
+    }
+
+    int maxAttempts() {
+        return fields.hasMaxAttempts() ? fields.getMaxAttempts() : KeyOptions.DEFAULT.maxAttempts();
     }
 
     String shardName(int shard) {

@@ -1,10 +1,15 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.spi.Bodies;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.state.StateStorage;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +25,42 @@ record KeyCall<R extends @Nullable Object>(
         Body named,
         long timeoutNanos,
         ActorRoute.Submit<R> how) {
+    static boolean isStream(ShardRequest request) {
+        return request instanceof ShardRequest.Once once
+                ? isStream(once.request())
+                : request instanceof ShardRequest.Call called && called.body() instanceof Bodies.StreamedCall;
+    }
+
+    /** The fields of this call in an outbox, without its id and its sender. They lack a request that cannot be saved. */
+    OutboxCallProto.Builder describe() {
+        OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
+                .setNamespace(group().namespace())
+                .setName(group().name())
+                .setKey(request.key())
+                .setTimeoutNanos(timeoutNanos)
+                .setSavedSend(false);
+        if (!isStream(request))
+            EntryValues.tryToEncode(request, from)
+                    .ifPresent(bytes -> fields.setRequest(bytes)
+                            .setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofOwnCode))
+                            .setInstructionsHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
+        return fields;
+    }
+
+    /** This send of a program or a task, in the form that its receiver can keep after a failure, if it has such a form. */
+    KeyCall<R> asStoredSend() {
+        if (!StateStorage.of(from.runtime()).hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return this;
+        OutboxCallProto.Builder fields = describe();
+        if (!fields.hasRequest() || fields.getRequest().size() > maxSavedBytes()) return this;
+        SavedLambdas.sourceOf(request).ifPresent(source -> fields.setLambdaClass(source.name()));
+        return with(new ShardRequest.StoredSend(request.key(), fields.build().toByteArray(), Optional.empty()));
+    }
+
+    /** A saved call that never finds room would stop all later calls of its shard to the keys of that name. */
+    long maxSavedBytes() {
+        return from.runtime().payloads().storeBytes().orElse(Long.MAX_VALUE) / 2;
+    }
+
     GroupName group() {
         return client.group();
     }

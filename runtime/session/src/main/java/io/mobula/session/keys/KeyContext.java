@@ -36,7 +36,7 @@ record KeyContext(KeyTurn turn, KeyShard shard, AwakeKey awake) implements Actor
     @Override
     public void exit() {
         checkRunning();
-        turn.deleteKey();
+        turn.attempt().deleteKey();
     }
 
     @Override

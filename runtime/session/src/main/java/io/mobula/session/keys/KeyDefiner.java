@@ -4,16 +4,22 @@ import io.mobula.api.ActorBuilder;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Fn;
 import io.mobula.api.KeyOptions;
+import io.mobula.api.Restorable;
+import io.mobula.api.error.CodeException;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.api.spi.Transaction;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.proto.KeyDefinitionProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.error.ActorNames;
+import io.mobula.session.state.StateStorage;
 import io.mobula.system.Threads;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -59,12 +65,23 @@ final class KeyDefiner {
         if (!storage.hasProtocol(SINCE_PROTOCOL))
             throw new IllegalStateException(
                     "Actors by key cannot be defined while some nodes run an earlier release. Upgrade all nodes");
-        SavedValue saved = storage.save(factory, "the factory of the " + group);
+        Object code = options.migration().isPresent()
+                ? new KeyHandles.Migrating(factory, options.migration().get())
+                : factory;
+        SavedValue saved = storage.save(code, "the factory of the " + group);
         var wanted = KeyDefinitionProto.newBuilder()
                 .setType(ActorNames.storedType(type.isAssignableFrom(made) ? made : type, Body.of(factory)))
                 .setProgram(storage.program())
                 .setSleepAfterMillis(TimeUnit.MILLISECONDS.convert(options.sleepAfter()))
                 .addAllSelectors(options.selectors());
+        options.callTimeout().ifPresent(limit -> wanted.setCallTimeoutNanos(TimeUnit.NANOSECONDS.convert(limit)));
+        if (options.maxAttempts() != KeyOptions.DEFAULT.maxAttempts()) wanted.setMaxAttempts(options.maxAttempts());
+        if ((wanted.hasCallTimeoutNanos()
+                        || wanted.hasMaxAttempts()
+                        || options.migration().isPresent())
+                && !storage.hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL))
+            throw new IllegalStateException(
+                    "Some nodes run an earlier release, whose keys have no timeout, limit of attempts or migration. Upgrade all nodes");
         for (SavedValue.File file : saved.files())
             wanted.addFactoryFilesBuilder().setSha256(file.sha256()).setSizeBytes(file.sizeBytes());
         while (true) {
@@ -72,8 +89,27 @@ final class KeyDefiner {
             present.ifPresent(this::checkNotInUse);
             wanted.setShards(present.map(Definition::shards).orElse(SHARDS));
             if (present.isPresent() && runs(present.get(), wanted, saved)) return;
+            if (present.isPresent() && options.checksStates()) tryOnStates(made, options);
             if (replace(present, wanted.clone(), saved)) return;
         }
+    }
+
+    /** Reads a sample of the stored states in this program. No key wakes for it, so it has no side effects (KEY-15). */
+    private void tryOnStates(Class<?> made, KeyOptions options) {
+        Class<?> actor = Restorable.class.isAssignableFrom(made) ? made : Restorable.class;
+        var states = new StoredStates(session, ((StateStorage) storage).programClasses(), actor, options.migration());
+        var name = new KeyAdmin.Name(group.namespace(), group.name());
+        new RuntimeKeyAdmin(session).sampleStates(name).forEach((key, state) -> {
+            try {
+                var _ = states.read(state);
+            } catch (CodeException changed) {
+                throw new CodeException(
+                        changed.code(),
+                        "This version was not defined, because it cannot read the saved state of %s. %s. Or convert the state with KeyOptions.migrateState, or accept failing keys with withoutStateCheck()"
+                                .formatted(group.describe(key), changed.detail()),
+                        changed);
+            }
+        });
     }
 
     void checkNotInUse(Definition present) {
@@ -118,8 +154,7 @@ final class KeyDefiner {
                 .detached()
                 .maxRestarts(-1)
                 .maxRetries(MAX_RETRIES);
-        for (int level = 1; level <= ShardActors.MAX_LEVEL; level++)
-            options = options.concurrencyGroup("level " + level, 1);
+        for (int level = 1; level <= Levels.MAX; level++) options = options.concurrencyGroup("level " + level, 1);
         for (String selector : fields.getSelectorsList()) options = options.where(selector);
         ActorBuilder shards = options;
         try (ExecutorService threads = Executors.newThreadPerTaskExecutor(

@@ -21,7 +21,9 @@ import java.util.Optional;
  *   <li>{@code D}, a time, a key and a timer: all timers, in the order in which they are due.
  *   <li>{@code A}: the {@link SavedAnswers}.
  *   <li>{@code O} and a number: the open calls of the {@link Outbox}, in their order.
- *   <li>{@code F} and an id: the last error of an open call, as a text.
+ *   <li>{@code F} and an id: the {@link Failures} of sends and timers.
+ *   <li>{@code L} and a hash: the class files of {@link SavedLambdas}.
+ *   <li>{@code C} and an id: the {@link CrashMarks}.
  *   <li>{@code E}, a time and an id: the calls to other keys that have ended, for {@link ReceiptReleases}.
  *   <li>{@code R} and an id: the {@link Receipts}.
  * </ul>
@@ -30,7 +32,9 @@ final class KeyEntries {
     static final byte[] DUE_TIMERS = {'D'};
     static final byte[] ANSWERS = {'A'};
     static final byte[] OPEN_CALLS = {'O'};
-    static final byte[] CALL_ERRORS = {'F'};
+    static final byte[] FAILURES = {'F'};
+    static final byte[] CLASS_FILES = {'L'};
+    static final byte[] CRASH_MARKS = {'C'};
     static final byte[] ENDED_CALLS = {'E'};
     static final byte[] RECEIPTS = {'R'};
     private static final byte[] ROOT = {};
@@ -58,13 +62,21 @@ final class KeyEntries {
         return numbered(OPEN_CALLS, number);
     }
 
-    static byte[] callError(String id) {
+    static byte[] failure(String id) {
         return EntryNames.leaf(ROOT, 'F', id);
     }
 
-    /** The id of a {@link #callError} name. */
-    static String idIn(byte[] callError) {
-        return EntryNames.text(ROOT, callError);
+    static byte[] classFile(String sha256) {
+        return EntryNames.leaf(ROOT, 'L', sha256);
+    }
+
+    static byte[] crashMark(String id) {
+        return EntryNames.leaf(ROOT, 'C', id);
+    }
+
+    /** The id, the hash or the key in a name that has only this after its letter. */
+    static String idIn(byte[] name) {
+        return EntryNames.text(ROOT, name);
     }
 
     static byte[] endedCall(long dueMillis, String id) {
@@ -106,6 +118,11 @@ final class KeyEntries {
     static Optional<ShardRequest.Fire> findTimer(EntryStore store, String key, String name) {
         return Optional.ofNullable(store.get(timer(key, name)))
                 .map(time -> new ShardRequest.Fire(key, name, EntryNames.number(time)));
+    }
+
+    /** Whether the timer is still set for this time. */
+    static boolean isSet(EntryStore store, ShardRequest.Fire timer) {
+        return findTimer(store, timer.key(), timer.timer()).equals(Optional.of(timer));
     }
 
     static List<String> keys(EntryStore store, ShardRequest.ListKeys page) {

@@ -1,10 +1,6 @@
 package io.mobula.session.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.spi.KeyAdmin;
-import io.mobula.api.spi.KeyAdmin.FailedSend;
-import io.mobula.api.spi.KeyAdmin.FailedSends;
 import io.mobula.api.spi.KeyAdmin.KeyState;
 import io.mobula.api.spi.KeyAdmin.SavedMap;
 import io.mobula.api.spi.KeyAdmin.Timer;
@@ -39,7 +35,10 @@ final class KeyInspection {
     private KeyInspection() {}
 
     static Optional<KeyAdmin.Key> of(KeyShard shard, EntryStore store, String key) {
-        KeyState state = shard.queues().has(key) ? KeyState.AWAKE : KeyState.ASLEEP;
+        KeyState state =
+                shard.turns().ask(core -> core.load(key, System.nanoTime())).isPresent()
+                        ? KeyState.AWAKE
+                        : KeyState.ASLEEP;
         MobulaSession session = shard.session();
         return of(session.runtime().runStorage(session.project()), store, key, state, Optional.of(shard.node()));
     }
@@ -64,20 +63,6 @@ final class KeyInspection {
                 maps.count,
                 timers.first,
                 timers.count));
-    }
-
-    static FailedSends failedSends(EntryStore store, String key) {
-        if (store.withPrefix(KeyEntries.CALL_ERRORS).findAny().isEmpty()) return new FailedSends(List.of(), 0);
-        List<FailedSend> all = store.withPrefix(KeyEntries.OPEN_CALLS)
-                .map(entry -> OutboxCall.parse(entry.value()).fields())
-                .filter(call -> call.getFromKey().equals(key))
-                .flatMap(call -> Stream.ofNullable(store.get(KeyEntries.callError(call.getId())))
-                        .map(error -> new FailedSend(
-                                new KeyAdmin.Name(call.getNamespace(), call.getName()),
-                                call.getKey(),
-                                new String(error, UTF_8))))
-                .toList();
-        return new FailedSends(all.stream().limit(KeyAdmin.MAX_PARTS).toList(), all.size());
     }
 
     private static ValueOutline outline(RunStorage storage, byte[] snapshot) {

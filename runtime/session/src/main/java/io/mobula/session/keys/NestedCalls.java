@@ -1,7 +1,9 @@
 package io.mobula.session.keys;
 
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.process.Cell;
+import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
 import io.mobula.system.Threads;
 import java.util.Collections;
@@ -10,16 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /** The open calls from the keys of a shard to other keys. Thread safety: any thread. */
 final class NestedCalls {
+    /** With this many open calls from a shard to one key, further sends to that key are slowed. */
+    private static final int FULL_QUEUE = 1_024;
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private record Level(int number, int calls) {}
 
     private final Map<String, Level> levels = new ConcurrentHashMap<>();
-    private final KeyQueues queues;
+    private final Map<CalledKey, Integer> queueLengths = new ConcurrentHashMap<>();
+    private final TurnScheduler turns;
 
     private final Map<Cell, OutboxCall> sent = Collections.synchronizedMap(new LinkedHashMap<>());
 
@@ -28,8 +38,8 @@ final class NestedCalls {
 
     private volatile boolean closed;
 
-    NestedCalls(KeyQueues queues) {
-        this.queues = queues;
+    NestedCalls(TurnScheduler turns) {
+        this.turns = turns;
     }
 
     /**
@@ -38,19 +48,20 @@ final class NestedCalls {
      */
     <R extends @Nullable Object> CellRef<R> send(OutboxCall entry, KeyCall<R> call, int runningLevel) {
         String key = entry.fields().getFromKey();
-        var first = new Level(ShardActors.levelBelow(runningLevel), 1);
+        var first = new Level(Levels.below(runningLevel), 1);
         int level = levels.merge(key, first, (open, _) -> new Level(open.number, open.calls + 1)).number;
-        queues.nestedCallOpened(level);
+        CalledKey receiver = CalledKey.of(call);
+        queueLengths.merge(receiver, 1, Integer::sum);
+        turns.nestedCallOpened(level);
         CellRef<R> ref;
         sending.readLock().lock();
         try {
             if (closed) throw new IllegalStateException("This copy of the key has ended, and its call is repeated");
-            ref = call.with(new ShardRequest.Once(entry.fields().getId(), level, call.request(), entry.isSavedSend()))
-                    .submit(level);
+            ref = call.with(entry.once(level, call.request())).submit(level);
             entry.sent(ref);
             sent.put(ref.cell, entry);
         } catch (RuntimeException | Error notSent) {
-            ended(key, level);
+            ended(key, receiver, level);
             throw notSent;
         } finally {
             sending.readLock().unlock();
@@ -58,14 +69,34 @@ final class NestedCalls {
         Cell cell = ref.cell;
         cell.onEnd(_ -> {
             sent.remove(cell);
-            ended(key, level);
+            ended(key, receiver, level);
         });
         return ref;
     }
 
-    private void ended(String key, int level) {
+    /**
+     * Waits while the receiver's queue is full, but at most a second for each full queue that it holds. The limit prevents
+     * deadlocks. A turn that may come from its key's own open calls does not wait, because the queue may be waiting for it.
+     */
+    void awaitRoom(CalledKey receiver, KeyTurn sender) {
+        int length = queueLengths.getOrDefault(receiver, 0);
+        Level open = levels.get(sender.key());
+        if (length < FULL_QUEUE || sender.level() >= (open == null ? Levels.MAX : open.number)) return;
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(length) / FULL_QUEUE;
+        Runnable resume = BlockingWaits.lendCpus();
+        while (queueLengths.getOrDefault(receiver, 0) >= FULL_QUEUE
+                && System.nanoTime() - endNanos < 0
+                && !Thread.currentThread().isInterrupted()) {
+            sender.progressed();
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        resume.run();
+    }
+
+    private void ended(String key, CalledKey receiver, int level) {
+        queueLengths.computeIfPresent(receiver, (_, length) -> length == 1 ? null : length - 1);
         levels.computeIfPresent(key, (_, open) -> open.calls == 1 ? null : new Level(level, open.calls - 1));
-        queues.nestedCallEnded(level);
+        turns.nestedCallEnded(level);
     }
 
     Optional<ShardRequest.Wait> find(Cell call) {

@@ -2,10 +2,15 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.CodeException;
-import io.mobula.api.error.MobulaException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.code.CallerLoader;
+import io.mobula.code.Sha256;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
+import io.mobula.entries.proto.FailedWorkProto;
+import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
@@ -18,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -29,31 +33,60 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread.
  */
 final class Outbox {
-    /** The protocol version from which all shards know the requests about failed sends. */
-    static final int FAILED_SENDS_SINCE_PROTOCOL = 7;
-
     private static final Logger LOG = LazyLogger.of(Outbox.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
-    private static final Executor THREADS =
+    static final Executor THREADS =
             work -> Threads.virtual("mobula-key-outbox").start(() -> StrictPayloads.runForTasks(work));
 
     private final KeyShard shard;
     private final ShardCommits commits;
     private final ReceiptReleases releases;
     private final OutboxEntries entries;
-    private final SendRetries retries = new SendRetries();
+    private final Retries retries;
+    private final SavedLambdas lambdas;
 
     /** For each key whose calls wait for a commit: completes when they are sent. */
     private final Map<String, CompletableFuture<Void>> held = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean tending = new AtomicBoolean();
-
-    Outbox(KeyShard shard, ShardCommits commits) {
+    Outbox(KeyShard shard, ShardCommits commits, Retries retries) {
         this.shard = shard;
         this.commits = commits;
-        this.entries = new OutboxEntries(commits.store());
+        this.retries = retries;
+        this.lambdas = new SavedLambdas(commits);
+        this.entries = new OutboxEntries(commits.store(), id -> retries.find(id).isPresent());
         this.releases = new ReceiptReleases(shard, commits, entries);
-        entries.removeUnusedErrors(commits::removeLater);
+    }
+
+    SavedLambdas lambdas() {
+        return lambdas;
+    }
+
+    /**
+     * Marks a call as a send that is repeated until it succeeds, and stores the class of its lambda.
+     *
+     * @param hash see {@link Receipts#hash}
+     */
+    OutboxCall asSavedSend(OutboxCallProto call, String hash, Optional<SavedLambdas.Source> lambda) {
+        OutboxCallProto.Builder send = call.toBuilder().setSavedSend(true).setValuesSha256(hash);
+        lambda.ifPresent(source -> {
+            send.setLambdaClass(source.name()).setClassFileSha256(source.sha256());
+            commits.change(changes -> lambdas.add(source, changes));
+        });
+        return new OutboxCall(send.build());
+    }
+
+    /** Takes over the failed send of a program or a task, as if the key had sent it to itself. Works like {@link #addChanges}. */
+    Runnable keepFailed(ShardRequest.StoredSend send, KeyTurn turn, Throwable error, Changes changes) {
+        OutboxCallProto fields = OutboxCall.parse(send.entry()).fields().toBuilder()
+                .setId(turn.id())
+                .setFromKey(turn.key())
+                .build();
+        ClassLoader sender = turn.classes() instanceof CallerLoader both ? both.caller() : turn.classes();
+        Optional<SavedLambdas.Source> lambda =
+                fields.hasLambdaClass() ? SavedLambdas.Source.find(fields.getLambdaClass(), sender) : Optional.empty();
+        OutboxCall call = asSavedSend(fields, Sha256.of(send.entry()), lambda);
+        call.failed(error);
+        return addChanges(List.of(call), changes);
     }
 
     /** The caller must apply the changes to the store, and then run the result. */
@@ -64,36 +97,33 @@ final class Outbox {
 
     /** A leaving shard waits for the removal, because its successor may lack the code of the call. */
     private void removeAtEnd(long number, OutboxCall call) {
-        shard.queues().nestedCallOpened(ShardActors.MAX_LEVEL);
+        shard.turns().nestedCallOpened(Levels.MAX);
         var _ = call.answered
                 .thenCompose(hasAnswer -> {
                     if (hasAnswer) return remove(number, call);
-                    Optional<Supplier<MobulaException>> failure = call.failure();
+                    Optional<Supplier<Throwable>> failure = call.failure();
                     if (failure.isPresent())
                         return DONE.thenComposeAsync(_ -> repeatLater(number, call, failure.get()), THREADS);
                     entries.leave(call.group(), number);
                     return DONE;
                 })
-                .whenComplete((_, _) -> shard.queues().nestedCallEnded(ShardActors.MAX_LEVEL));
+                .whenComplete((_, _) -> shard.turns().nestedCallEnded(Levels.MAX));
     }
 
     private CompletableFuture<Void> remove(long number, OutboxCall call) {
-        if (shard.isProcessClosing()) return DONE; // the answer may only tell of that end
-        retries.ended(number, call);
-        return commits.add(entries.end(number, call, System.currentTimeMillis()));
+        if (shard.process().isClosing()) return DONE; // the answer may only tell of that end
+        retries.ended(call.fields().getId());
+        var changes = new Changes();
+        OutboxEntries.end(number, call, System.currentTimeMillis(), changes);
+        return commits.add(changes);
     }
 
-    private CompletableFuture<Void> repeatLater(long number, OutboxCall call, Supplier<MobulaException> failure) {
+    private CompletableFuture<Void> repeatLater(long number, OutboxCall call, Supplier<Throwable> failure) {
         if (shard.hasEnded()) return DONE; // the end has cancelled it, and the next life sends it
-        RuntimeException error = describe(failure);
-        CompletableFuture<Void> saved = saveError(call, String.valueOf(error.getMessage()));
-        retries.failed(number, call, System.nanoTime())
-                .ifPresent(pause -> LOG.warn(
-                        "{} failed. It stays saved, and is sent again in {} s", name(call), pause.toSeconds(), error));
-        return saved;
+        return retries.failed(Failures.ofSend(number, call.fields()), name(call), describe(failure));
     }
 
-    private static RuntimeException describe(Supplier<MobulaException> failure) {
+    private static Throwable describe(Supplier<Throwable> failure) {
         try {
             return failure.get();
         } catch (RuntimeException unreadable) {
@@ -101,21 +131,16 @@ final class Outbox {
         }
     }
 
-    private CompletableFuture<Void> saveError(OutboxCall call, String error) {
-        Changes changes = entries.setError(call, error);
-        return changes.isEmpty() ? DONE : commits.add(changes);
-    }
-
     /** Runs the sends of a turn when it is saved, after those of the key's earlier turns. */
     void sendAfter(CompletableFuture<Void> saved, KeyTurn turn, List<Runnable> sends) {
-        int level = ShardActors.levelBelow(turn.level());
-        shard.queues().nestedCallOpened(level);
+        int level = Levels.below(turn.level());
+        shard.turns().nestedCallOpened(level);
         CompletableFuture<Void> sent = saved.runAfterBothAsync(
                 held.getOrDefault(turn.key(), DONE), () -> sends.forEach(Runnable::run), THREADS);
         held.put(turn.key(), sent);
         var _ = sent.whenComplete((_, _) -> {
             held.remove(turn.key(), sent);
-            shard.queues().nestedCallEnded(level);
+            shard.turns().nestedCallEnded(level);
         });
     }
 
@@ -161,7 +186,7 @@ final class Outbox {
                     Questions.nameOf(request),
                     entry.fields().getTimeoutNanos(),
                     ActorRoute::submit);
-            CellRef<?> ref = shard.nestedCalls().send(entry, call, ShardActors.TASK_LEVEL);
+            CellRef<?> ref = shard.nestedCalls().send(entry, call, Levels.TASK);
             if (!entry.isSavedSend()) shard.logFailure(ref);
             removeAtEnd(number, entry);
         });
@@ -170,26 +195,30 @@ final class Outbox {
     /** Saves the new fields, so that a version with a fixed method still accepts the lambda. */
     private OutboxCall upgrade(long number, OutboxCall stored, ShardRequest.InTurn request) {
         OutboxCall entry = stored.upgraded(request);
+        if (entry.isSavedSend())
+            entry = asSavedSend(
+                    entry.fields(), Receipts.hash(request, shard.session()), SavedLambdas.sourceOf(request));
         var _ = commits.add(OutboxEntries.replace(number, entry));
         return entry;
     }
 
-    /** Empty if this version lacks the code. The entry then stays for another version. */
+    /** Empty if neither this version nor the store has the code. The call then counts as failed. */
     private Optional<ShardRequest.InTurn> read(long number, OutboxCall entry) {
         String why = "The code of its lambda has changed";
         try {
-            var request = (ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), shard.session());
+            var request =
+                    (ShardRequest.InTurn) EntryValues.decode(entry.fields().getRequest(), shard.session());
             if (entry.hasLambdaOf(request)) return Optional.of(request);
         } catch (CodeException | ValueException unreadable) {
             why = unreadable.detail();
         }
-        LOG.error(
-                "{} may not have run, and this version cannot send it again. It is kept: define the actors from the program that has made it. {}",
-                name(entry),
-                why);
-        retries.ended(number, entry);
-        var _ = saveError(entry, "It waits for a version that has its code. " + why);
-        return Optional.empty();
+        Optional<ShardRequest.InTurn> withCode = lambdas.withFile(entry.fields());
+        if (withCode.isEmpty()) {
+            var error = new CodeException(
+                    ErrorCode.CODE_MISMATCH, "It waits for a version that has its code. " + why, null);
+            var _ = repeatLater(number, entry, () -> error);
+        }
+        return withCode;
     }
 
     private void giveUp(long number, OutboxCall call, String why) {
@@ -202,22 +231,19 @@ final class Outbox {
                 + call.group().describe(call.fields().getKey());
     }
 
-    /** Sends the left calls, and the failed sends and the releases that are due, on another thread. */
-    void tend() {
-        retries.takeDue(System.nanoTime(), entries::leave);
-        if (shard.isLeaving()
-                || (!releases.isDue() && entries.groupsWithLeftCalls().isEmpty())) return;
-        if (!tending.compareAndSet(false, true)) return;
-        THREADS.execute(() -> {
-            try {
-                entries.groupsWithLeftCalls().forEach(this::sendOrGiveUp);
-                releases.sendDue();
-            } catch (RuntimeException failure) {
-                LOG.debug("Could not look after the calls of the {} to other keys", shard.group(), failure);
-            } finally {
-                tending.set(false);
-            }
-        });
+    /** Lets {@link #sendDue} send a failed call again. */
+    void repeat(FailedWorkProto.Send send) {
+        entries.leave(new GroupName(send.getNamespace(), send.getName()), send.getNumber());
+    }
+
+    boolean hasDueWork() {
+        return releases.isDue() || !entries.groupsWithLeftCalls().isEmpty();
+    }
+
+    /** Sends the left calls, and the releases that are due. Blocks; one thread at a time may call it. */
+    void sendDue() {
+        entries.groupsWithLeftCalls().forEach(this::sendOrGiveUp);
+        if (releases.isDue()) releases.sendDue();
     }
 
     /** Calls wait for keys that have a saved state but no code, because an embedded program may define them later. */

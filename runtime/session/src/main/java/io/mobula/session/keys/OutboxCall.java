@@ -1,7 +1,6 @@
 package io.mobula.session.keys;
 
 import io.mobula.api.ActorAction;
-import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
@@ -24,7 +23,7 @@ final class OutboxCall {
 
     private volatile OutboxCallProto fields;
     private volatile @Nullable CellRef<?> open;
-    private volatile @Nullable Supplier<MobulaException> failure;
+    private volatile @Nullable Supplier<Throwable> failure;
     private volatile boolean wasSent;
 
     OutboxCall(OutboxCallProto fields) {
@@ -57,8 +56,15 @@ final class OutboxCall {
                 .build());
     }
 
-    OutboxCall asSavedSend() {
-        return new OutboxCall(fields.toBuilder().setSavedSend(true).build());
+    ShardRequest.Once once(int level, ShardRequest.InTurn request) {
+        Optional<String> hash = Optional.of(fields.getValuesSha256()).filter(_ -> fields.hasValuesSha256());
+        return new ShardRequest.Once(fields.getId(), level, request, isSavedSend(), hash);
+    }
+
+    /** For a send that has failed before it came into the outbox. */
+    void failed(Throwable error) {
+        failure = () -> error;
+        answered.complete(false);
     }
 
     boolean isSavedSend() {
@@ -66,7 +72,7 @@ final class OutboxCall {
     }
 
     /** Present if this is a saved send that has failed. The supplier may run code of the user. */
-    Optional<Supplier<MobulaException>> failure() {
+    Optional<Supplier<Throwable>> failure() {
         return Optional.ofNullable(failure);
     }
 

@@ -1,24 +1,20 @@
 package io.mobula.session.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
 import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.state.EntryNames;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * The stored part of the {@link Outbox} in one life of a shard: the open calls in their order, and the ended calls whose
@@ -31,7 +27,6 @@ final class OutboxEntries {
     static final long RELEASE_DELAY_MILLIS = 30_000;
 
     private static final int MAX_RELEASES_AT_ONCE = 1_024;
-    private static final int MAX_ERROR_CHARS = 2_000;
 
     private final EntryStore store;
     private final AtomicLong lastNumber = new AtomicLong();
@@ -39,33 +34,17 @@ final class OutboxEntries {
     /** The numbers of the saved calls that could not be sent yet, that are due again, or that an earlier life has left, for each called name. */
     private final Map<GroupName, NavigableSet<Long>> left = new ConcurrentHashMap<>();
 
-    /** The ids of the calls that have a stored error. It spares the other calls a read at their end. */
-    private final Set<String> withError = ConcurrentHashMap.newKeySet();
-
     /** All ended calls before this name were released. */
     private volatile byte[] firstEnded = KeyEntries.ENDED_CALLS;
 
-    OutboxEntries(EntryStore store) {
+    /** @param hasFailed whether the call with this id waits among the {@link Failures} */
+    OutboxEntries(EntryStore store, Predicate<String> hasFailed) {
         this.store = store;
-        Set<String> failed = idsWithError();
         store.withPrefix(KeyEntries.OPEN_CALLS).forEach(entry -> {
             OutboxCall call = OutboxCall.parse(entry.value());
             lastNumber.set(KeyEntries.numberIn(entry.name()));
-            leave(call.group(), lastNumber.get());
-            if (failed.contains(call.fields().getId()))
-                withError.add(call.fields().getId());
+            if (!hasFailed.test(call.fields().getId())) leave(call.group(), lastNumber.get());
         });
-    }
-
-    private Set<String> idsWithError() {
-        return store.withPrefix(KeyEntries.CALL_ERRORS)
-                .map(entry -> KeyEntries.idIn(entry.name()))
-                .collect(Collectors.toSet());
-    }
-
-    /** A node of an earlier release ends a call without removing its error. */
-    void removeUnusedErrors(Consumer<byte[]> remove) {
-        for (String id : idsWithError()) if (!withError.contains(id)) remove.accept(KeyEntries.callError(id));
     }
 
     /** Adds the calls of a turn to its changes. Returns the calls that are still open, by their numbers. */
@@ -91,25 +70,10 @@ final class OutboxEntries {
         return changes;
     }
 
-    /** The changes that store the last error of an open call. There are none if it has this error already. */
-    Changes setError(OutboxCall call, String error) {
-        byte[] name = KeyEntries.callError(call.fields().getId());
-        byte[] text =
-                error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS)).getBytes(UTF_8);
-        withError.add(call.fields().getId());
-        var changes = new Changes();
-        if (!Arrays.equals(text, store.get(name))) changes.put(name, text);
-        return changes;
-    }
-
-    /** The changes that end an open call. */
-    Changes end(long number, OutboxCall call, long nowMillis) {
-        var changes = new Changes();
+    /** Adds the changes that end an open call. */
+    static void end(long number, OutboxCall call, long nowMillis, Changes changes) {
         changes.remove(KeyEntries.openCall(number));
-        String id = call.fields().getId();
-        if (withError.remove(id)) changes.remove(KeyEntries.callError(id));
         addEnded(call, nowMillis, changes);
-        return changes;
     }
 
     /** Adds a call that cannot be repeated once these changes are saved. */

@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import io.mobula.api.ActorAction;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
@@ -13,7 +14,7 @@ final class Questions {
     private Questions() {}
 
     static <R extends @Nullable Object> CellRef<R> ask(MobulaSession from, ActorRoute route, ShardRequest request) {
-        return send(from, route, ShardActors.QUESTIONS, request);
+        return send(from, route, Levels.QUESTIONS, request);
     }
 
     static <R extends @Nullable Object> CellRef<R> send(
@@ -30,7 +31,8 @@ final class Questions {
         return switch (request) {
             case ShardRequest.Call call -> Body.of(call.body());
             case ShardRequest.Fire _ -> Names.TIMER;
-            case ShardRequest.Delete _ -> Names.DELETION;
+            case ShardRequest.StoredSend _ -> Names.SEND;
+            case ShardRequest.Delete _, ShardRequest.DeleteNow _ -> Names.DELETION;
             default -> Names.QUESTION;
         };
     }
@@ -38,10 +40,13 @@ final class Questions {
     /** Lists of tasks name a call after its method. These methods never run. */
     private interface Names {
         Body TIMER = Body.of((ActorAction<Names>) Names::onTimer);
+        Body SEND = Body.of((ActorAction<Names>) Names::savedSend);
         Body DELETION = Body.of((ActorAction<Names>) Names::delete);
         Body QUESTION = Body.of((ActorAction<Names>) Names::askShard);
 
         void onTimer();
+
+        void savedSend();
 
         void delete();
 

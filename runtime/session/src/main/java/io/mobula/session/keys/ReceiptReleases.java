@@ -2,6 +2,7 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
 import io.mobula.session.ActorRoute;
@@ -78,7 +79,7 @@ final class ReceiptReleases {
         }
         ids.forEach((route, released) -> {
             var _ = route.submit(Questions.call(
-                    shard.session(), ShardActors.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));
+                    shard.session(), Levels.QUESTIONS, new ShardRequest.Release(released), MAX_WAIT.toNanos()));
         });
     }
 }

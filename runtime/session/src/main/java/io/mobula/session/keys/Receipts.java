@@ -10,6 +10,7 @@ import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
 import io.mobula.entries.proto.ReceiptProto;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.state.StateStorage;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,13 +45,15 @@ final class Receipts {
     }
 
     /** Hashes the captured values, and the code of a lambda. Call it before the body runs, which may change the values. */
-    String hash(ShardRequest.InTurn request, MobulaSession session) {
+    static String hash(ShardRequest.InTurn request, MobulaSession session) {
         Object values =
                 request instanceof ShardRequest.Call call ? Body.of(call.body()).captured() : null;
         ClassLoader classes =
                 Objects.requireNonNullElse(session.runtime().payloads().loader(), Receipts.class.getClassLoader());
         @Nullable Object[] parts = {OutboxCall.lambdaHash(request, CodeHash::ofOwnCode), values};
-        return shard.storage().digest(parts, classes, UnaryOperator.identity()).sha256();
+        return StateStorage.of(session.runtime())
+                .digest(parts, classes, UnaryOperator.identity())
+                .sha256();
     }
 
     /** The result for a call that must not run, because it has run before. */
@@ -90,7 +93,7 @@ final class Receipts {
     private Result resultOf(ReceiptProto receipt, ShardRequest.Once call, String hash, MobulaSession session) {
         boolean isEqual = receipt.getValuesSha256().equals(hash);
         if (isEqual && receipt.hasResult()) {
-            var saved = (@Nullable Object[]) shard.decode(receipt.getResult(), session);
+            var saved = (@Nullable Object[]) EntryValues.decode(receipt.getResult(), session);
             return new Result(saved[0], (Throwable) saved[1]);
         }
         String message =
@@ -114,7 +117,8 @@ final class Receipts {
                 .setWrittenMillis(System.currentTimeMillis())
                 .setValuesSha256(hash)
                 .setHasEffects(hasEffects);
-        result.flatMap(kept -> shard.tryToEncode(new @Nullable Object[] {kept.value, kept.thrown}))
+        result.flatMap(kept ->
+                        EntryValues.tryToEncode(new @Nullable Object[] {kept.value, kept.thrown}, shard.session()))
                 .ifPresent(receipt::setResult);
         changes.put(KeyEntries.receipt(call.id()), receipt.build().toByteArray());
         return receipt.hasResult();
@@ -122,15 +126,16 @@ final class Receipts {
 
     /** Removes the receipt of a call that has changed nothing. Returns false if the call has effects. */
     boolean forgetRead(String id) {
-        return commits.removeLaterUnless(
-                KeyEntries.receipt(id),
-                entry -> KeyEntries.parse(ReceiptProto.parser(), entry).getHasEffects());
+        return commits.decide(changes -> {
+            byte[] entry = commits.store().get(KeyEntries.receipt(id));
+            if (entry != null && KeyEntries.parse(ReceiptProto.parser(), entry).getHasEffects()) return false;
+            changes.remove(KeyEntries.receipt(id));
+            return true;
+        });
     }
 
-    static Changes removal(ShardRequest.Release release) {
-        var changes = new Changes();
+    static void addRemoval(ShardRequest.Release release, Changes changes) {
         release.ids().forEach(id -> changes.remove(KeyEntries.receipt(id)));
-        return changes;
     }
 
     void removeExpired() {

@@ -2,23 +2,33 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyHandles;
+import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.core.directory.ActorRecord;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
+import io.mobula.session.ActorRoute;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.error.ActorNames;
 import io.mobula.session.state.StateStorage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
     /** Longer than a shard may take to move, or to get a new version. */
     private static final Duration MAX_WAIT = ShardOpening.MAX_HANDOVER.multipliedBy(2);
+
+    private static final Duration MAX_SURVEY = Duration.ofSeconds(7);
 
     RuntimeKeyAdmin {
         session.checkOpen();
@@ -90,7 +102,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         return KeyPages.sorted(definition.shards(), from, (shard, last) -> {
             var page = new ShardRequest.ListKeys(prefix, last);
             if (actors.get(shard).filter(RuntimeKeyAdmin::isAlive).isPresent())
-                return this.<List<String>>send(definition, shard, ShardActors.QUESTIONS, page)::get;
+                return this.<List<String>>send(definition, shard, Levels.QUESTIONS, page)::get;
             return () -> KeyEntries.keys(
                     stored.computeIfAbsent(shard, _ -> stored(definition, shard).read()), page);
         });
@@ -101,37 +113,150 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         Definition definition = definition(name);
         int shard = shardOf(definition, key);
         if (shard(definition, shard).filter(RuntimeKeyAdmin::isAlive).isPresent())
-            return this.<Optional<Key>>send(definition, shard, ShardActors.QUESTIONS, new ShardRequest.Inspect(key))
+            return this.<Optional<Key>>send(definition, shard, Levels.QUESTIONS, new ShardRequest.Inspect(key))
                     .get();
         KeyState state = definition.isInOtherProgram(storage()) ? KeyState.UNKNOWN : KeyState.ASLEEP;
         return KeyInspection.of(storage(), stored(definition, shard).read(), key, state, Optional.empty());
     }
 
     @Override
-    public Optional<FailedSends> failedSends(Name name, String key) {
+    public Optional<Activity> activity(Name name, Optional<String> key) {
         Definition definition = definition(name);
+        if (!storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return Optional.empty();
+        return Optional.of(Activities.sum(survey(
+                definition,
+                key,
+                new ShardRequest.Report(key),
+                store -> new Failures(store).report(key),
+                Activities.OF_SILENT_SHARD)));
+    }
+
+    @Override
+    public Map<String, SavedValue> sampleStates(Name name) {
+        var states = new TreeMap<String, SavedValue>();
+        Optional<Definition> definition = Definition.find(storage().journal(), group(name));
+        if (definition.isEmpty() || !storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return states;
+        for (Map<String, byte[]> ofShard : survey(
+                definition.get(),
+                Optional.empty(),
+                new ShardRequest.SampleStates(),
+                StoredStates::sample,
+                Map.<String, byte[]>of()))
+            ofShard.forEach((key, state) -> states.put(key, new SavedValue(state, List.of())));
+        return states;
+    }
+
+    /** Asks the shard of the key, or all shards. One that does not answer soon holds up no others. */
+    private <R> List<R> survey(
+            Definition definition,
+            Optional<String> key,
+            ShardRequest question,
+            Function<EntryStore, R> ofStored,
+            R ofSilent) {
+        var answers = new ArrayList<CompletableFuture<R>>();
+        for (int shard : shardsOf(definition, key)) {
+            if (shard(definition, shard).isEmpty()) {
+                answers.add(CompletableFuture.completedFuture(
+                        ofStored.apply(stored(definition, shard).read())));
+            } else {
+                ActorRoute route = KeyClient.of(session, definition.group()).route(shard);
+                CellRef<R> answer =
+                        route.submit(Questions.call(session, Levels.QUESTIONS, question, MAX_SURVEY.toNanos()));
+                answers.add(answer.toCompletableFuture().exceptionally(_ -> ofSilent));
+            }
+        }
+        return answers.stream()
+                .map(answer -> BlockingWaits.forFuture(answer, "Asking the " + definition.group()))
+                .toList();
+    }
+
+    private static List<Integer> shardsOf(Definition definition, Optional<String> key) {
+        return key.isPresent()
+                ? List.of(shardOf(definition, key.get()))
+                : IntStream.range(0, definition.shards()).boxed().toList();
+    }
+
+    @Override
+    public boolean interrupt(Name name, String key) {
+        Definition definition = changeable(name);
         int shard = shardOf(definition, key);
-        if (shard(definition, shard).filter(RuntimeKeyAdmin::isAlive).isEmpty())
-            return Optional.of(
-                    KeyInspection.failedSends(stored(definition, shard).read(), key));
-        if (!storage().hasProtocol(Outbox.FAILED_SENDS_SINCE_PROTOCOL)) return Optional.empty();
-        CellRef<FailedSends> answer =
-                send(definition, shard, ShardActors.QUESTIONS, new ShardRequest.ListFailedSends(key));
-        return Optional.of(answer.get());
+        return shard(definition, shard).isPresent()
+                && this.<Boolean>send(definition, shard, Levels.QUESTIONS, new ShardRequest.Interrupt(key))
+                        .get();
+    }
+
+    @Override
+    public int repeatFailed(Name name, Selection which) {
+        return changeFailed(name, which, new ShardRequest.RepeatFailed(which), _ -> {
+            throw new IllegalStateException(
+                    "The code of the %s does not run. The next program that defines them repeats all failed sends and timers"
+                            .formatted(group(name)));
+        });
+    }
+
+    @Override
+    public int discardFailed(Name name, Selection which) {
+        return changeFailed(
+                name,
+                which,
+                new ShardRequest.DiscardFailed(which),
+                shard -> shard.change((store, changes) ->
+                                new Failures(store).discard(which, System.currentTimeMillis(), changes))
+                        .orElse(0));
+    }
+
+    private int changeFailed(Name name, Selection which, ShardRequest request, ToIntFunction<StoredShard> ofStored) {
+        Definition definition = changeable(name);
+        int count = 0;
+        for (int shard : shardsOf(definition, which.key()))
+            count += shard(definition, shard).isPresent()
+                    ? this.<Integer>send(definition, shard, Levels.QUESTIONS, request)
+                            .get()
+                    : ofStored.applyAsInt(stored(definition, shard));
+        return count;
+    }
+
+    /** The definition, if this process may use the requests of {@link KeyShard#FAULTS_SINCE_PROTOCOL} on it. */
+    private Definition changeable(Name name) {
+        Definition definition = definition(name);
+        new KeyDefiner(session, definition.group()).checkNotInUse(definition);
+        if (storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return definition;
+        throw new IllegalStateException("Some nodes run an earlier release, which cannot do this. Upgrade all nodes");
+    }
+
+    @Override
+    public boolean deleteNow(Name name, String key) {
+        var _ = changeable(name);
+        // A key that hangs in its first call has no state yet.
+        return delete(name, new ShardRequest.DeleteNow(key), Levels.QUESTIONS) || interrupt(name, key);
     }
 
     @Override
     public boolean delete(Name name, String key) {
-        while (inspect(name, key).isPresent()) {
+        try {
+            return delete(name, new ShardRequest.Delete(key), Levels.PROGRAM);
+        } catch (TaskTimedOutException busy) {
+            throw new IllegalStateException(
+                    "The earlier calls of %s have not ended within %d s. Interrupt the key, or delete it with --force"
+                            .formatted(group(name).describe(key), MAX_WAIT.toSeconds()),
+                    busy);
+        }
+    }
+
+    private boolean delete(Name name, ShardRequest.InTurn request, int level) {
+        while (inspect(name, request.key()).isPresent()) {
             Definition definition = definition(name);
             new KeyDefiner(session, definition.group()).checkNotInUse(definition);
-            int shard = shardOf(definition, key);
+            int shard = shardOf(definition, request.key());
             if (shard(definition, shard).isPresent()) {
-                var _ = send(definition, shard, ShardActors.PROGRAM_LEVEL, new ShardRequest.Delete(key))
-                        .get();
+                var _ = send(definition, shard, level, request).get();
                 return true;
             }
-            if (stored(definition, shard).delete(key)) return true;
+            Optional<Boolean> deleted = stored(definition, shard).change((store, changes) -> {
+                KeyEntries.addRemoval(store, request.key(), changes);
+                return true;
+            });
+            if (deleted.isPresent()) return true;
         }
         return false;
     }

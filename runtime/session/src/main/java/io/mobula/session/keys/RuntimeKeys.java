@@ -14,11 +14,14 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.RunningTask;
 import java.io.Serializable;
+import java.lang.annotation.Target;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +58,18 @@ public final class RuntimeKeys implements KeyService {
         KeyCall<Object> call =
                 prepare(target, new ShardRequest.Call(target.key(), body), Body.of(body), ActorRoute::submit);
         KeyTurn turn = runningTurn();
-        if (turn == null) ActorRoute.logFailure(submit(call));
-        else turn.calls().send(call);
+        if (turn != null) {
+            turn.attempt().calls().send(call);
+            return;
+        }
+        CellRef<?> sent = submit(call.asStoredSend());
+        ActorRoute.logFailure(sent);
+        call.from().runtime().root().lifecycle().awaitAtEnd(sent);
+    }
+
+    @Override
+    public Optional<String> awaitSends(Mobula session) {
+        return session(session).lifecycle().awaitSends();
     }
 
     @Override
@@ -108,8 +121,8 @@ public final class RuntimeKeys implements KeyService {
     /** Submits the call at the level of the calling thread. */
     private static <R extends @Nullable Object> CellRef<R> submit(KeyCall<R> call) {
         KeyTurn turn = runningTurn();
-        if (turn != null) return turn.calls().call(call);
-        return call.submit(RunningTask.current() == null ? ShardActors.PROGRAM_LEVEL : ShardActors.TASK_LEVEL);
+        if (turn != null) return turn.attempt().calls().call(call);
+        return call.submit(RunningTask.current() == null ? Levels.PROGRAM : Levels.TASK);
     }
 
     private static @Nullable KeyTurn runningTurn() {

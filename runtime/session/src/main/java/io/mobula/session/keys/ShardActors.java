@@ -16,18 +16,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Finds the actors of shards in the directory. They have a namespace of their own in each project. */
 record ShardActors(LocalProcess process, ProjectName project) {
-    /** The concurrency group for requests that wait for no key. Each other group has the calls of one level (KEY-6). */
-    static final int QUESTIONS = 0;
-
-    static final int PROGRAM_LEVEL = 1;
-    static final int TASK_LEVEL = 2;
-    static final int MAX_LEVEL = 9;
-
-    /** The level of the calls that a key makes while it runs a call of this level. */
-    static int levelBelow(int level) {
-        return Math.clamp(level + 1L, TASK_LEVEL + 1, MAX_LEVEL);
-    }
-
     /** Failure: {@code ACCESS_DENIED} for a viewer, whose requests the directory would never answer. */
     static ShardActors of(MobulaSession session) {
         session.checkOpen();

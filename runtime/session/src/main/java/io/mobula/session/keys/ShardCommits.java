@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Commits the changes of a shard's calls, and holds back each answer until then (KEY-2). All calls that end during one
@@ -74,20 +74,23 @@ final class ShardCommits {
         return saved;
     }
 
-    /** Removes an entry with the next commit, without causing one. */
-    synchronized void removeLater(byte[] name) {
-        if (closed) return;
+    /** Makes changes that the next commit saves, without causing one. No other change comes between the reads and these. */
+    synchronized <R> R decide(Function<Changes, R> decision) {
         var changes = new Changes();
-        changes.remove(name);
-        log.apply(changes);
+        R result = decision.apply(changes);
+        if (!changes.isEmpty()) log.apply(changes);
+        return result;
     }
 
-    /** Like {@link #removeLater}. No change comes between the test and the removal. Returns false if the entry stays. */
-    synchronized boolean removeLaterUnless(byte[] name, Predicate<byte[]> stays) {
-        byte[] value = store().get(name);
-        if (value != null && stays.test(value)) return false;
-        removeLater(name);
-        return true;
+    /** Like {@link #decide}, without a result. */
+    synchronized void change(Consumer<Changes> change) {
+        var changes = new Changes();
+        change.accept(changes);
+        if (!changes.isEmpty()) log.apply(changes);
+    }
+
+    void removeLater(byte[] name) {
+        change(changes -> changes.remove(name));
     }
 
     private void writeAll() {

@@ -2,6 +2,7 @@ package io.mobula.session.keys;
 
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.KeyHandles;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.core.control.ClusterView;
@@ -9,6 +10,8 @@ import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.keys.ShardTurns;
+import io.mobula.report.Counts;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.state.StateStorage;
 import io.mobula.system.LazyLogger;
@@ -57,12 +60,22 @@ final class ShardHost {
             long endNanos = System.nanoTime() + MAX_CLOSING_NANOS;
             while (hasNestedCalls() && System.nanoTime() - endNanos < 0)
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            for (ShardHost host : byVersion.values()) {
+                long count = host.shards.stream()
+                        .mapToLong(KeyShard::unfinishedSends)
+                        .sum();
+                if (count > 0)
+                    LOG.warn(
+                            "The {} have {}. The next program that defines them goes on with that work",
+                            host.group,
+                            Counts.of(count, "unfinished send"));
+            }
         }
 
         private boolean hasNestedCalls() {
             return byVersion.values().stream()
                     .flatMap(host -> host.shards.stream())
-                    .anyMatch(shard -> shard.queues().nestedCalls() > 0);
+                    .anyMatch(shard -> shard.turns().ask(ShardTurns::nestedCalls) > 0);
         }
     }
 
@@ -81,7 +94,8 @@ final class ShardHost {
 
     private volatile boolean replaced;
     private volatile @Nullable SavedValue savedFactory;
-    private volatile @Nullable Fn<String, ?> factory;
+    private volatile @Nullable Object code;
+    private volatile Map<GroupName, String> otherVersions = new ConcurrentHashMap<>();
 
     private ShardHost(All all, String id, KeyShard first) {
         this.all = all;
@@ -114,23 +128,45 @@ final class ShardHost {
         return definition.join().filter(_ -> !replaced);
     }
 
-    /** Loads the factory at the first call, and again after a failure. */
     @SuppressWarnings("unchecked") // the definition has saved such a function
     Fn<String, ?> factory() {
-        Fn<String, ?> known = factory;
+        return code() instanceof KeyHandles.Migrating both ? both.factory() : (Fn<String, ?>) code();
+    }
+
+    Optional<Fn<Object, ?>> migration() {
+        return code() instanceof KeyHandles.Migrating both ? Optional.of(both.migration()) : Optional.empty();
+    }
+
+    /** Loads the saved factory at the first call, and again after a failure. */
+    private Object code() {
+        Object known = code;
         if (known != null) return known;
         synchronized (this) {
-            if (factory == null)
-                factory = (Fn<String, ?>)
-                        StateStorage.of(session.runtime()).loadState(Objects.requireNonNull(savedFactory), session);
-            return Objects.requireNonNull(factory);
+            if (code == null)
+                code = StateStorage.of(session.runtime()).loadState(Objects.requireNonNull(savedFactory), session);
+            return Objects.requireNonNull(code);
+        }
+    }
+
+    /** A text that changes with each version of these keys. It may be a second old. May block. */
+    String versionOf(GroupName keys) {
+        if (keys.equals(group)) return version.version();
+        try {
+            return otherVersions.computeIfAbsent(
+                    keys,
+                    _ -> Definition.find(StateStorage.of(session.runtime()).journal(), keys)
+                            .map(Definition::version)
+                            .orElse("removed"));
+        } catch (RuntimeException unreadable) {
+            return "unknown";
         }
     }
 
     /** Lets keys of all names sleep if the heap is short. */
     void makeRoom() {
         if (all.heap.isShort())
-            for (ShardHost host : all.byVersion.values()) host.shards.forEach(KeyShard::sleepOldest);
+            for (ShardHost host : all.byVersion.values())
+                for (KeyShard shard : host.shards) shard.turns().tell(ShardTurns::sleepOldest);
     }
 
     private void watch() {
@@ -179,10 +215,12 @@ final class ShardHost {
         if (present.isEmpty()) return;
         long now = System.nanoTime();
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(present.get().fields().getSleepAfterMillis());
+        otherVersions = new ConcurrentHashMap<>();
         makeRoom();
         for (KeyShard shard : shards) {
-            shard.tidy(now - Math.min(idleNanos, Long.MAX_VALUE / 4));
-            for (KeyTurn turn : shard.unanswered()) if (now - turn.arrivedNanos() > TICK_NANOS) search(shard, turn);
+            shard.tend(now - Math.min(idleNanos, Long.MAX_VALUE / 4));
+            for (KeyTurn turn : shard.turns().ask(ShardTurns::unanswered))
+                if (now - turn.arrivedNanos() > TICK_NANOS) search(shard, turn);
         }
         if (session.runtime().view().nodes().size() > 1) balance(present.get(), now);
     }
@@ -200,9 +238,9 @@ final class ShardHost {
 
     private void balance(Definition present, long now) {
         Optional<KeyShard> movable = shards.stream()
-                .filter(shard ->
-                        shard.unanswered().stream().allMatch(turn -> now - turn.arrivedNanos() < SHORT_CALL_NANOS))
-                .min(Comparator.comparingInt(shard -> shard.queues().nestedCalls()));
+                .filter(shard -> shard.turns().ask(ShardTurns::unanswered).stream()
+                        .allMatch(turn -> now - turn.arrivedNanos() < SHORT_CALL_NANOS))
+                .min(Comparator.comparingInt(shard -> shard.turns().ask(ShardTurns::nestedCalls)));
         if (movable.isEmpty() || shards.stream().anyMatch(KeyShard::isLeaving)) return;
         ActorSpec spec = movable.get().life().hosted().spec;
         ClusterView view = session.runtime().view();

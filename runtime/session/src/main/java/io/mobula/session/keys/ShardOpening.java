@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.core.keys.ShardTurns;
 import io.mobula.entries.EntryLog;
 import io.mobula.entries.proto.ShardOwnerProto;
 import io.mobula.session.host.CallScheduler;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** Makes one life of a shard the owner of its entries (KEY-1). */
 final class ShardOpening {
     /** How long a new version waits for the shard of the earlier one to finish its calls. */
-    static final Duration MAX_HANDOVER = KeyShard.MAX_LEAVING.plusSeconds(5);
+    static final Duration MAX_HANDOVER = ShardTurns.MAX_LEAVING.plusSeconds(5);
 
     private ShardOpening() {}
 

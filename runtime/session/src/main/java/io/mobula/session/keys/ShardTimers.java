@@ -2,18 +2,19 @@ package io.mobula.session.keys;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.state.EntryNames;
-import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Sends a request to each key of a shard whose timer is due. The request removes the timer together with its other changes,
@@ -22,23 +23,15 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread.
  */
 final class ShardTimers {
-    private static final Logger LOG = LazyLogger.of(ShardTimers.class);
     private static final int MAX_OPEN = 256;
-
-    /** A timer that has failed pauses for as long as it is overdue, within these bounds. So its pauses double. */
-    private static final long MIN_RETRY_MILLIS = 1_000;
-
-    private static final long MAX_RETRY_MILLIS = 600_000;
 
     /** The clock may be set forward, or the machine may sleep. */
     private static final long MAX_PAUSE_MILLIS = 1_000;
 
     private final KeyShard shard;
     private final EntryStore store;
+    private final Retries retries;
     private final Set<ShardRequest.Fire> sent = new HashSet<>();
-
-    /** The timers that have failed, and are sent again after a pause. They hold up no other timer. */
-    private final Set<ShardRequest.Fire> failed = new HashSet<>();
 
     /** All timers before this name were sent. */
     private byte[] from = KeyEntries.DUE_TIMERS;
@@ -46,7 +39,8 @@ final class ShardTimers {
     private boolean running;
     private boolean closed;
 
-    ShardTimers(KeyShard shard, EntryStore store) {
+    ShardTimers(KeyShard shard, EntryStore store, Retries retries) {
+        this.retries = retries;
         this.shard = shard;
         this.store = store;
     }
@@ -87,50 +81,48 @@ final class ShardTimers {
                 continue;
             }
             from = EntryNames.after(from);
-            if (!failed.contains(timer) && sent.add(timer)) return Optional.of(timer);
+            if (retries.find(idOf(timer)).isEmpty() && sent.add(timer)) return Optional.of(timer);
         }
         running = false;
         return Optional.empty();
     }
 
-    private void send(ShardRequest.Fire timer) {
+    void send(ShardRequest.Fire timer) {
         try {
             ActorRoute route = KeyClient.of(shard.session(), shard.group()).route(timer.key());
-            var _ = Questions.send(shard.session(), route, ShardActors.TASK_LEVEL, timer)
+            var _ = Questions.send(shard.session(), route, Levels.TASK, timer)
                     .toCompletableFuture()
-                    .whenComplete((_, failure) -> ended(timer, failure));
+                    .whenCompleteAsync((_, failure) -> ended(timer, failure), Outbox.THREADS);
         } catch (RuntimeException failure) {
             ended(timer, failure);
         }
     }
 
-    private synchronized void ended(ShardRequest.Fire timer, @Nullable Throwable failure) {
-        sent.remove(timer);
-        failed.remove(timer);
-        notifyAll();
-        if (failure == null || closed) return;
-        failed.add(timer);
-        long pauseMillis =
-                Math.clamp(System.currentTimeMillis() - timer.dueMillis(), MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
-        LOG.warn(
-                "Timer '{}' of {} failed. It fires again in {} s",
-                PrintableText.of(timer.timer()),
-                shard.describe(timer.key()),
-                pauseMillis / 1_000,
-                failure);
-        var _ = shard.session()
-                .runtime()
-                .process()
-                .timers()
-                .after(TimeUnit.MILLISECONDS.toNanos(pauseMillis), () -> sendAgain(timer));
+    private void ended(ShardRequest.Fire timer, @Nullable Throwable failure) {
+        if (failure == null) retries.ended(idOf(timer));
+        else if (!shard.hasEnded()) {
+            String name = "Timer '" + PrintableText.of(timer.timer()) + "' of " + shard.describe(timer.key());
+            Throwable cause =
+                    failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
+            var _ = retries.failed(Failures.ofTimer(idOf(timer), timer), name, cause);
+        }
+        synchronized (this) {
+            sent.remove(timer);
+            notifyAll();
+        }
     }
 
-    synchronized boolean hasFailed(ShardRequest.Fire timer) {
-        return failed.contains(timer);
+    private String idOf(ShardRequest.Fire timer) {
+        return CallIds.of(
+                shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
     }
 
-    private synchronized void sendAgain(ShardRequest.Fire timer) {
-        if (!closed) Threads.virtual("mobula-key-timers").start(() -> send(timer));
+    /** It is the same in the next life, and differs after each failure. */
+    String idOfAttempt(ShardRequest.Fire timer) {
+        String id = idOf(timer);
+        return retries.find(id)
+                .map(last -> CallIds.of(id + " " + last.getFailedMillis()))
+                .orElse(id);
     }
 
     synchronized void close() {

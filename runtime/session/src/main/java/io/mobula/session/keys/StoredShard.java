@@ -8,7 +8,9 @@ import io.mobula.entries.EntryStore;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.state.StateStorage;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 
 /** The entries of a shard whose actor cannot be asked, read from the journal. */
 record StoredShard(StateStorage storage, Definition definition, int index) {
@@ -31,28 +33,28 @@ record StoredShard(StateStorage storage, Definition definition, int index) {
     }
 
     /**
-     * Deletes a key as the shard's owner, so that a life that only seems to have ended saves nothing more (KEY-1).
+     * Changes the entries as the shard's owner, so that a life that only seems to have ended saves nothing more (KEY-1).
      *
-     * @return false if another owner or definition has come between, and nothing is deleted
+     * @return empty if another owner or definition has come between, and nothing is changed
      */
-    boolean delete(String key) {
+    <R> Optional<R> change(BiFunction<EntryStore, Changes, R> change) {
         Journal journal = storage.journal();
         String stream = definition.group().ownerStream(index);
         var owner = journal.find(stream);
-        if (owner.isEmpty()) return false;
+        if (owner.isEmpty()) return Optional.empty();
         OptionalLong token = BlockingWaits.forFuture(
                 journal.write(new Transaction()
                         .add(definition.isInForce())
                         .expect(stream, owner.get().version())
                         .setHeader(stream, owner.get().header())),
-                "Deleting " + definition.group().describe(key));
-        if (token.isEmpty()) return false;
+                "Changing the " + definition.group());
+        if (token.isEmpty()) return Optional.empty();
         EntryLog log = log(new Transaction.Expect(stream, token.getAsLong()));
         try (EntryStore store = log.store()) {
             var changes = new Changes();
-            KeyEntries.addRemoval(store, key, changes);
+            R result = change.apply(store, changes);
             log.apply(changes);
-            return log.beginCommit().getAsBoolean();
+            return log.beginCommit().getAsBoolean() ? Optional.of(result) : Optional.empty();
         }
     }
 

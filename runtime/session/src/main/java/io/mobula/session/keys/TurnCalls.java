@@ -2,12 +2,12 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectStoreFullException;
-import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
-import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
+import io.mobula.session.MobulaSession;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,16 +29,15 @@ final class TurnCalls {
     private static final Logger LOG = LazyLogger.of(TurnCalls.class);
     private static final Duration MAX_FORGETTING = Duration.ofSeconds(5);
 
-    private record Receiver(GroupName group, String key) {}
-
     private final KeyTurn turn;
     private final KeyShard shard;
     private final Outbox outbox;
     private final List<OutboxCall> calls = new ArrayList<>();
-    private final Map<Receiver, List<Runnable>> held = new LinkedHashMap<>();
+    private final Map<CalledKey, List<Runnable>> held = new LinkedHashMap<>();
     private final CompletableFuture<Void> saved = new CompletableFuture<>();
     private final CallIds ids;
     private boolean hasSentEarly;
+    private boolean isUndone;
 
     TurnCalls(KeyTurn turn, KeyShard shard, Outbox outbox) {
         this.turn = turn;
@@ -60,20 +59,24 @@ final class TurnCalls {
             hasSentEarly = true;
             return;
         }
-        OutboxCall entry = plain.asSavedSend();
-        checkSize(entry);
+        checkSize(plain, call.maxSavedBytes());
+        MobulaSession session = turn.attempt().session();
         // A copy, because the turn may go on to change the captured values.
-        KeyCall<?> copy =
-                call.with((ShardRequest.InTurn) shard.decode(entry.fields().getRequest(), turn.session()));
+        KeyCall<?> copy = call.with(
+                (ShardRequest.InTurn) EntryValues.decode(plain.fields().getRequest(), session));
+        OutboxCall entry = outbox.asSavedSend(
+                plain.fields(), Receipts.hash(copy.request(), session), SavedLambdas.sourceOf(call.request()));
+        boolean isToItself =
+                call.group().equals(shard.group()) && call.request().key().equals(turn.key());
+        if (!isToItself && !held.containsKey(CalledKey.of(call)))
+            shard.nestedCalls().awaitRoom(CalledKey.of(call), turn);
         calls.add(entry);
-        held.computeIfAbsent(receiverOf(call), _ -> new ArrayList<>())
+        held.computeIfAbsent(CalledKey.of(call), _ -> new ArrayList<>())
                 .add(() -> outbox.sendHeld(entry, copy, turn.level()));
     }
 
-    /** A saved call that never finds room would stop all later calls of its shard to the keys of that name. */
-    private void checkSize(OutboxCall entry) {
+    private static void checkSize(OutboxCall entry, long maxBytes) {
         long sizeBytes = entry.fields().getRequest().size();
-        long maxBytes = turn.session().runtime().payloads().storeBytes().orElse(Long.MAX_VALUE) / 2;
         if (sizeBytes > maxBytes)
             throw new ObjectStoreFullException(
                     ErrorCode.OBJECT_STORE_FULL,
@@ -85,8 +88,8 @@ final class TurnCalls {
     private <R extends @Nullable Object> CellRef<R> sendNow(OutboxCall entry, KeyCall<R> call) {
         outbox.awaitHeldCalls(turn.key());
         outbox.sendLeftCalls(call.group());
-        hasSentEarly |= held.containsKey(receiverOf(call));
-        Optional.ofNullable(held.remove(receiverOf(call))).ifPresent(earlier -> earlier.forEach(Runnable::run));
+        hasSentEarly |= held.containsKey(CalledKey.of(call));
+        Optional.ofNullable(held.remove(CalledKey.of(call))).ifPresent(earlier -> earlier.forEach(Runnable::run));
         CellRef<R> ref = shard.nestedCalls().send(entry, call, turn.level());
         calls.add(entry);
         return ref;
@@ -97,26 +100,14 @@ final class TurnCalls {
         return hasSentEarly;
     }
 
-    private static Receiver receiverOf(KeyCall<?> call) {
-        return new Receiver(call.group(), call.request().key());
-    }
-
     private OutboxCall describe(KeyCall<?> call) {
-        ShardRequest.InTurn request = call.request();
-        OutboxCallProto.Builder fields = OutboxCallProto.newBuilder()
-                .setId(ids.next(call.group(), request.key(), call.named()))
+        if (isUndone)
+            throw new IllegalStateException(
+                    "This call of " + shard.describe(turn.key()) + " was given up, so it cannot call keys");
+        return new OutboxCall(call.describe()
+                .setId(ids.next(call.group(), call.request().key(), call.named()))
                 .setFromKey(turn.key())
-                .setNamespace(call.group().namespace())
-                .setName(call.group().name())
-                .setKey(request.key())
-                .setTimeoutNanos(call.timeoutNanos())
-                .setSavedSend(false);
-        if (!KeyTurn.isStream(request))
-            shard.tryToEncode(request)
-                    .ifPresent(bytes -> fields.setRequest(bytes)
-                            .setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofOwnCode))
-                            .setInstructionsHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
-        return new OutboxCall(fields.build());
+                .build());
     }
 
     /** Adds the calls to the changes of the turn. The caller must apply these to the store, and then run the result. */
@@ -139,6 +130,7 @@ final class TurnCalls {
 
     /** Takes back the calls that have not run. */
     synchronized void undo() {
+        isUndone = true;
         held.clear();
         OutboxCall.cancel(calls);
     }
@@ -156,12 +148,12 @@ final class TurnCalls {
     }
 
     private boolean forgetRead(OutboxCall call) {
-        if (!shard.storage().hasProtocol(Outbox.FAILED_SENDS_SINCE_PROTOCOL)) return false;
+        if (!shard.storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return false;
         ActorRoute route =
                 KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
         var request = new ShardRequest.ForgetRead(call.fields().getId());
         return route.<Boolean>submit(
-                        Questions.call(shard.session(), ShardActors.QUESTIONS, request, MAX_FORGETTING.toNanos()))
+                        Questions.call(shard.session(), Levels.QUESTIONS, request, MAX_FORGETTING.toNanos()))
                 .get();
     }
 

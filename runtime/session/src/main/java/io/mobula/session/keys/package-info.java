@@ -4,11 +4,11 @@
  * the state of all its keys in the journal.
  *
  * <p>A caller has a {@code KeyClient} with a route to each shard. A process that runs shards has a {@code ShardHost} for
- * each version of a definition. A {@code KeyShard} passes each call through {@code KeyQueues} to a {@code KeyTurn}, and its
- * changes to {@code ShardCommits}. A call to another key passes {@code TurnCalls} and the {@code Outbox}, and
+ * each version of a definition. A {@code KeyShard} makes a {@code KeyTurn} of each call, which runs when {@code
+ * core.keys.ShardTurns} says so. Its changes go to {@code ShardCommits}. A call to another key passes {@code TurnCalls} and the {@code Outbox}, and
  * leaves an entry in the {@code Receipts} of the called shard.
  *
- * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-11 in
+ * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-15 in
  * {@code docs/protocols.md}.
  */
 @NullMarked

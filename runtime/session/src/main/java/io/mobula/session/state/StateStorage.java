@@ -31,7 +31,16 @@ public interface StateStorage extends RunStorage {
     /** Also fails if the state contains one of these {@link SavedMaps#usedValues}, unless that value is immutable. */
     byte[] encodeState(Object state, Map<Object, String> mapValues);
 
+    ClassLoader actorClasses(MobulaSession session);
+
+    /** The classes of the code on this thread. Only the strict mode has others for a program than for its actors. */
+    ClassLoader programClasses();
+
     /** Decodes with the classes of the session's actors. Sessions within the value become this one. */
     @Nullable
     Object loadState(SavedValue saved, MobulaSession session);
+
+    /** Like {@link #loadState(SavedValue, MobulaSession)}, with other classes. */
+    @Nullable
+    Object loadState(SavedValue saved, MobulaSession session, ClassLoader classes);
 }

@@ -129,12 +129,17 @@ public final class SavedValueCodec {
         return layout.encoded().bytes();
     }
 
-    /** Like {@link #load}, with this session and the classes of its actors. */
-    public @Nullable Object loadState(SavedValue value, MobulaSession session) {
-        return load(value, codec(actorClasses(session.runtime())), session);
+    /** Like {@link #load}, with this session. */
+    public @Nullable Object loadState(SavedValue value, MobulaSession session, ClassLoader classes) {
+        return load(value, codec(classes), session);
     }
 
-    private ClassLoader actorClasses(JobRuntime of) {
+    public ClassLoader programClasses() {
+        ClassLoader context = Thread.currentThread().getContextClassLoader();
+        return isOfStrictTasks(context) ? context : programLoader;
+    }
+
+    public ClassLoader actorClasses(JobRuntime of) {
         return Objects.requireNonNullElse(of.payloads().loader(), programLoader);
     }
 
@@ -144,8 +149,7 @@ public final class SavedValueCodec {
     }
 
     private SavedValue encode(@Nullable Object value, String name, Consumer<FieldList> classes) {
-        ClassLoader context = Thread.currentThread().getContextClassLoader();
-        ValueCodec codec = codec(isOfStrictTasks(context) ? context : programLoader);
+        ValueCodec codec = codec(programClasses());
         var encoder = new SavedValueEncoder(runtime, codec, name);
         SavedValueEncoder.Survey survey = encoder.survey(value);
         survey.layout().forEachFieldList(classes);

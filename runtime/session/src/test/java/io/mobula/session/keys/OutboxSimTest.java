@@ -163,7 +163,7 @@ class OutboxSimTest {
 
     /** Its state has one character for each turn that has run. */
     private final class Sender extends Life {
-        private final OutboxEntries outbox = new OutboxEntries(store);
+        private final OutboxEntries outbox = new OutboxEntries(store, _ -> false);
         private final List<OutboxCall> unanswered = new ArrayList<>();
 
         Sender(List<Changes> saved) {
@@ -207,7 +207,11 @@ class OutboxSimTest {
 
         private void sendSaved(long number, OutboxCall call) {
             unanswered.add(call);
-            var _ = call.answered.thenRun(() -> commit(outbox.end(number, call, nowMillis), () -> {}));
+            var _ = call.answered.thenRun(() -> {
+                var changes = new Changes();
+                OutboxEntries.end(number, call, nowMillis, changes);
+                commit(changes, () -> {});
+            });
         }
 
         /** Repeats the open calls in their order (CALL-6), and releases receipts. */
@@ -225,7 +229,9 @@ class OutboxSimTest {
             List<String> ids = due.stream()
                     .map(entry -> OutboxCall.parse(entry.value()).fields().getId())
                     .toList();
-            transmit(() -> receiver.commit(Receipts.removal(new ShardRequest.Release(ids)), () -> {}));
+            var removal = new Changes();
+            Receipts.addRemoval(new ShardRequest.Release(ids), removal);
+            transmit(() -> receiver.commit(removal, () -> {}));
             var changes = new Changes();
             outbox.released(due, changes::remove);
             commit(changes, () -> {});

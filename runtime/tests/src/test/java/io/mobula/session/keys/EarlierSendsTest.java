@@ -18,6 +18,7 @@ import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryLog;
 import io.mobula.entries.EntryStore;
@@ -27,6 +28,7 @@ import io.mobula.session.state.StateStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,7 +84,12 @@ class EarlierSendsTest {
 
     private static void awaitFailedSends(Mobula mobula, int count) throws InterruptedException {
         var name = new KeyAdmin.Name(SUMS.namespace(), SUMS.name());
-        while (KeyAdmin.of(mobula).failedSends(name, "payer").orElseThrow().count() != count) Thread.sleep(20);
+        while (KeyAdmin.of(mobula)
+                        .activity(name, Optional.of("payer"))
+                        .orElseThrow()
+                        .totals()
+                        .failedWork()
+                != count) Thread.sleep(20);
     }
 
     private static StoredShard shardOfPayer(Mobula mobula) {
@@ -119,18 +126,25 @@ class EarlierSendsTest {
             OutboxCallProto saved = firstCall(shardOfPayer(mobula));
             assertEquals(UUID.fromString(saved.getId()).toString(), saved.getId());
             assertEquals(CodeHash.ofOwnCode(Body.of(action)), saved.getLambdaHash());
-            var earlier = new OutboxCall(
-                    saved.toBuilder().clearSavedSend().clearInstructionsHash().build());
+            var earlier = new OutboxCall(saved.toBuilder()
+                    .clearSavedSend()
+                    .clearInstructionsHash()
+                    .clearLambdaClass()
+                    .clearClassFileSha256()
+                    .clearValuesSha256()
+                    .build());
             assertFalse(earlier.upgraded(new ShardRequest.Delete("payee")).isSavedSend());
             Changes changes = OutboxEntries.replace(1, earlier);
-            changes.remove(KeyEntries.callError(saved.getId()));
-            changes.put(KeyEntries.callError("ended"), new byte[1]);
+            changes.remove(KeyEntries.failure(saved.getId()));
+            changes.put(
+                    KeyEntries.failure("ended"),
+                    Failures.ofSend(7, saved).setId("ended").build().toByteArray());
             write(shardOfPayer(mobula), changes);
 
             KeyHandle<Sum> payee = define(mobula).of("payee");
             awaitFailedSends(mobula, 1);
             assertEquals(saved, firstCall(shardOfPayer(mobula)));
-            assertNull(shardOfPayer(mobula).read().get(KeyEntries.callError("ended")));
+            assertNull(shardOfPayer(mobula).read().get(KeyEntries.failure("ended")));
             fix();
             awaitFailedSends(mobula, 0);
             assertEquals(11, payee.call(Sum::snapshot).get());
@@ -143,17 +157,17 @@ class EarlierSendsTest {
             KeyHandle<Sum> payee = define(mobula).of("payee");
             var changing = new ShardRequest.Call("payee", adding(1, 10));
             var harmless = new ShardRequest.Call("payee", adding(0, 100));
-            int level = ShardActors.TASK_LEVEL;
+            int level = Levels.TASK;
             assertThrows(MobulaException.class, () -> ask(mobula, new ShardRequest.Once("a", level, changing)));
             assertThrows(MobulaException.class, () -> ask(mobula, new ShardRequest.Once("b", level, harmless)));
 
             fix();
             for (int repeat = 0; repeat < 2; repeat++) {
-                var again = new ShardRequest.Once("a", level, changing, true);
+                var again = new ShardRequest.Once("a", level, changing, true, Optional.empty());
                 String message = assertThrows(MobulaException.class, () -> ask(mobula, again))
                         .getMessage();
                 assertTrue(message.contains("does not run again") && message.contains("a bug"), message);
-                ask(mobula, new ShardRequest.Once("b", level, harmless, true));
+                ask(mobula, new ShardRequest.Once("b", level, harmless, true, Optional.empty()));
             }
             assertEquals(101, payee.call(Sum::snapshot).get());
         }

@@ -1,24 +1,38 @@
 package io.mobula.wire.value;
 
-import io.mobula.api.Restorable;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Refuses a stored object whose collections have items of another type than its class declares by now. The stored bytes
  * do not show a change from {@code Set<Integer>} to {@code Set<Long>}, after which no lookup would find anything.
  */
 public final class ItemTypes {
-    private static final ClassValue<Type> SNAPSHOT_TYPES = new ClassValue<>() {
+    /** @param restored the parameter of each method {@code restore} */
+    private record Declared(Type snapshot, List<Class<?>> restored) {
+        boolean takes(Object state) {
+            return restored.isEmpty() || restored.stream().anyMatch(type -> type.isInstance(state));
+        }
+    }
+
+    private static final ClassValue<Declared> SNAPSHOT_TYPES = new ClassValue<>() {
         @Override
-        protected Type computeValue(Class<?> actor) {
+        protected Declared computeValue(Class<?> actor) {
             try {
-                return actor.getMethod("snapshot").getGenericReturnType();
+                List<Class<?>> restored = Stream.of(actor.getMethods())
+                        .filter(method -> method.getName().equals("restore")
+                                && method.getParameterCount() == 1
+                                && !method.isBridge())
+                        .<Class<?>>map(method -> method.getParameterTypes()[0])
+                        .toList();
+                return new Declared(actor.getMethod("snapshot").getGenericReturnType(), restored);
             } catch (NoSuchMethodException impossible) {
                 throw new IllegalStateException(impossible);
             }
@@ -40,15 +54,13 @@ public final class ItemTypes {
         }
     }
 
-    /** Checks a snapshot that is itself a collection, against the type that the actor's {@code snapshot()} declares. */
-    public static void checkSnapshot(Restorable<?> actor, Object snapshot) {
-        if (!(snapshot instanceof Collection || snapshot instanceof Map || snapshot instanceof Optional)) return;
-        Type declared = SNAPSHOT_TYPES.get(actor.getClass());
-        if (!fits(snapshot, declared))
+    /** Checks a snapshot against the types that the actor's {@code restore} and {@code snapshot} declare. */
+    public static void checkSnapshot(Class<?> actor, Object snapshot) {
+        Declared declared = SNAPSHOT_TYPES.get(actor);
+        boolean hasItems = snapshot instanceof Collection || snapshot instanceof Map || snapshot instanceof Optional;
+        if (!declared.takes(snapshot) || (hasItems && !fits(snapshot, declared.snapshot)))
             throw EarlierForm.refusal(
-                    actor.getClass(),
-                    "its snapshot does not fit the type " + declared.getTypeName(),
-                    "Restore the type");
+                    actor, "its snapshot does not fit the type " + declared.snapshot.getTypeName(), "Restore the type");
     }
 
     /** Checks a value of a saved map against the type of the actor's field that holds the map. */

@@ -1,4 +1,4 @@
-package io.mobula.session.keys;
+package io.mobula.core.keys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,7 +49,7 @@ class LevelGateSimTest {
         }
 
         void start(Shard shard, int level, Runnable answered) {
-            int nested = ShardActors.levelBelow(level);
+            int nested = Levels.below(level);
             shard.use(nested);
             Runnable end = () -> {
                 shard.release(nested);
@@ -74,7 +74,7 @@ class LevelGateSimTest {
     void everyShardEndsAfterItsWorkAndEveryCallIsAnswered() {
         for (long seed = 0; seed < 2_000; seed++) {
             var world = new World(seed);
-            for (int i = 0; i < 12; i++) world.call(ShardActors.PROGRAM_LEVEL + i % 2, () -> {});
+            for (int i = 0; i < 12; i++) world.call(Levels.PROGRAM + i % 2, () -> {});
             for (Shard shard : world.shards) world.events.add(shard.gate::beginToClose);
             while (!world.events.isEmpty()) {
                 world.events.remove(world.random.nextInt(world.events.size())).run();

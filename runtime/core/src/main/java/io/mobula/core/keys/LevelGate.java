@@ -1,4 +1,4 @@
-package io.mobula.session.keys;
+package io.mobula.core.keys;
 
 /**
  * Decides which levels of calls a leaving shard still starts (KEY-4). Its running calls may wait for keys of shards that
@@ -8,7 +8,7 @@ package io.mobula.session.keys;
  */
 final class LevelGate {
     /** For each level: the open calls to other keys, and the running calls that may make such a call. */
-    private final int[] uses = new int[ShardActors.MAX_LEVEL + 1];
+    private final int[] uses = new int[Levels.MAX + 1];
 
     /** Never falls, so no call overtakes one of its level that was held back. */
     private int minLevel;
