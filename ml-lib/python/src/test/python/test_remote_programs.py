@@ -90,7 +90,7 @@ def test_another_python_and_a_dead_jvm_are_reported(start):
     assert "JVM has ended" in death
 
 
-def test_keys_outlive_their_program(start):
+def test_keys_get_the_last_sends_of_their_program_and_outlive_it(start):
     text = """
         class Points(int):
             def __str__(self):
@@ -102,9 +102,11 @@ def test_keys_outlive_their_program(start):
                 return str(before)
 
         print(get(mobula.by_key("scores").define(Score).of("ada").win.remote()))
+        for _ in range(50):
+            mobula.by_key("scores").of("ada").win.send()
     """
     assert lines(start(text)) == ["0"]
-    assert lines(start(text.replace("UNIT", "point"))) == ["1 point"]
+    assert lines(start(text.replace("UNIT", "point"))) == ["51 point"]
 
 
 @on_cluster

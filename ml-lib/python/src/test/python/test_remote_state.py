@@ -175,6 +175,46 @@ def test_a_state_gets_the_classes_of_a_new_version():
     by_key("shop").remove()
 
 
+def test_a_changed_state_is_migrated_or_fails_only_its_key():
+    text = SHOP.replace("shop", "migrated")
+    renamed = text.replace("size: Size", "width: Size").replace(".size", ".width")
+    migration = """
+    @staticmethod
+    def migrate_state(stored): return [Item(Size[item["size"]]) for item in stored]
+    def add("""
+    get(cell(text)["cart"].add.remote())
+    unchecked = cell(renamed.replace(".define", ".options(check_states=False).define"))["cart"]
+    with pytest.raises(MobulaError, match="size of Item is gone and width is new"):
+        get(unchecked.add.remote())
+    assert get(cell(renamed.replace("def add(", migration))["cart"].add.remote()) == ["old M", "old M"]
+    by_key("migrated").remove()
+
+
+def test_a_key_that_crashes_its_worker_fails_alone(accounts, tmp_path):
+    def wait(self):
+        note(tmp_path / "began")
+        until((tmp_path / "go").exists)
+        return self.add(1)
+
+    healthy = [accounts.of(f"healthy {number}").do.remote(wait) for number in range(8)]
+    until(lambda: len(noted(tmp_path / "began")) == 8)
+    for _ in range(3):
+        with pytest.raises(MobulaError, match="has lost its process"):
+            get(accounts.of("crashing").do.remote(lambda self: (self.add(1), os._exit(1))))
+    (tmp_path / "go").touch()
+    assert get([*healthy, accounts.of("crashing").add.remote(1)]) == [1] * 9
+    assert len(noted(tmp_path / "began")) <= 16  # only the first crash has hit others
+
+
+def test_a_key_that_hangs_gets_a_new_worker(tmp_path):
+    timed = by_key("timed").options(call_timeout=5).define(Account)
+    with pytest.raises(MobulaError, match="its timeout of 5 s"):
+        get(timed.of("a").do.remote(lambda self: (self.add(1), note(tmp_path / "pid"), threading.Event().wait())))
+    assert get(timed.of("a").add.remote(0)) == 0
+    until(lambda: has_ended(noted(tmp_path / "pid")[0]))
+    timed.remove()
+
+
 def test_a_state_that_cannot_be_saved_is_undone(accounts):
     key = accounts.of("unfit")
     unfit = {
@@ -196,6 +236,8 @@ def test_mistakes_are_named(accounts):
         (TypeError, "extends mobula.Restorable", lambda: accounts.define(dict)),
         (TypeError, "restore and snapshot", lambda: remote(mobula.Restorable).remote()),
         (TypeError, "must take the key", lambda: accounts.define(Account, 1, 2)),
+        (ValueError, "call_timeout", lambda: accounts.options(call_timeout=0)),
+        (ValueError, "max_attempts", lambda: accounts.options(max_attempts=0)),
         (ValueError, "num_cpus", lambda: accounts.options(num_cpus=1)),
         (ValueError, "max_concurrency=1", lambda: remote(Account, max_concurrency=2).remote("a")),
         (ValueError, "needs a saved actor", lambda: remote(dict, snapshot_every=1).remote()),

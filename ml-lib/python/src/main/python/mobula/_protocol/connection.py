@@ -35,6 +35,8 @@ class Connection:
     """The `ProgramSettings` of a program. A worker has none."""
     project_top: str | None = None
     """The top of the folder in which a worker works."""
+    has_sent_to_keys = False
+    """Whether a program may have sends to wait for at its end."""
 
     def __init__(self, channel: socket.socket, take_unasked: Take) -> None:
         self.id = os.urandom(12).hex()

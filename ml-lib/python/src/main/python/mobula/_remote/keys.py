@@ -17,6 +17,9 @@ from mobula._remote.options import Given
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef
 
+_PLAIN_OPTIONS = {"where": "where", "max_attempts": "attempts"}
+_TIME_OPTIONS = {"sleep_after": "sleepNanos", "call_timeout": "timeoutNanos"}
+
 
 def by_key(name: str, namespace: str | None = None) -> ActorsByKey:
     """The actors by key with this name, whether they are defined yet or not.
@@ -42,17 +45,22 @@ class ActorsByKey(Constant):
         _check_class(kind, args, kwargs)
         connection, given = current(), self._given
         own = {"type": actors.type_of(kind), "variables": options.variables(given)}
-        where = {"where": given["where"]} if "where" in given else {}
-        sleep = {"sleepNanos": options.nanos("sleep_after", given["sleep_after"])} if "sleep_after" in given else {}
+        plain = {sent: given[name] for name, sent in _PLAIN_OPTIONS.items() if name in given}
+        times = {sent: options.nanos(name, given[name]) for name, sent in _TIME_OPTIONS.items() if name in given}
         code = Code(kind, kind.__name__, outlives_program=True)
-        named = options.send(connection, {**own, **where, **sleep}), code.held(connection)
+        named = options.send(connection, {**own, **plain, **times}), code.held(connection)
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(kind.__name__)
         with connection.waiting():
+            if given.get("check_states", True):
+                state.try_on(kind, self._ask("sample_states"))
             self._ask("define_keys", *named, packed, Objects(dependencies))
         return self
 
     def options(self, **changes: Any) -> ActorsByKey:
-        """These actors with options for `define`: `sleep_after`, `where` and `runtime_env`."""
+        """These actors with options for `define`.
+
+        They are `sleep_after`, `call_timeout`, `max_attempts`, `check_states`, `where` and `runtime_env`.
+        """
         return dataclasses.replace(self, _given=options.changed(self._given, changes, options.OF_KEYS, "actors by key"))
 
     def of(self, key: str) -> KeyHandle:
@@ -120,7 +128,8 @@ class KeyMethod(Constant):
         return ObjectRef(held, None, held)
 
     def send(self, /, *args: Any, **kwargs: Any) -> None:
-        """Calls the method, and logs a failure. A key saves the call with its state, and repeats it if it fails."""
+        """Calls the method without a ref. If the call fails, it is undone and repeated."""
+        current().has_sent_to_keys = True
         self._call(0, args, kwargs)
 
     def stream(self, /, *args: Any, **kwargs: Any) -> ObjectRefGenerator:

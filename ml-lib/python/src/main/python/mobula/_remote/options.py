@@ -128,6 +128,9 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "allow_out_of_order_execution": _FLAG,
     "snapshot_every": _AMOUNT,
     "sleep_after": _AMOUNT,
+    "call_timeout": (lambda value: _is_amount(value) and value > 0, "a number of seconds above 0"),
+    "max_attempts": _whole(1),
+    "check_states": _FLAG,
     "where": _TEXT,
     "lifetime": (lambda value: value in ("detached", "non_detached"), '"detached" or "non_detached"'),
     "get_if_exists": _FLAG,
@@ -143,7 +146,7 @@ _OF_NAMED = ("namespace", "lifetime", "get_if_exists")
 _OF_THREADS = ("max_concurrency", "concurrency_groups", "allow_out_of_order_execution")
 OF_ALL_METHODS = ("enable_task_events", "max_pending_calls")
 OF_ACTOR = (*_PLACED, *_OF_NAMED, *_OF_THREADS, *OF_ALL_METHODS, "max_restarts", "max_task_retries", "snapshot_every")
-OF_KEYS = ("sleep_after", "where", "runtime_env")
+OF_KEYS = ("sleep_after", "call_timeout", "max_attempts", "check_states", "where", "runtime_env")
 
 
 def checked(given: Given, known: Iterable[str], owner: str, of_env: Iterable[str] = ("env_vars",)) -> dict[str, Any]:

@@ -253,7 +253,15 @@ def shutdown() -> None:
     with _lock:
         if isinstance(opened := connection.active, ProgramConnection):
             connection.active = None
-            opened.close()
+            with contextlib.closing(opened):
+                _await_sends(opened)
+
+
+def _await_sends(opened: ProgramConnection) -> None:
+    if opened.has_sent_to_keys:
+        with contextlib.suppress(MobulaError):  # the JVM has ended, or this is a forked child
+            if warning := opened.ask("await_sends"):
+                print(f"mobula: {warning}", file=sys.stderr)
 
 
 def is_initialized() -> bool:

@@ -1,22 +1,29 @@
 """The saved state of actors. It is a pickle that has no code, so it gets the classes of the version that reads it."""
 
 import abc
+import functools
 import inspect
 import io
 import pickle
 import types
 from typing import Any
 
-from mobula._errors import UnfitValue
+from mobula._errors import MobulaError, UnfitValue
 from mobula._raised import summary
-from mobula._remote import code
+from mobula._remote import code, shapes, state_readers
 
-_sent: dict[tuple[str, str], set[Any]] = {}
+_Sent = dict[tuple[str, str], set[Any]]
+
+_sent: _Sent = {}
 """The classes and functions that have come with the actor class of this worker, by module and name."""
 
 
 class Restorable(abc.ABC):
-    """The base class of an actor whose state is saved after each call, and of actors by key."""
+    """The base class of an actor whose state is saved after each call, and of actors by key.
+
+    A static method `migrate_state(stored)` may convert a state that no longer fits its classes. It gets a dict for each
+    object of your own classes, and a name for each member of your enums. `restore` gets its result.
+    """
 
     __slots__ = ()
 
@@ -34,30 +41,39 @@ def check_complete(kind: Any) -> None:
         raise TypeError(f"{kind.__name__} must define {' and '.join(sorted(kind.__abstractmethods__))}")
     if inspect.iscoroutinefunction(kind.snapshot) or inspect.iscoroutinefunction(kind.restore):
         raise TypeError(f"snapshot and restore of {kind.__name__} must not be async")
+    if inspect.isfunction(inspect.getattr_static(kind, "migrate_state", None)):
+        raise TypeError(f"migrate_state of {kind.__name__} must be a @staticmethod, because it runs without an object")
 
 
 def use_classes_of(kind: type) -> None:
     """Runs before the first constructor, which may put a lock or a model into a global."""
+    _sent.update(_sent_with(kind))
+
+
+def _sent_with(kind: type) -> _Sent:
+    sent: _Sent = {}
     parts = code.sent_with(kind, kind.__name__)
     # For slots, `dataclass` replaces the class with a second one. The methods of a frozen class still hold the first.
     slotted = [vars(part).get("__dataclass_params__", part) for part in parts if "__slots__" in vars(part)]
     for part in parts:
         if "__slots__" in vars(part) or vars(part).get("__dataclass_params__") not in slotted:
-            _sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
+            sent.setdefault((part.__module__, part.__qualname__), set()).add(part)
+    return sent
 
 
 def snapshot(actor: Restorable) -> bytes:
     state, stream = actor.snapshot(), io.BytesIO()
+    pickler = _StatePickler(stream)
     try:
-        _StatePickler(stream, 5).dump(state)
+        pickler.dump(state)
     except Exception as error:
         raise UnfitValue(f"The snapshot of {type(actor).__name__} cannot be saved: {error}") from None
-    return stream.getvalue()
+    return shapes.add_to(stream.getvalue(), pickler.classes)
 
 
 def restore(actor: Restorable, saved: bytes) -> None:
     try:
-        state = pickle.loads(saved)
+        state = _read(type(actor), saved, _sent)
     except Exception as error:
         raise UnfitValue(
             f"This version of {type(actor).__name__} cannot read the saved state, which is kept. {summary(error)}"
@@ -65,13 +81,44 @@ def restore(actor: Restorable, saved: bytes) -> None:
     actor.restore(state)
 
 
+def try_on(kind: type, states: dict[str, bytes]) -> None:
+    """Reads the stored states of some keys in this program, before the class becomes their new version."""
+    sent = _sent_with(kind) if states else {}
+    for key, saved in states.items():
+        try:
+            _read(kind, saved, sent)
+        except Exception as error:
+            raise MobulaError(
+                "CLASS_NOT_SHIPPED",
+                f"This version of {kind.__name__} was not defined, because it cannot read the saved state of key "
+                f"{key!r}. {summary(error)}. Undo the change, convert the state in a static method "
+                "migrate_state(stored), or accept failing keys with options(check_states=False)",
+            ) from error
+
+
+def _read(kind: Any, saved: bytes, sent: _Sent) -> Any:
+    find_sent = functools.partial(_named, sent=sent)
+    try:
+        return state_readers.read(saved, find_sent)
+    except Exception:
+        if not hasattr(kind, "migrate_state"):
+            raise
+    return kind.migrate_state(state_readers.read_as_data(saved, find_sent))
+
+
 class _StatePickler(pickle.Pickler):
+    def __init__(self, stream: io.BytesIO) -> None:
+        super().__init__(stream, 5)
+        self.classes: list[type] = []
+
     def reducer_override(self, part: Any) -> Any:
         if not isinstance(part, type | types.FunctionType):
             return NotImplemented
         if part.__name__ == "<lambda>":
             raise pickle.PicklingError("it contains a lambda. Use a named function, or a dict for a defaultdict")
         name = part.__module__, part.__qualname__
+        if isinstance(part, type):
+            self.classes.append(part)
         if name not in _sent and part.__module__ != "__main__":
             return NotImplemented
         # A class of that name may be the copy of a caller. Another function of that name has other variables.
@@ -80,9 +127,9 @@ class _StatePickler(pickle.Pickler):
         return _named, name
 
 
-def _named(module: str, name: str) -> Any:
+def _named(module: str, name: str, sent: _Sent = _sent) -> Any:
     """Saved states name this function."""
-    found = _sent.get((module, name), set())
+    found = sent.get((module, name), set())
     if not found:
         raise LookupError(f"The actor's class does not use {name}. Give it an attribute such as `uses = [{name}]`")
     if len(found) > 1:

@@ -12,8 +12,10 @@ import io.mobula.python.values.Value;
 import io.mobula.python.worker.ActorObject;
 import io.mobula.python.worker.DataCall;
 import io.mobula.python.worker.PythonWorker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The Python object of an actor, in its worker. {@code mobula._worker.program_calls} has the methods whose names are in angle brackets.
@@ -103,12 +105,18 @@ record Instance(PythonWorker worker, Optional<Message.Key> key) implements Actor
         }
     }
 
-    /** The worker of a key goes on. A cancelled method may still run, so the wait is short. */
+    /** Drops the object of a key after its running method. Returns false if that takes longer than the limit. */
+    boolean sleep(Duration limit) {
+        return worker.start(new DataCall<>(Void.class, "<sleep>", List.of()).message(key, false), Asks.NONE)
+                .later()
+                .handle((_, _) -> true)
+                .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** Not for a key, whose worker goes on. */
     @Override
     public void close() {
-        if (key.isEmpty()) worker.close();
-        else
-            PythonWorker.awaitBriefly(
-                    worker.start(new DataCall<>(Void.class, "<sleep>", List.of()).message(key, false), Asks.NONE));
+        worker.close();
     }
 }

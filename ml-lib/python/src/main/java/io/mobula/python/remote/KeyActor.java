@@ -5,23 +5,30 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
+import io.mobula.api.spi.ChildObject;
 import io.mobula.api.spi.NamedBody;
 import io.mobula.python.PythonActor;
 import io.mobula.python.protocol.Message;
 import io.mobula.python.worker.PythonWorker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The object of an awake key whose class is written in Python. If its worker has died, a call ends with a {@code
- * LostProcess}. The shard then restarts and repeats its calls, as after the death of a node.
+ * LostProcess}. The shard then repeats that call with a new object.
  */
-final class KeyActor extends PythonActor implements MethodCall.Receiver, Restorable<byte[]>, TimerListener {
+final class KeyActor extends PythonActor
+        implements MethodCall.Receiver, Restorable<byte[]>, TimerListener, ChildObject {
+    /** The time for a cancelled method to end, before its worker is replaced. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
     private static final AtomicLong LAST_NUMBER = new AtomicLong();
 
     private final KeyWorker shared;
     private final Instance instance;
+    private boolean isInCall = true;
 
     private KeyActor(KeyWorker shared, Instance instance) {
         super(instance);
@@ -42,7 +49,7 @@ final class KeyActor extends PythonActor implements MethodCall.Receiver, Restora
         public KeyActor apply(String key) throws InterruptedException {
             List<Pickled> values = inputs.call();
             KeyWorker shared = KeyWorker.join(definition, key);
-            Runnable undo = shared::leave;
+            Runnable undo = () -> shared.leave(key, true);
             try {
                 PythonWorker worker = shared.worker(session, program);
                 var actor = new KeyActor(
@@ -83,8 +90,30 @@ final class KeyActor extends PythonActor implements MethodCall.Receiver, Restora
     }
 
     @Override
+    public boolean beginCall() {
+        isInCall = shared.beginCall();
+        return isInCall;
+    }
+
+    @Override
+    public boolean endCall() {
+        isInCall = false;
+        return shared.endCall(key());
+    }
+
+    private String key() {
+        return instance.key().orElseThrow().text();
+    }
+
+    /** Python cannot stop a thread, so a method that still runs ends with its process (KEY-12). */
+    @Override
     public void close() {
-        super.close();
-        shared.leave();
+        if (!instance.sleep(GRACE) && isInCall) {
+            shared.retire();
+            // Native code that keeps Python's lock also stops the other keys, so their calls cannot end first.
+            var unused = new Instance(instance.worker(), Optional.of(new Message.Key("", 0)));
+            if (!unused.sleep(GRACE)) instance.worker().kill();
+        }
+        shared.leave(key(), isInCall);
     }
 }

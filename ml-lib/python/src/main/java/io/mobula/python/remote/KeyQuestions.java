@@ -1,13 +1,21 @@
 package io.mobula.python.remote;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
 import io.mobula.api.ActorsByKey;
 import io.mobula.api.KeyHandle;
+import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.values.Held;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +38,9 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
             case "delete_key" -> actors(Object.class, in).of(in.text()).delete().get(Questions.FOR_EVER);
             case "list_keys" -> {
                 return new Held(actors(Object.class, in).keys(in.text()).iterator());
+            }
+            case "sample_states" -> {
+                return sampleStates(new KeyAdmin.Name(in.text(), in.text()));
             }
             case "next_keys" -> {
                 return next(in.held());
@@ -58,6 +69,20 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
                 options.fields().text("type"),
                 inputs);
         actors.define(options.keys(), factory);
+    }
+
+    /** A state that Java has written becomes an empty pickle, which Python cannot read. */
+    private Map<String, byte[]> sampleStates(KeyAdmin.Name name) {
+        var pickles = new LinkedHashMap<String, byte[]>();
+        KeyAdmin.of(scope.session()).sampleStates(name).forEach((key, state) -> {
+            Object data = RunStorage.of(scope.session()).exactOutline(state, 1).data();
+            pickles.put(
+                    key,
+                    data instanceof ByteBuffer bytes
+                            ? MemorySegment.ofBuffer(bytes).toArray(JAVA_BYTE)
+                            : new byte[0]);
+        });
+        return pickles;
     }
 
     private static List<String> next(Iterator<String> keys) {

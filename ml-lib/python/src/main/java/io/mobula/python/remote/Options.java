@@ -109,10 +109,16 @@ record Options(
         return flag("isDetached") ? actor.detached() : actor;
     }
 
+    /** Python checks its states itself. */
     KeyOptions keys() {
         KeyOptions keys =
                 duration("sleepNanos").map(KeyOptions.DEFAULT::sleepAfter).orElse(KeyOptions.DEFAULT);
-        return text("where").map(keys::where).orElse(keys);
+        keys = duration("timeoutNanos").map(keys::callTimeout).orElse(keys);
+        keys = fields.find("attempts", Long.class)
+                .map(Long::intValue)
+                .map(keys::maxAttempts)
+                .orElse(keys);
+        return text("where").map(keys::where).orElse(keys).withoutStateCheck();
     }
 
     private <B extends RemoteOptions<B>> B placed(B plain) {

@@ -51,6 +51,7 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "reserve" -> reserve(in.held(), Strategy.valueOf(in.text()), in.text(), in.held());
             case "free_resources" -> Providers.get().freeResources(session).amounts();
             case "actor_names" -> Providers.get().actorNames(session);
+            case "await_sends" -> Providers.get().keys().awaitSends(session).orElse(null);
             case "nodes" -> nodes();
             case "context" -> context();
             case "script" -> new Held(ScriptSource.of(session, peer.program(), in.fields(), in.held()));
@@ -63,6 +64,7 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "start", "find", "describe", "kill", "own_handle" -> new ActorQuestions(peer, scope).answer(name, in);
             case "define_keys",
                     "list_keys",
+                    "sample_states",
                     "next_keys",
                     "remove_keys",
                     "call_key",

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -244,6 +245,11 @@ public final class PythonWorker implements AutoCloseable {
     /** Empty while the process lives, and after it was closed or killed. */
     public Optional<WorkerLostException> loss() {
         return process.loss.isDone() ? Optional.of(process.loss.join()) : Optional.empty();
+    }
+
+    /** Sets the source of {@link WorkerLostException#wasShared}. */
+    public void setIsShared(BooleanSupplier isShared) {
+        process.isShared = isShared;
     }
 
     /** Kills the process, which then counts as lost. */

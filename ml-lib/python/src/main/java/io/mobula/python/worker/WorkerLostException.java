@@ -15,10 +15,21 @@ public final class WorkerLostException extends CodedException implements LostPro
     private static final long serialVersionUID = 1L;
 
     private final String why;
+    private final transient boolean wasShared;
 
     public WorkerLostException(String why) {
+        this(why, false);
+    }
+
+    WorkerLostException(String why, boolean wasShared) {
         super(CODE, why, Map.of(), null);
         this.why = why;
+        this.wasShared = wasShared;
+    }
+
+    @Override
+    public boolean wasShared() {
+        return wasShared;
     }
 
     @Override

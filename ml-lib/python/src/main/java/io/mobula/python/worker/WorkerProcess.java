@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One worker's process and its connection, from its start to its end. Thread safe. */
@@ -31,6 +32,8 @@ final class WorkerProcess {
 
     /** Completes if the process ends against the will of its owner. */
     final CompletableFuture<WorkerLostException> loss = new CompletableFuture<>();
+
+    volatile BooleanSupplier isShared = () -> false;
 
     private final ParentProcess parent;
     private final ParentProcess.Child child;
@@ -96,7 +99,7 @@ final class WorkerProcess {
         String place =
                 child.socket().crashPlace().map(frames -> " in " + frames).orElse("");
         String hint = how.contains("signal 9 ") ? ", perhaps for lack of memory" : "";
-        return new WorkerLostException("Python worker " + pid() + " " + how + place + hint);
+        return new WorkerLostException("Python worker " + pid() + " " + how + place + hint, isShared.getAsBoolean());
     }
 
     void interrupt() {

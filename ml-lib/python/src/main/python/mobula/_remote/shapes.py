@@ -1,0 +1,74 @@
+"""The fields and members that the user's classes had when a state was saved.
+
+They are a text at the start of the state's pickle, which `pickle` itself drops. So every release reads such a state.
+"""
+
+import enum
+import functools
+import json
+import pickle
+import re
+import struct
+import sys
+from collections.abc import Iterable
+from typing import Any
+
+from mobula._names import MAIN, annotations_of
+from mobula._snapshot import module_path
+
+Shape = dict[str, str]
+"""The type of each field, or the value of each member of an enum."""
+
+_START = pickle.PROTO + bytes([5]) + pickle.BINUNICODE
+_LENGTH = struct.Struct("<I")
+_NO_FIELD = re.compile("ClassVar|InitVar|KW_ONLY")
+
+
+def name_of(kind: type) -> str:
+    return f"{kind.__module__}:{kind.__qualname__}"
+
+
+def is_own(kind: type) -> bool:
+    """A library is responsible for the pickles of its own classes."""
+    if kind.__module__ == MAIN or kind.__module__ not in sys.modules:
+        return True
+    file = getattr(sys.modules[kind.__module__], "__file__", None)
+    return file is not None and module_path.is_own(file)
+
+
+def fields_of(kind: type) -> dict[str, Any]:
+    """The fields that a class declares, with their annotations."""
+    fields = dict.fromkeys(getattr(kind, "_fields", ()) if issubclass(kind, tuple) else ())
+    for base in filter(is_own, reversed(kind.__mro__)):
+        slots = vars(base).get("__slots__", ())
+        fields |= dict.fromkeys([slots] if isinstance(slots, str) else slots) | annotations_of(base)
+    return {
+        name: hint for name, hint in fields.items() if not name.startswith("__") and not _NO_FIELD.search(str(hint))
+    }
+
+
+@functools.lru_cache(maxsize=1024)
+def shape_of(kind: type) -> Shape:
+    """Empty for a class of a library, and for one that declares no fields."""
+    if not is_own(kind):
+        return {}
+    if issubclass(kind, enum.Enum):
+        return {name: repr(member.value) for name, member in kind.__members__.items()}
+    return {name: hint.__name__ if type(hint) is type else str(hint) for name, hint in fields_of(kind).items()}
+
+
+def add_to(pickled: bytes, classes: Iterable[type]) -> bytes:
+    shapes = {name_of(kind): shape for kind in classes if (shape := shape_of(kind))}
+    if not shapes:
+        return pickled
+    text = json.dumps(shapes, separators=(",", ":")).encode()
+    return b"".join([_START, _LENGTH.pack(len(text)), text, pickle.POP, pickled])
+
+
+def stored_in(saved: bytes) -> dict[str, Shape]:
+    """By `name_of` each class. Release bab90e384 has stored none."""
+    if not saved.startswith(_START):
+        return {}
+    begin = len(_START) + _LENGTH.size
+    end = begin + _LENGTH.unpack_from(saved, len(_START))[0]
+    return dict(json.loads(saved[begin:end])) if saved[end : end + 1] == pickle.POP else {}

@@ -1,0 +1,172 @@
+"""Reads the pickle of a saved state with the classes of this version, or as data for a migration."""
+
+import enum
+import functools
+import inspect
+import io
+import pickle
+from collections.abc import Callable
+from typing import Any, ClassVar
+
+from mobula._remote import changed_classes, shapes
+from mobula._remote.shapes import Shape
+
+_FINDS_SENT = "mobula._remote.state", "_named"
+"""A state has a call of this function for each class that workers cannot import."""
+
+
+_Find = Callable[[str, str], Any]
+
+
+def read(saved: bytes, find_sent: _Find) -> Any:
+    """Raises an exception if a stored value might get another meaning."""
+    stored = shapes.stored_in(saved)
+
+    def unchanged(find: _Find, module: str, name: str) -> Any:
+        found = find(module, name)
+        shape = stored.get(f"{module}:{name}", {})
+        if isinstance(found, type) and list(shapes.shape_of(found).items()) != list(shape.items()):
+            raise _OtherShape
+        return found
+
+    try:
+        return _Reader(saved, find_sent, unchanged).load()
+    except _OtherShape:
+        pass
+    return _FittingReader(saved, find_sent).load()
+
+
+def read_as_data(saved: bytes, find_sent: _Find) -> Any:
+    """The user's objects become dicts, and members of the user's enums their names. The classes may be gone."""
+    stored = shapes.stored_in(saved)
+
+    def stand_in(find: _Find, module: str, name: str) -> Any:
+        try:
+            found = find(module, name)
+        except (ImportError, AttributeError, LookupError):
+            found = None
+        if found is not None and not _has_only_fields(found):
+            return found
+        shape = stored.get(f"{module}:{name}") or (shapes.shape_of(found) if found else {})
+        return _StandIn(name, (_Fields,), {"shape": shape})
+
+    return _Reader(saved, find_sent, stand_in).load()
+
+
+def _has_only_fields(found: Any) -> bool:
+    if not (isinstance(found, type) and shapes.is_own(found)):
+        return False
+    is_plain = all(getattr(found, name) is getattr(object, name) for name in ("__new__", "__reduce__", "__reduce_ex__"))
+    return is_plain or issubclass(found, enum.Enum) or hasattr(found, "_fields")
+
+
+def _attributes(state: Any, names: Shape) -> dict[str, Any]:
+    """Understands the states of plain objects, of slots, of frozen dataclasses with slots, and of pydantic."""
+    if isinstance(state, list):
+        return dict(zip(names, state, strict=True))
+    if isinstance(state, tuple):
+        return {**(state[0] or {}), **state[1]}
+    return dict(state.get("__dict__", state))
+
+
+class _OtherShape(Exception):
+    """A class has changed, so the fast reader cannot go on."""
+
+
+class _Reader(pickle.Unpickler):
+    """Lets a function choose each class."""
+
+    def __init__(self, saved: bytes, find_sent: _Find, choose: Callable[[_Find, str, str], Any]) -> None:
+        super().__init__(io.BytesIO(saved))
+        self._find_sent, self._choose = find_sent, choose
+
+    def find_class(self, module: str, name: str) -> Any:
+        if (module, name) == _FINDS_SENT:
+            return functools.partial(self._choose, self._find_sent)
+        return self._choose(super().find_class, module, name)
+
+
+class _FittingReader(pickle._Unpickler):
+    """Only the unpickler that is written in Python lets a subclass change how objects are built."""
+
+    stack: list[Any]
+
+    def __init__(self, saved: bytes, find_sent: _Find) -> None:
+        super().__init__(io.BytesIO(saved))
+        self._find_sent, self._stored = find_sent, shapes.stored_in(saved)
+        steps = {pickle.REDUCE: self._fit_member, pickle.NEWOBJ: self._fit_tuple, pickle.BUILD: self._fit_object}
+        fitting = {code[0]: functools.partial(_fit_first, fit, self.dispatch[code[0]]) for code, fit in steps.items()}
+        vars(self)["dispatch"] = self.dispatch | fitting
+
+    def find_class(self, module: str, name: str) -> Any:
+        return self._find_sent if (module, name) == _FINDS_SENT else super().find_class(module, name)
+
+    def _shape(self, kind: type) -> Shape:
+        return self._stored.get(shapes.name_of(kind), {})
+
+    def _fit_member(self, kind: Any, arguments: Any) -> Any:
+        if not (isinstance(kind, type) and issubclass(kind, enum.Enum)):
+            return arguments
+        return (changed_classes.member(kind, self._shape(kind), *arguments),)
+
+    def _fit_tuple(self, kind: Any, arguments: Any) -> Any:
+        stored = self._shape(kind)
+        if not (stored and issubclass(kind, tuple) and hasattr(kind, "_fields")):
+            return arguments
+        values = changed_classes.fitted(kind, stored, dict(zip(stored, arguments, strict=False)))
+        return tuple((kind._field_defaults | values)[name] for name in kind._fields)
+
+    def _fit_object(self, made: Any, state: Any) -> Any:
+        kind: Any = type(made)
+        present, stored = shapes.shape_of(kind), self._shape(kind)
+        setter = getattr(getattr(kind, "__setstate__", None), "__module__", None)
+        if not present or setter not in (None, "dataclasses", "pydantic.main"):
+            return state  # its own __setstate__ knows best
+        if list(present.items()) == list(stored.items()) or (isinstance(state, list) and not stored):
+            return state
+        values = changed_classes.fitted(kind, stored, _attributes(state, stored))
+        if setter == "dataclasses":
+            return [values[name] for name in present]
+        if setter:
+            return state | {"__dict__": values}
+        slots = {
+            name: values.pop(name) for name in list(values) if inspect.ismemberdescriptor(getattr(kind, name, None))
+        }
+        return values if hasattr(made, "__dict__") else None, slots
+
+
+def _fit_first(fit: Callable[[Any, Any], Any], step: Callable[[Any], None], reader: _FittingReader) -> None:
+    reader.stack[-1] = fit(*reader.stack[-2:])
+    step(reader)
+
+
+class _StandIn(type):
+    """Takes the place of a stored class. A pickle calls only an enum, or asks it for a member."""
+
+    shape: Shape
+
+    def __call__(cls, value: Any) -> Any:
+        return "|".join(changed_classes.names_of_value(cls.shape, value)) or value
+
+    def __getattr__(cls, name: str) -> str:
+        if name.startswith("_"):
+            raise AttributeError(name)
+        return name
+
+
+class _Fields(dict[str, Any]):
+    """The fields of a stored object. It can be in a set or be a key, as that object could."""
+
+    shape: Shape
+    __hash__: ClassVar[Any] = object.__hash__
+
+    def __new__(cls, *of_tuple: Any) -> "_Fields":
+        fields = super().__new__(cls)
+        fields.update(zip(cls.shape, of_tuple, strict=bool(of_tuple)))
+        return fields
+
+    def __setstate__(self, state: Any) -> None:
+        self.update(_attributes(state, self.shape))
+
+    def __reduce_ex__(self, protocol: Any) -> Any:
+        return dict, (dict(self),)

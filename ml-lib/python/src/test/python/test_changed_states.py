@@ -1,0 +1,111 @@
+"""A state that one version has saved, as a version with other classes reads it."""
+
+import pickle
+import sys
+import types
+
+import pytest
+
+from mobula._errors import UnfitValue
+from mobula._remote import state
+
+KINDS = {
+    "dataclass": "@dataclass\nclass Card: {}",
+    "slots": "@dataclass(slots=True)\nclass Card: {}",
+    "frozen": "@dataclass(frozen=True, slots=True)\nclass Card: {}",
+    "tuple": "class Card(NamedTuple): {}",
+    "pydantic": "import pydantic\nclass Card(pydantic.BaseModel): {}",
+    "plain": "class Card:\n {}\n def __init__(self, **values): vars(self).update(values)",
+}
+each_kind = pytest.mark.parametrize("kind", KINDS.values(), ids=KINDS)
+
+
+class Holder(state.Restorable):
+    def __init__(self, value=None):
+        self.value = value
+
+    def snapshot(self):
+        return self.value
+
+    def restore(self, value):
+        self.value = value
+
+
+class Migrating(Holder):
+    @staticmethod
+    def migrate_state(stored):
+        return stored
+
+
+@pytest.fixture
+def version(monkeypatch):
+    def define(text):
+        module = types.ModuleType("club")
+        module.__file__ = "club.py"
+        monkeypatch.setitem(sys.modules, "club", module)
+        exec(f"from dataclasses import *\nfrom enum import *\nfrom typing import *\n{text}", vars(module))
+        return module
+
+    return define
+
+
+def save(value):
+    return state.snapshot(Holder(value))
+
+
+def read(saved, kind=Holder):
+    actor = kind()
+    state.restore(actor, saved)
+    return actor.value
+
+
+@each_kind
+def test_fields_keep_their_values_when_others_are_added_removed_or_moved(version, kind):
+    saved = save(version(kind.format("points: int; visits: int")).Card(points=70, visits=2))
+    assert pickle.loads(saved).points == 70
+    version(kind.format("visits: float; points: int; level: int = 5"))
+    card = read(saved)
+    assert (card.points, card.visits, card.level) == (70, 2, 5)
+    version(kind.format("visits: int"))
+    assert read(saved).visits == 2
+
+
+@each_kind
+@pytest.mark.parametrize(
+    ("fields", "words"),
+    [("score: int = 0", "points of Card is gone"), ("points: str", "now a str"), ('points: "bytes | None"', "now a")],
+)
+def test_another_name_or_type_is_refused_or_migrated(version, kind, fields, words):
+    saved = save([version(kind.format("points: int")).Card(points=70)])
+    version(kind.format(fields))
+    with pytest.raises(UnfitValue, match=words):
+        read(saved)
+    assert read(save(read(saved, Migrating))) == [{"points": 70}]
+
+
+def test_members_of_enums_keep_their_names(version):
+    text = "Tier = Enum('Tier', '{0}FREE GOLD')\nRight = Flag('Right', '{0}READ WRITE')"
+    first = version(text.format(""))
+    saved = save({first.Tier.GOLD: first.Right.READ | first.Right.WRITE})
+    second = version(text.format("NEW "))
+    assert read(saved) == {second.Tier.GOLD: second.Right.READ | second.Right.WRITE}
+    version(text.format("").replace("GOLD", "PAID"))
+    with pytest.raises(UnfitValue, match="GOLD"):
+        read(saved)
+    version("")
+    assert read(saved, Migrating) == {"GOLD": "READ|WRITE"}
+
+
+@each_kind
+def test_a_state_of_the_last_release_opens(version, kind):
+    saved = pickle.dumps(version(kind.format("points: int")).Card(points=70), 5)
+    assert read(saved).points == 70
+
+
+def test_a_renamed_field_is_found_in_a_state_of_the_last_release(version):
+    saved = pickle.dumps(version(KINDS["dataclass"].format("points: int")).Card(70), 5)
+    version(KINDS["dataclass"].format("points: int; tags: list = field(default_factory=list)"))
+    assert vars(read(saved)) == {"points": 70, "tags": []}
+    version(KINDS["dataclass"].format("score: int = 0"))
+    with pytest.raises(UnfitValue, match="points of Card is gone"):
+        read(saved)
