@@ -3,8 +3,9 @@ import { useGet } from '../../api/useGet';
 import { navigate, useQueryParam } from '../../app/router';
 import { ActionButton, Card, Code, Empty, Loaded, Page, StateBadge, Table } from '../../components';
 import { formatBytes, formatCount, formatDateTime } from '../../text/format';
+import { Activity } from './Activity';
 import { keysLink, printable, title } from './keys';
-import { ALL_NAMES, EVERY_MILLIS, KeyText, useName } from './parts';
+import { ALL_NAMES, EVERY_MILLIS, firstOf, KeyText, useName } from './parts';
 
 type Details = Schemas['KeyDetails'];
 
@@ -40,6 +41,7 @@ export function KeyPage() {
         )
       }
     >
+      <Activity name={name} only={key} />
       <Loaded of={polled}>{(found) => <Sections details={found} />}</Loaded>
     </Page>
   );
@@ -49,10 +51,6 @@ function place({ state, node }: Details): string {
   if (state === 'UNKNOWN') return 'An embedded program that still runs has this key.';
   if (node === undefined) return 'Its code does not run now.';
   return state === 'AWAKE' ? `It runs on ${node}.` : `Its next call wakes it on ${node}.`;
-}
-
-function firstOf(shown: unknown[], count: number): string | false {
-  return count > shown.length && `the first ${shown.length} of ${formatCount(count)}`;
 }
 
 function Sections({ details: { snapshot, maps, mapCount, timers, timerCount } }: { details: Details }) {

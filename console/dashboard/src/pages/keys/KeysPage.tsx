@@ -2,6 +2,7 @@ import { api } from '../../api/client';
 import { navigate } from '../../app/router';
 import { ActionButton, Empty, Page, PagedTable, StateBadge } from '../../components';
 import { formatBytes, formatDuration } from '../../text/format';
+import { Activity } from './Activity';
 import { keyLink, keysLink, title } from './keys';
 import { ALL_NAMES, EVERY_MILLIS, KeyText, useName } from './parts';
 
@@ -67,6 +68,7 @@ export function KeysPage() {
         />
       }
     >
+      <Activity name={name} />
       <PagedTable
         label="Keys"
         path="/api/v1/keys"

@@ -1,4 +1,5 @@
 import { useQueryParam } from '../../app/router';
+import { formatCount } from '../../text/format';
 import { printable, type Name } from './keys';
 import './keys.css';
 
@@ -16,4 +17,8 @@ export function useName(): Name {
 
 export function KeyText({ text }: { text: string }) {
   return <bdi className="key-text">{printable(text)}</bdi>;
+}
+
+export function firstOf(shown: unknown[], count: number): string | false {
+  return count > shown.length && `the first ${shown.length} of ${formatCount(count)}`;
 }

@@ -2,6 +2,7 @@ package io.mobula.controlapi.keys;
 
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyAdmin.Name;
+import io.mobula.api.spi.KeyAdmin.Selection;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
@@ -14,6 +15,7 @@ import io.mobula.controlapi.operation.ValuePreview;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntBiFunction;
 
 /** Lists, inspects and deletes actors by key. */
 public record KeyOperations(Backend backend) implements Operations {
@@ -37,7 +39,34 @@ public record KeyOperations(Backend backend) implements Operations {
                 "removeActorsByKey", this::remove,
                 "listKeys", this::keys,
                 "getKey", this::inspect,
-                "deleteKey", this::delete);
+                "deleteKey", this::delete,
+                "getKeyActivity", this::activity,
+                "interruptKey", this::interrupt,
+                "repeatFailedWork", request -> changeFailed(request, admin()::repeatFailed),
+                "discardFailedWork", request -> changeFailed(request, admin()::discardFailed));
+    }
+
+    private Reply activity(ApiRequest request) {
+        return Reply.json(admin().activity(name(request), request.query("key"))
+                .orElseThrow(() -> ApiException.conflict(
+                        "Some nodes run an earlier release, which cannot tell. Upgrade all nodes.")));
+    }
+
+    private Reply interrupt(ApiRequest request) {
+        request.setAuditSubject(name(request).text() + ": " + key(request));
+        return change(() -> {
+            if (!admin().interrupt(name(request), key(request)))
+                throw ApiException.conflict("The key runs no call now.");
+        });
+    }
+
+    private static Reply changeFailed(ApiRequest request, ToIntBiFunction<Name, Selection> change) {
+        var which = new Selection(request.query("key"), request.query("id"));
+        request.setAuditSubject(name(request).text() + ": " + which.text());
+        return change(() -> {
+            if (change.applyAsInt(name(request), which) == 0)
+                throw ApiException.notFound("No such send or timer waits for its next attempt.");
+        });
     }
 
     private Reply names(ApiRequest request) {

@@ -1,6 +1,7 @@
 package io.mobula.controlapi.metrics;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.KeyAdmin;
 import io.mobula.controlapi.metrics.PipelineSamples.AssetState;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.controlapi.runs.RunOperations;
@@ -39,11 +40,18 @@ import java.util.stream.Collectors;
 public record ProjectFigures(Backend backend, RunOperations runs) {
     /** The groups of samples by the names of their sources. */
     static final Map<String, Function<ProjectFigures, List<Sample>>> SOURCES = Map.of(
-            "runs", ProjectFigures::ofRuns,
-            "triggers", ProjectFigures::ofTriggers,
-            "pools", ProjectFigures::ofPools,
-            "assets", ProjectFigures::ofAssets,
-            "deployments", ProjectFigures::ofDeployments);
+            "runs",
+            ProjectFigures::ofRuns,
+            "triggers",
+            ProjectFigures::ofTriggers,
+            "pools",
+            ProjectFigures::ofPools,
+            "assets",
+            ProjectFigures::ofAssets,
+            "keys",
+            ProjectFigures::ofKeys,
+            "deployments",
+            ProjectFigures::ofDeployments);
 
     private List<Sample> ofRuns() {
         Map<String, WorkflowEnds> ends = runs.endsByWorkflow();
@@ -115,6 +123,15 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
                 Serve.status(session).map(ServeStatus::deployments).orElse(List.of())));
         if (!samples.isEmpty())
             samples.addAll(Samples.ofTokens(new ServeMonitor(session.withNamespace(Serve.NAMESPACE)).tokenFigures()));
+        return samples;
+    }
+
+    private List<Sample> ofKeys() {
+        KeyAdmin admin = KeyAdmin.of(backend.session());
+        var samples = new ArrayList<Sample>();
+        for (KeyAdmin.Name name : admin.names())
+            admin.activity(name, Optional.empty())
+                    .ifPresent(activity -> samples.addAll(Samples.ofKeys(name, activity)));
         return samples;
     }
 

@@ -1,5 +1,9 @@
 package io.mobula.controlapi.metrics;
 
+import io.mobula.api.spi.KeyAdmin;
+import io.mobula.api.spi.KeyAdmin.Activity;
+import io.mobula.api.spi.KeyAdmin.Load;
+import io.mobula.api.spi.KeyAdmin.Totals;
 import io.mobula.api.spi.Project;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.ActorSource;
@@ -23,6 +27,9 @@ import java.util.stream.Stream;
 final class Samples {
     /** Further deployments have no series. */
     static final int MOST_DEPLOYMENTS = 200;
+
+    /** Only the busiest keys of a name have series of their own. */
+    private static final int MAX_KEYS = 5;
 
     private static final double MILLIS_PER_SECOND = 1_000;
 
@@ -118,6 +125,27 @@ final class Samples {
             samples.add(Metric.FIRST_TOKEN.of(
                     figures.firstP99Millis() / MILLIS_PER_SECOND, "deployment", name, "percentile", "99"));
         });
+        return samples;
+    }
+
+    static List<Sample> ofKeys(KeyAdmin.Name name, Activity activity) {
+        String[] all = {"name", name.text()};
+        Totals totals = activity.totals();
+        var samples = new ArrayList<>(List.of(
+                Metric.AWAKE_KEYS.of((double) totals.awakeKeys(), all),
+                Metric.KEYS_RATE.of(totals.callsPerSecond(), all),
+                Metric.KEYS_WAITING.of((double) totals.waitingCalls(), all),
+                Metric.KEYS_FAILED.of((double) totals.failedWork(), all),
+                Metric.KEYS_SILENT.of(activity.silentShards(), all)));
+        for (Load load : activity.busiest().stream().limit(MAX_KEYS).toList()) {
+            String[] one = {"name", name.text(), "key", load.key()};
+            long errorMillis =
+                    load.lastError().map(error -> error.time().toEpochMilli()).orElse(0L);
+            samples.add(Metric.KEY_RUNNING.of(load.runningMillis() / MILLIS_PER_SECOND, one));
+            samples.add(Metric.KEY_WAITING.of(load.waitingCalls(), one));
+            samples.add(Metric.KEY_RATE.of(load.callsPerSecond(), one));
+            samples.add(Metric.KEY_ERROR.of(errorMillis / MILLIS_PER_SECOND, one));
+        }
         return samples;
     }
 

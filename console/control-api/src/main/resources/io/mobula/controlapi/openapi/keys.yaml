@@ -76,8 +76,70 @@ paths:
         - $ref: "#/components/parameters/ActorKey"
       responses:
         "204": { description: The key is deleted. }
+  /api/v1/key/interrupt:
+    post:
+      operationId: interruptKey
+      tags: [keys]
+      summary: Interrupt the running call of a key, and undo its changes
+      x-role: runner
+      parameters:
+        - $ref: "#/components/parameters/KeysName"
+        - $ref: "#/components/parameters/KeysNamespace"
+        - $ref: "#/components/parameters/ActorKey"
+      responses:
+        "204": { description: The call is interrupted. }
+  /api/v1/keys/activity:
+    get:
+      operationId: getKeyActivity
+      tags: [keys]
+      summary: Get the running calls, the queues, and the failed sends and timers of keys
+      x-role: viewer
+      parameters:
+        - $ref: "#/components/parameters/KeysName"
+        - $ref: "#/components/parameters/KeysNamespace"
+        - $ref: "#/components/parameters/OnlyKey"
+      responses:
+        "200":
+          description: The activity of one key, or of all.
+          content: { application/json: { schema: { $ref: "#/components/schemas/KeyActivity" } } }
+  /api/v1/keys/failed/repeat:
+    post:
+      operationId: repeatFailedWork
+      tags: [keys]
+      summary: Repeat failed sends and timers now, and give them all attempts again
+      x-role: runner
+      parameters:
+        - $ref: "#/components/parameters/KeysName"
+        - $ref: "#/components/parameters/KeysNamespace"
+        - $ref: "#/components/parameters/OnlyKey"
+        - $ref: "#/components/parameters/FailedWorkId"
+      responses:
+        "204": { description: They are repeated within a second. }
+  /api/v1/keys/failed/discard:
+    post:
+      operationId: discardFailedWork
+      tags: [keys]
+      summary: Drop failed sends and timers for good, except for those that run now
+      x-role: runner
+      parameters:
+        - $ref: "#/components/parameters/KeysName"
+        - $ref: "#/components/parameters/KeysNamespace"
+        - $ref: "#/components/parameters/OnlyKey"
+        - $ref: "#/components/parameters/FailedWorkId"
+      responses:
+        "204": { description: They are dropped. }
 components:
   parameters:
+    OnlyKey:
+      name: key
+      in: query
+      description: Only this key. By default, all keys.
+      schema: { type: string, minLength: 1, maxLength: 1024 }
+    FailedWorkId:
+      name: id
+      in: query
+      description: Only the send or timer with this id.
+      schema: { type: string, minLength: 1, maxLength: 100 }
     KeysName:
       name: name
       in: query
@@ -159,3 +221,67 @@ components:
               name: { type: string }
               due: { type: string, format: date-time }
         timerCount: { type: integer, format: int64 }
+    KeyActivity:
+      type: object
+      required: [busiest, failed, totals, silentShards]
+      properties:
+        busiest:
+          type: array
+          description: Up to 100 keys. Calls of a second or more come first, then long queues, then high rates.
+          items: { $ref: "#/components/schemas/KeyLoad" }
+        failed:
+          type: array
+          description: The 100 failed sends and timers with the most attempts.
+          items: { $ref: "#/components/schemas/FailedWork" }
+        totals:
+          type: object
+          description: Sums that include the keys and the failures that are not listed.
+          required: [awakeKeys, waitingCalls, callsPerSecond, longestCallMillis, failedWork]
+          properties:
+            awakeKeys: { type: integer, format: int64 }
+            waitingCalls: { type: integer, format: int64 }
+            callsPerSecond: { type: number }
+            longestCallMillis: { type: integer, format: int64 }
+            failedWork: { type: integer, format: int64 }
+        silentShards: { type: integer, description: Shards that have not answered. Their keys are missing. }
+    KeyLoad:
+      type: object
+      required: [key, runningMillis, waitingCalls, callsPerSecond]
+      properties:
+        key: { type: string }
+        runningCall: { type: string }
+        runningMillis: { type: integer, format: int64 }
+        waitingCalls: { type: integer }
+        callsPerSecond: { type: number, description: An average over about the last minute. }
+        lastError:
+          type: object
+          required: [time, message]
+          properties:
+            time: { type: string, format: date-time }
+            message: { type: string }
+    FailedWork:
+      type: object
+      required: [id, key, state, attempts, time, error]
+      properties:
+        id: { type: string }
+        key: { type: string, description: "It has made the send, or has the timer." }
+        receiver:
+          type: object
+          description: Present for a send.
+          required: [name, key]
+          properties:
+            name:
+              type: object
+              required: [namespace, name]
+              properties:
+                namespace: { type: string }
+                name: { type: string }
+            key: { type: string }
+        timer: { type: string, description: Present for a timer. }
+        state:
+          type: string
+          enum: [PAUSING, RUNNING, KEPT]
+          description: When KEPT, it has used up its attempts, and waits for an operator or a new version.
+        attempts: { type: integer }
+        time: { type: string, format: date-time }
+        error: { type: string }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.ActorsByKey;
+import io.mobula.api.KeyOptions;
 import io.mobula.api.Restorable;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.credential.Role;
@@ -12,6 +13,7 @@ import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +70,37 @@ class KeyOperationsTest {
             assertEquals(
                     "byte[]", api.get(pathOf("other")).ok().at("/snapshot/type").asString());
         }
+    }
+
+    @Test
+    void viewersSeeStuckKeysAndFailedSendsAndRunnersRepairThem(@TempDir Path folder) throws InterruptedException {
+        try (var api = ApiFixture.embedded(folder)) {
+            api.session()
+                    .byKey(Counter.class, "eu/carts")
+                    .define(KeyOptions.DEFAULT.maxAttempts(1), _ -> new Counter())
+                    .of("ada")
+                    .send(_ -> Thread.sleep(Long.MAX_VALUE));
+            for (String repair : List.of("repeat", "discard")) {
+                awaitActivity(api, "/busiest/0/runningCall", text -> !text.isEmpty());
+                assertEquals(
+                        204,
+                        api.post("/api/v1/key/interrupt" + NAME + "&key=ada", "")
+                                .status());
+                awaitActivity(api, "/failed/0/state", "KEPT"::equals);
+                String path = "/api/v1/keys/failed/" + repair + NAME;
+                assertEquals(403, api.as(Role.VIEWER).post(path, "").status());
+                assertEquals(404, api.post(path + "&key=bo", "").status());
+                assertEquals(204, api.as(Role.RUNNER).post(path, "").status());
+            }
+            awaitActivity(api, "/totals/failedWork", "0"::equals);
+        }
+    }
+
+    private static void awaitActivity(ApiFixture api, String pointer, Predicate<String> wanted)
+            throws InterruptedException {
+        ApiFixture.Client viewer = api.as(Role.VIEWER);
+        while (!wanted.test(
+                viewer.get("/api/v1/keys/activity" + NAME).ok().at(pointer).asString(""))) Thread.sleep(20);
     }
 
     @Test
