@@ -37,7 +37,6 @@ record Kubectl(EngineProgram program, Optional<String> namespace) {
     }
 
     /** Returns the uid of the new object. */
-    @CanIgnoreReturnValue
     String create(JsonNode object) throws IOException, InterruptedException {
         try (var scratch = ProcessGroup.open()) {
             Path file = Files.writeString(scratch.folder().resolve("object.json"), object.toString());

@@ -40,12 +40,14 @@ public final class Pod {
     private final PodTemplate template;
     private final Kubectl kubectl;
     private final String name;
+    private final PodWait wait;
 
-    private Pod(PodRequest request, PodTemplate template, Kubectl kubectl, String name) {
+    private Pod(PodRequest request, PodTemplate template, Kubectl kubectl, String name, PodWait wait) {
         this.request = request;
         this.template = template;
         this.kubectl = kubectl;
         this.name = name;
+        this.wait = wait;
     }
 
     /** Whether this node runs images as pods. */
@@ -59,14 +61,16 @@ public final class Pod {
             throw new IOException(
                     "A pod cannot run the file " + request.image().name() + ". Name an image of a registry");
         EngineProgram program = Engines.program(Engines.setting());
-        PodTemplate template = PodTemplate.read(
-                new Kubectl(program, Optional.empty()), request.image().podTemplate(), project());
+        String name = nextName();
+        var wait = new PodWait(name, System.nanoTime());
+        PodTemplate template = wait.repeatWhileBusy(() -> PodTemplate.read(
+                new Kubectl(program, Optional.empty()), request.image().podTemplate(), project()));
         for (var asset : Mounts.localAssets().entrySet())
             if (!template.mounts(asset.getKey()))
                 throw new IOException(
                         "The asset '" + asset.getValue() + "' is at " + asset.getKey() + ", which a pod does"
                                 + " not see. Give it a URL in the catalog, or let the pod template mount the nodes' volume there");
-        return new Pod(request, template, new Kubectl(program, template.namespace()), nextName());
+        return new Pod(request, template, new Kubectl(program, template.namespace()), name, wait);
     }
 
     /** Not from the command's variables, which a step can set. */
@@ -97,13 +101,13 @@ public final class Pod {
     /** Starts the pod or finds it, waits for its program, and fetches the results. */
     public Exit run(Output output) throws IOException, InterruptedException {
         var files = new PodFiles(kubectl, name, request);
-        var watch = new PodWatch(files, template.user(), output);
+        var watch = new PodWatch(files, template.user(), output, wait);
         String digest = request.digest();
         try (var lease = new PodLease(kubectl, name)) {
-            Optional<Instant> adopted = lease.adopt(digest);
+            Optional<Instant> adopted = wait.repeatWhileBusy(() -> lease.adopt(digest));
             try {
                 if (adopted.isPresent()) noteAdopted(adopted.get());
-                else lease.create(new PodManifest(name, request, template, resources), digest);
+                else lease.create(new PodManifest(name, request, template, resources), digest, wait);
                 PodState.Ended end = watch.awaitEnd();
                 delete(lease);
                 return new Exit(end.exitCode(), hint(end));

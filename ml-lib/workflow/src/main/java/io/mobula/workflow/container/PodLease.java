@@ -69,7 +69,7 @@ final class PodLease implements AutoCloseable {
     }
 
     /** @param digest see {@link PodRequest#digest} */
-    void create(PodManifest manifest, String digest) throws IOException, InterruptedException {
+    void create(PodManifest manifest, String digest, PodWait wait) throws IOException, InterruptedException {
         ObjectNode pod = manifest.pod();
         ObjectNode job = PodManifest.object("batch/v1", "Job", name);
         job.withObject("/metadata/annotations").put(DIGEST, digest);
@@ -79,8 +79,8 @@ final class PodLease implements AutoCloseable {
                 .put("ttlSecondsAfterFinished", 0)
                 .putObject("template")
                 .set("spec", pod.get("spec")); // it never runs, but has to pass the cluster's policies
+        String uid = wait.repeatWhileBusy(() -> kubectl.create(job));
         takenNanos = System.nanoTime();
-        String uid = kubectl.create(job);
         renewer.start();
         for (ObjectNode owned : List.of(manifest.secret(), pod)) {
             owned.withArray("/metadata/ownerReferences")
@@ -89,7 +89,7 @@ final class PodLease implements AutoCloseable {
                     .put("kind", "Job")
                     .put("name", name)
                     .put("uid", uid);
-            kubectl.create(owned);
+            wait.repeatWhileBusy(() -> kubectl.create(owned));
         }
     }
 

@@ -119,6 +119,15 @@ record PodManifest(String name, PodRequest request, PodTemplate template, Resour
         setWords(inputs, "command", PodFiles.AWAIT_INPUTS);
         setWords(files, "command", PodFiles.KEEP_RESULTS);
         spec.withArrayProperty("initContainers").insert(0, inputs);
+        // The first container has just pulled its image, and each further pull would count towards the registry's
+        // limit.
+        for (ObjectNode later : List.of(step, files))
+            if (alwaysPulls(inputs) && alwaysPulls(later) && later.path("image").equals(inputs.path("image")))
+                later.put("imagePullPolicy", "IfNotPresent");
+    }
+
+    private static boolean alwaysPulls(JsonNode container) {
+        return container.path("imagePullPolicy").asString("").equals("Always");
     }
 
     /** Kubernetes would replace {@code $(NAME)} by a variable, and {@code $$} by one sign. */

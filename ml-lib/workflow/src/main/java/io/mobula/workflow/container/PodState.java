@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The meaning of a pod's status for its step. Each {@code why} continues a sentence that begins with the pod. */
 sealed interface PodState {
-    /** The reasons of a container that waits in vain for its image. */
+    /** The reasons of a container whose image could not be pulled. */
     Pattern CANNOT_PULL = Pattern.compile("ErrImage\\w+|ImagePullBackOff|InvalidImageName|RegistryUnavailable");
 
     record Waiting(String why) implements PodState {}
@@ -35,12 +35,23 @@ sealed interface PodState {
         if (pod.isMissingNode() || pod.path("metadata").has("deletionTimestamp")) return new Lost("was deleted");
         boolean hasFailed = status.path("phase").asString("").equals("Failed");
         if (hasFailed && status.has("reason")) return new Failed("was ended by Kubernetes (" + reason(status) + ")");
-        return Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(list -> status.path(list).valueStream())
+        return containers(status)
+                .filter(container -> !isThrottled(container.at("/state/waiting")))
                 .flatMap(container -> problem(container, hasFailed).stream())
                 .findFirst()
                 .<PodState>map(Failed::new)
                 .orElseGet(() -> progress(status));
+    }
+
+    private static Stream<JsonNode> containers(JsonNode status) {
+        return Stream.of("initContainerStatuses", "containerStatuses")
+                .flatMap(list -> status.path(list).valueStream());
+    }
+
+    /** The kubelet repeats a throttled pull by itself. */
+    private static boolean isThrottled(JsonNode wait) {
+        return CANNOT_PULL.matcher(wait.path("reason").asString("")).matches()
+                && BusyAnswers.isThrottledPull(wait.path("message").asString(""));
     }
 
     private static Optional<String> problem(JsonNode container, boolean hasPodFailed) {
@@ -77,6 +88,11 @@ sealed interface PodState {
         }
         return new Waiting(condition(status, "PodScheduled", "False")
                 .map(unscheduled -> "waits for a machine (" + reason(unscheduled) + ")")
+                .or(() -> containers(status)
+                        .map(container -> container.at("/state/waiting"))
+                        .filter(PodState::isThrottled)
+                        .findFirst()
+                        .map(wait -> "waits for an image (" + reason(wait) + ")"))
                 .orElse("is starting"));
     }
 

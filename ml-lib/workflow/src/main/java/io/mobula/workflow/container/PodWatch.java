@@ -1,7 +1,6 @@
 package io.mobula.workflow.container;
 
 import io.mobula.api.spi.LostProcess;
-import io.mobula.run.host.StepTimeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -17,12 +16,6 @@ import tools.jackson.databind.json.JsonMapper;
  * for a new pod, for the pod of an earlier attempt, and after a broken connection. Confined to the thread of the step.
  */
 final class PodWatch {
-    /** The time in which the pod of a step without a timeout has to start. */
-    private static final Duration START_LIMIT = Duration.ofMinutes(15);
-
-    private static final Duration MIN_PAUSE = Duration.ofMillis(200);
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
-
     /** The streams of a machine that has died stay silent, so the status of a running pod is read this often. */
     private static final Duration STATUS_INTERVAL = Duration.ofSeconds(30);
 
@@ -55,15 +48,13 @@ final class PodWatch {
     private final Optional<NamedUser> user;
     private final Pod.Output output;
     private final PodLog log;
-    private final long startNanos = System.nanoTime();
+    private final PodWait wait;
     private Optional<PodState> lastState = Optional.empty();
-    private Optional<String> lastNote = Optional.empty();
-    private Duration pause = MIN_PAUSE;
     private boolean hasInputs;
     private boolean hasStarted;
     private int failedCopies;
 
-    PodWatch(PodFiles files, Optional<NamedUser> user, Pod.Output output) {
+    PodWatch(PodFiles files, Optional<NamedUser> user, Pod.Output output, PodWait wait) {
         this.files = files;
         this.kubectl = files.kubectl();
         this.name = files.pod();
@@ -71,6 +62,7 @@ final class PodWatch {
         this.user = user;
         this.output = output;
         this.log = new PodLog(output.log());
+        this.wait = wait;
     }
 
     /** Returns when the node has the output and the results. */
@@ -90,24 +82,24 @@ final class PodWatch {
                 case PodState.Lost(String why) -> throw new LostPodException("the pod " + name + " " + why);
                 case PodState.Failed(String why) -> throw new IOException("The pod " + name + " " + why);
             }
-            pause();
+            wait.pause();
         }
     }
 
     /** Waits for an API server that does not answer, until the pod's lease has run out anyway. */
     private PodState readState() throws IOException, InterruptedException {
-        for (long firstNanos = System.nanoTime(); ; pause()) {
+        for (long firstNanos = System.nanoTime(); ; wait.pause()) {
             try {
                 JsonNode pod = kubectl.find("pod/" + name).orElseGet(JsonMapper.shared()::missingNode);
                 PodState state = PodState.of(pod);
-                if (!lastState.equals(Optional.of(state))) pause = MIN_PAUSE;
+                if (!lastState.equals(Optional.of(state))) wait.resetPause();
                 lastState = Optional.of(state);
                 if (!hasStarted && (state instanceof PodState.Running || state instanceof PodState.Ended))
                     noteStart(pod);
                 return state;
             } catch (IOException unanswered) {
                 if (hasPassed(PodLease.TERM, firstNanos)) throw unanswered;
-                note("Waiting for Kubernetes. " + unanswered.getMessage());
+                wait.note("Waiting for Kubernetes. " + unanswered.getMessage());
             }
         }
     }
@@ -119,7 +111,7 @@ final class PodWatch {
                 .asString("");
         var image = new Image(request.image().name(), id.substring(id.lastIndexOf(':') + 1), 0, id);
         image.recordUse(request.image().pull());
-        note("Running in the image %s (sha256:%s) as the pod %s/%s"
+        wait.note("Running in the image %s (sha256:%s) as the pod %s/%s"
                 .formatted(
                         image.name(),
                         image.sha256(),
@@ -128,11 +120,8 @@ final class PodWatch {
     }
 
     private void noteWait(String why) throws IOException {
-        String text = "The pod " + name + " " + why;
-        note(text);
-        if (!hasStarted && StepTimeout.find().isEmpty() && hasPassed(START_LIMIT, startNanos))
-            throw new IOException(text + ", and has not started within " + START_LIMIT.toMinutes()
-                    + " minutes. `kubectl events` says more. To wait longer, give the step a timeout");
+        if (hasStarted) wait.note("The pod " + name + " " + why);
+        else wait.noteNotStarted(why);
     }
 
     /** Shows the output until the program or the connection ends. */
@@ -147,7 +136,7 @@ final class PodWatch {
                 if (!hasPassed(STATUS_INTERVAL, checkedNanos)) continue;
                 if (!(readState() instanceof PodState.Running)) return;
                 checkedNanos = System.nanoTime();
-                pause = MIN_PAUSE;
+                wait.resetPause();
             }
         }
     }
@@ -166,7 +155,7 @@ final class PodWatch {
         try {
             if (hasStarted && request.keepsAfterFailure()) files.download();
         } catch (IOException notFetched) {
-            note("Could not keep the files of the pod " + name + ". " + notFetched.getMessage());
+            wait.note("Could not keep the files of the pod " + name + ". " + notFetched.getMessage());
         }
     }
 
@@ -177,19 +166,9 @@ final class PodWatch {
         } catch (IOException failure) {
             String text = "Could not copy the files of the pod " + name + ". " + failure.getMessage();
             if (++failedCopies >= MAX_FAILED_COPIES) throw new IOException(text, failure);
-            note(text);
+            wait.note(text);
             return false;
         }
-    }
-
-    private void note(String text) {
-        if (!lastNote.equals(Optional.of(text))) System.err.println(text);
-        lastNote = Optional.of(text);
-    }
-
-    private void pause() throws InterruptedException {
-        Thread.sleep(pause);
-        pause = Duration.ofMillis(Math.min(pause.toMillis() * 3 / 2, MAX_PAUSE.toMillis()));
     }
 
     private static boolean hasPassed(Duration time, long sinceNanos) {

@@ -242,6 +242,22 @@ class PodsProcessIT {
     }
 
     @Test
+    void aStepWaitsForAFullQuotaAndFailsIfItCanNeverFit() throws Exception {
+        machine.run("kubectl create quota team --hard=pods=1,requests.memory=1Gi");
+        try {
+            Run<?> first = start(shell("sleep 600"));
+            machine.await("kubectl get pods -o name", pods -> !pods.isEmpty());
+            Run<Command.Result> second = start(shell("echo done"));
+            machine.await("kubectl get secrets -l mobula/step -o name | wc -l", "2"::equals);
+            assertContains(failure(start(shell(":"), Bytes.gibi(2))), "exceeded quota: team");
+            first.cancel();
+            assertEquals("done\n", second.result().text());
+        } finally {
+            machine.run("kubectl delete quota team");
+        }
+    }
+
+    @Test
     void aCancelEndsAPodThatFitsNoMachineAndOneThatRuns() throws Exception {
         Run<?> large = start(shell(":"), Bytes.gibi(50_000));
         machine.await("kubectl get pods -o yaml", pods -> pods.contains("Insufficient memory"));

@@ -22,6 +22,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The decisions about pods. {@link PodsProcessIT} runs real ones. */
 class PodsTest {
@@ -47,7 +49,7 @@ class PodsTest {
         return EngineProgram.json(text.replace('\'', '"'));
     }
 
-    /** Runs a step that is too large for its node, with a kubectl that keeps its pod and refuses it. */
+    /** Runs a step that is too large for its node, with a kubectl that keeps its pod and refuses it. Each file {@code busy-VERB} delays one request. */
     private String refusal(Command command, double gpus) throws IOException {
         Files.writeString(
                 folder.resolve("template"),
@@ -56,8 +58,9 @@ class PodsTest {
         Path kubectl = StandInEngine.script(folder.resolve("kubectl"), """
                 #!/bin/sh
                 cd "${0%/*}"
+                if rm "busy-$1" 2>/dev/null; then echo 'Error from server (TooManyRequests)' >&2; exit 1; fi
                 if [ "$2" = podtemplate/sales ]; then cat template; fi
-                if [ "$1" = create ] && grep '"kind":"Pod"' "${2#*=}" >pod; then echo exceeded quota >&2; exit 1; fi
+                if [ "$1" = create ] && grep '"kind":"Pod"' "${2#*=}" >pod; then echo violates PodSecurity >&2; exit 1; fi
                 if [ "$1" = delete ]; then touch deleted; fi
                 """);
         System.setProperty(Engines.PROPERTY, kubectl.toString());
@@ -75,7 +78,7 @@ class PodsTest {
 
     @Test
     void theResourcesOfAStepAreThoseOfItsPodAndNotOfItsNode() throws IOException {
-        assertContains(refusal(COMMAND.environment("A", "hunter2"), 8), "exceeded quota");
+        assertContains(refusal(COMMAND.environment("A", "hunter2"), 8), "violates PodSecurity");
         String text = Files.readString(folder.resolve("pod"));
         JsonNode pod = EngineProgram.json(text);
         assertEquals(
@@ -84,6 +87,53 @@ class PodsTest {
         assertTrue(pod.at("/metadata/name").asString().matches("[a-z0-9-]{63}"), text);
         assertFalse(text.contains("hunter2") || text.contains("CUDA_VISIBLE_DEVICES"), text);
         assertTrue(Files.exists(folder.resolve("deleted")));
+    }
+
+    @Test
+    void aBusyServerUsesNoRetry() throws IOException {
+        for (String verb : List.of("get", "create")) Files.createFile(folder.resolve("busy-" + verb));
+        assertContains(refusal(COMMAND, 0), "violates PodSecurity");
+    }
+
+    @Test
+    void theWaitForABusyServerEndsAtTheLimitForTheStart() {
+        var wait = new PodWait("a", System.nanoTime() - Duration.ofMinutes(16).toNanos());
+        PodWait.Request<String> busy = () -> {
+            throw new IOException("Operation cannot be fulfilled on resourcequotas");
+        };
+        assertContains(
+                assertThrows(IOException.class, () -> wait.repeatWhileBusy(busy))
+                        .getMessage(),
+                "waits for the API server",
+                "within 15 minutes");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | requests.cpu=1010m       | requests.cpu=8
+            false | requests.cpu=8010m       | requests.cpu=8
+            true  | memory=1073741824,pods=1 | memory=1Gi,pods=1
+            false | cpu=1,memory=1000000Ki   | cpu=2,memory=1G
+            true  | memory=900M              | memory=1e9
+            false | count/jobs.batch=1       | count/jobs.batch=0
+            """)
+    void aPodWaitsOnlyForAQuotaThatCanHoldIt(boolean waits, String requested, String limit) {
+        String error = "exceeded quota: team, requested: %s, used: %s, limited: %s".formatted(requested, limit, limit);
+        assertEquals(waits, BusyAnswers.awaited(error).isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app, Always, IfNotPresent", "busybox, Always, Always", "app, IfNotPresent, Always"})
+    void aPodPullsEachImageOnce(String helperImage, String helperPolicy, String stepPolicy) throws IOException {
+        var template = new PodTemplate((ObjectNode)
+                json("{'spec': {'containers': [{'name': 'files', 'image': '%s', 'imagePullPolicy': '%s'}]}}"
+                        .formatted(helperImage, helperPolicy)));
+        var request = new PodRequest(ImageOptions.of("app"), List.of("true"), Map.of(), folder, List.of(), false);
+        JsonNode spec =
+                new PodManifest("a", request, template, Resources.cpus(1)).pod().path("spec");
+        assertEquals(List.of(helperPolicy), spec.path("initContainers").findValuesAsString("imagePullPolicy"));
+        assertEquals(
+                List.of("IfNotPresent", stepPolicy), spec.path("containers").findValuesAsString("imagePullPolicy"));
     }
 
     @Test
@@ -108,6 +158,10 @@ class PodsTest {
             Lost    | (Preemption)       | 'conditions': [{'type': 'DisruptionTarget', 'status': 'True', 'reason': 'Preemption'}]
             Failed  | Evicted: full disk | 'phase': 'Failed', 'reason': 'Evicted', 'message': 'full disk'
             Failed  | cannot pull        | 'initContainerStatuses': [{'state': {'waiting': {'reason': 'ErrImageNeverPull'}}}]
+            Failed  | cannot pull        | 'containerStatuses': [{'state': {'waiting': {'reason': 'ImagePullBackOff', 'message': 'Back-off pulling image \\'a:429\\': not found'}}}]
+            Waiting | for an image       | 'containerStatuses': [{'state': {'waiting': {'reason': 'ImagePullBackOff', 'message': 'Back-off pulling image \\'a\\''}}}]
+            Waiting | pull QPS           | 'containerStatuses': [{'state': {'waiting': {'reason': 'ErrImagePull', 'message': 'pull QPS exceeded'}}}]
+            Waiting | 429                | 'initContainerStatuses': [{'state': {'waiting': {'reason': 'ErrImagePull', 'message': '429 Too Many Requests'}}}]
             Failed  | cannot start       | 'containerStatuses': [{'state': {'waiting': {'reason': 'CreateContainerConfigError'}}}]
             Failed  | container files    | 'containerStatuses': [{'name': 'files', 'state': {'terminated': {'exitCode': 0}}}]
             Waiting | is starting        | 'containerStatuses': [{'name': 'step', 'state': {'terminated': {'exitCode': 0}}}]
