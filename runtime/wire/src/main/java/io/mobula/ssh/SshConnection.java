@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +33,6 @@ public record SshConnection(Path clusterFolder, String destination) {
     private static final List<String> LOGIN_OPTIONS = List.of(
             "ControlMaster=auto",
             "ControlPersist=1h",
-            "ConnectTimeout=10",
             // After a sleep of this machine, the dead connection must soon make room for a new one.
             "ServerAliveInterval=2",
             "ServerAliveCountMax=3",
@@ -46,6 +46,10 @@ public record SshConnection(Path clusterFolder, String destination) {
     /** Options that make {@code ssh} use the master or fail, but never log in by itself. */
     private static final List<String> MASTER_ONLY = List.of("-F", "/dev/null", "-o", "ProxyCommand=false");
 
+    private static final String DEFAULT_TIMEOUT = "-oConnectTimeout=10";
+    private static final Pattern USER_TIMEOUT = Pattern.compile("(?m)^connecttimeout \\d");
+    private static final Pattern JUMP_HOST = Pattern.compile("(?m)^proxy(jump|command) ");
+
     private static final int SOCKET_NAME_LENGTH = 8;
 
     /** Logs in, unless the connection is open and answers. */
@@ -56,8 +60,21 @@ public record SshConnection(Path clusterFolder, String destination) {
             var options = new ArrayList<String>();
             LOGIN_OPTIONS.forEach(option -> options.add("-o" + option));
             if (prompts == Prompts.NEVER) options.add("-oBatchMode=yes");
+            String settings = ssh(List.of("-G"), List.of(), InputStream.nullInputStream());
+            if (needsDefaultTimeout(settings, prompts)) options.add(DEFAULT_TIMEOUT);
             ssh(options, List.of("true"), InputStream.nullInputStream());
         }
+    }
+
+    /**
+     * The timeout includes the whole login at a jump host, where the user may have to type a second factor.
+     *
+     * @param settings the user's settings for the host, as {@code ssh -G} prints them
+     */
+    static boolean needsDefaultTimeout(String settings, Prompts prompts) {
+        boolean mayJumpHostAsk =
+                prompts == Prompts.ALLOWED && JUMP_HOST.matcher(settings).find();
+        return !mayJumpHostAsk && !USER_TIMEOUT.matcher(settings).find();
     }
 
     /** Runs a command over the open connection, and returns all that it has printed. The host expands nothing in its words. */
