@@ -48,6 +48,14 @@ def test_an_answer_can_be_sent_back_as_a_body():
     assert bound(Order | None, "null") is None
 
 
+@pytest.mark.parametrize(("end", "micros"), [("Z", 0), (".000Z", 0), (".5+00:00", 500000), (".123456789Z", 123456)])
+def test_the_times_of_other_languages_are_read(end, micros):
+    event = dataclasses.make_dataclass("Event", [("at", datetime.datetime), ("time", datetime.time)])
+    at = datetime.datetime(2026, 3, 1, 10, 0, 0, micros, datetime.timezone.utc)
+    body = {"at": f"2026-03-01T10:00:00{end}", "time": f"10:00:00{end}"}
+    assert bound(event, json.dumps(body)) == event(at, at.timetz())
+
+
 @pytest.mark.parametrize("wanted", [Any, list[int], set[int], "Unknown"])
 def test_an_annotation_without_a_class_is_not_checked(wanted):
     assert bound(wanted, '["a"]') == ["a"]

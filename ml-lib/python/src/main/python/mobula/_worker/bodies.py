@@ -7,6 +7,7 @@ import dataclasses
 import datetime
 import enum
 import json
+import re
 import sys
 import types
 import typing
@@ -119,7 +120,9 @@ def _checked(value: Any, wanted: type, at: str) -> Any:
 
 def _time(value: Any, wanted: Any, at: str) -> Any:
     try:
-        return wanted.fromisoformat(value)
+        # Python 3.10 reads no "Z", and only fractions of three or six digits.
+        text = re.sub(r"(?<=:\d\d\.)\d+", lambda digits: digits[0][:6].ljust(6, "0"), value)
+        return wanted.fromisoformat(re.sub(r"(:[\d.]+)Z\Z", r"\1+00:00", text))
     except (TypeError, ValueError):
         raise _refusal(at, f"does not fit: it must be a {wanted.__name__} in ISO 8601") from None
 
