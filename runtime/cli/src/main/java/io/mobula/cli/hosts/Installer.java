@@ -27,7 +27,7 @@ final class Installer {
 
     private static final int MIN_JAVA_VERSION = 25;
     private static final Pattern JAVA_SETTINGS =
-            Pattern.compile("java\\.home = (.+)(?s:.*)java\\.specification\\.version = (\\d+)");
+            Pattern.compile("java\\.home = (.+)(?s:.*?)java\\.specification\\.version = (\\d+)");
 
     /** The platform of this Java, in the words of {@code uname}. */
     private static final String PLATFORM =
@@ -82,12 +82,12 @@ final class Installer {
         requireJavaRuns(host, plan.installation);
     }
 
-    /** @param settings the output of the host's {@code java -XshowSettings:properties} */
+    /** @param settings the output of {@code java -XshowSettings:properties} for each Java of the host */
     static Path javaHome(String platform, String settings) {
-        Matcher found = JAVA_SETTINGS.matcher(settings);
-        if (found.find() && Integer.parseInt(found.group(2)) >= MIN_JAVA_VERSION) return Path.of(found.group(1));
+        for (Matcher found = JAVA_SETTINGS.matcher(settings); found.find(); )
+            if (Integer.parseInt(found.group(2)) >= MIN_JAVA_VERSION) return Path.of(found.group(1));
         throw new CommandFailed(
-                "It is %s, so it cannot run the Java of this machine, which is for %s. Install a JDK %d or newer on the host, as `java` on its PATH."
+                "It is %s, so it cannot run the Java of this machine, which is for %s. Install a JDK %d or newer on the host, with its package manager, with sdkman or in ~/.jdks."
                         .formatted(platform, PLATFORM, MIN_JAVA_VERSION));
     }
 

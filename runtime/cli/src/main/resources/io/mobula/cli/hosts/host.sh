@@ -35,7 +35,15 @@ inspect() {
   if read_installation; then answer java "$java" && answer class-path "$class_path"; fi
 }
 
-describe_java() { "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XshowSettings:properties -version || true; }
+# Prints the settings of each Java, the user's choice first. The folders are those of bin/find-jdk for Linux,
+# because tools such as sdkman often set their variables only in interactive shells.
+describe_java() {
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XshowSettings:properties -version || true
+  for jdk in /usr/lib/jvm/* /opt/java/* /opt/jdk* /usr/local/jdk* /usr/java/* \
+    ~/.sdkman/candidates/java/* ~/.jdks/* ~/.asdf/installs/java/* ~/.local/share/mise/installs/java/*; do
+    [ ! -x "$jdk/bin/javac" ] || "$jdk/bin/java" -XshowSettings:properties -version || true
+  done
+}
 
 # keep_bundles NAME...: deletes unfinished copies, and the other bundles from which neither node nor supervisor runs.
 keep_bundles() {

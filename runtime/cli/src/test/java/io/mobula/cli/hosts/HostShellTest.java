@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.cluster.CommandFailed;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -69,6 +72,26 @@ class HostShellTest {
     }
 
     @Test
+    void findsAJdkThatOnlyAnInteractiveShellWouldKnow() throws Exception {
+        Path bin = Files.createDirectories(dir.resolve(".sdkman/candidates/java/25-tem/bin"));
+        for (String program : List.of("java", "javac"))
+            Files.setPosixFilePermissions(
+                    Files.writeString(bin.resolve(program), "echo from sdkman"),
+                    PosixFilePermissions.fromString("rwx------"));
+
+        assertTrue(run("describe_java").contains("from sdkman"));
+    }
+
+    @Test
+    void takesTheFirstJavaThatIsNewEnough() {
+        String settings = Stream.of(17, 25, 26, 21)
+                .map("java.home = /jdk-%1$d\njava.specification.version = %1$d\n"::formatted)
+                .collect(Collectors.joining());
+
+        assertEquals(Path.of("/jdk-25"), Installer.javaHome("Linux aarch64", settings));
+    }
+
+    @Test
     void aSlowAnswerIsNoWrongClock() throws Exception {
         Map<String, String> answers = call("inspect");
         Instant there = Instant.ofEpochSecond(Long.parseLong(answers.get("seconds")));
@@ -79,15 +102,19 @@ class HostShellTest {
     }
 
     private Map<String, String> call(String... words) throws IOException, InterruptedException {
+        return HostShell.answers(run(words));
+    }
+
+    private String run(String... words) throws IOException, InterruptedException {
         Path script = Files.writeString(
                 dir.resolve("script"),
                 CRONTAB + "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
-        Process shell = new ProcessBuilder("sh")
+        Process shell = new ProcessBuilder("env", "HOME=" + dir, "sh")
                 .redirectInput(script.toFile())
                 .redirectErrorStream(true)
                 .start();
         String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, shell.waitFor(), output);
-        return HostShell.answers(output);
+        return output;
     }
 }
