@@ -2,11 +2,13 @@ package io.mobula.cli.slurm;
 
 import io.mobula.cli.cluster.CommandFailed;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +24,10 @@ record Share(String machine, int cpus, OptionalLong memoryBytes, int gpus) {
     /** Matches {@code gpu:2(IDX:0-1)}, {@code gpu:a100:2(IDX:0,3)} and {@code gpu(CNT:2)}. */
     private static final Pattern GPUS = Pattern.compile("(?:^|,)gpu(?::[^:(,]+)?(?::|\\(CNT:)(\\d+)(?:\\(IDX|\\))");
 
-    /** The shares of the job in which this process runs. Its variables would describe only the first machine. */
+    /** Matches {@code 8}, and {@code 8(x2)} for two machines. */
+    private static final Pattern CPU_COUNT = Pattern.compile("(\\d+)(?:\\(x(\\d+)\\))?");
+
+    /** The shares of the job in which this process runs. Its variables have the memory and GPUs of only the first machine. */
     static List<Share> ofOwnJob(Slurm slurm) {
         String job = slurm.ownJob();
         if (slurm.environment().containsKey("SLURM_HET_SIZE"))
@@ -40,7 +45,24 @@ record Share(String machine, int cpus, OptionalLong memoryBytes, int gpus) {
         if (shares.isEmpty())
             throw new CommandFailed("`scontrol --details show job %s` lists no machines. Check that the job still runs."
                     .formatted(job));
-        return shares;
+        return withUsableCpus(shares, slurm.environment().getOrDefault("SLURM_JOB_CPUS_PER_NODE", ""));
+    }
+
+    /** {@code CPU_IDs} lists all threads of each core, even if the job may use only one. These counts leave out the others. */
+    private static List<Share> withUsableCpus(List<Share> shares, String counts) {
+        var usable = new ArrayList<Integer>();
+        for (Matcher count = CPU_COUNT.matcher(counts); count.find(); ) {
+            int machines = count.group(2) == null ? 1 : Integer.parseInt(count.group(2));
+            usable.addAll(Collections.nCopies(machines, Integer.parseInt(count.group(1))));
+        }
+        if (usable.size() != shares.size()) return shares; // the variable is missing, or the job was resized
+        return IntStream.range(0, shares.size())
+                .mapToObj(i -> shares.get(i).withMaxCpus(usable.get(i)))
+                .toList();
+    }
+
+    private Share withMaxCpus(int max) {
+        return new Share(machine, Math.min(cpus, max), memoryBytes, gpus);
     }
 
     /** The last task of an array has the id of the array, for which Slurm describes all tasks. */

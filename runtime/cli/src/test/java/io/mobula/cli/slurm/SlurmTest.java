@@ -12,6 +12,7 @@ import io.mobula.config.ControlPeer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -66,6 +67,20 @@ class SlurmTest {
                         new Share("d", 1, OptionalLong.empty(), 2)),
                 Share.ofOwnJob(slurm.inJob(7)));
         assertRefused("needs an allocation", () -> Share.ofOwnJob(new Slurm(Map.of())));
+    }
+
+    @Test
+    void threadsThatTheJobMayNotUseAreNoCpus() throws IOException {
+        slurm.answer("scontrol", """
+                JobId=7 JobName=fit
+                     Nodes=a,b CPU_IDs=0-7 Mem=0 GRES=
+                     Nodes=c CPU_IDs=0-3 Mem=0 GRES=
+                """);
+        var variables = new HashMap<>(slurm.inJob(7).environment());
+        variables.put("SLURM_JOB_CPUS_PER_NODE", "4(x2),2");
+        assertEquals(
+                List.of(4, 4, 2),
+                Share.ofOwnJob(new Slurm(variables)).stream().map(Share::cpus).toList());
     }
 
     @Test
