@@ -80,8 +80,25 @@ final class HostShell {
     /** Unpacks a bundle. It gets its name only when it is whole. */
     void unpack(String bundle, InputStream archive) throws InterruptedException {
         run(List.of("begin_bundle", bundle));
-        execute(List.of("tar", "-xozf", "-", "-C", folder + "/bundles/" + bundle + ".part"), archive);
+        try {
+            execute(List.of("tar", "-xozf", "-", "-C", folder + "/bundles/" + bundle + ".part"), archive);
+        } catch (CommandFailed failed) {
+            throw discard(bundle, failed);
+        }
         run(List.of("finish_bundle", bundle));
+    }
+
+    /** {@code df} may not show a user's quota. A part that has filled the quota would stop the user's other programs. */
+    private CommandFailed discard(String bundle, CommandFailed cause) throws InterruptedException {
+        try {
+            run(List.of("discard_bundle", bundle));
+        } catch (CommandFailed disconnected) {
+            return cause; // the next copy deletes the part
+        }
+        return new CommandFailed(
+                "%s%nIf your disk quota is full, make ~/.mobula-hosts a link to a larger disk. Each host needs its own copy, also in a shared home folder."
+                        .formatted(cause.getMessage()),
+                cause);
     }
 
     /** Returns all that the call prints. */

@@ -67,6 +67,8 @@ begin_bundle() {
 
 finish_bundle() { mv "bundles/$1.part" "bundles/$1"; }
 
+discard_bundle() { rm -rf "bundles/$1.part"; }
+
 # put FILE TEXT: replaces the file in one step. Only this user can read it.
 put() {
   if [ -f "$1" ] && [ "$(cat "$1" && echo .)" = "$2." ]; then return; fi

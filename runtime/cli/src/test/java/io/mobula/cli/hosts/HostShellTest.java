@@ -55,6 +55,15 @@ class HostShellTest {
     }
 
     @Test
+    void aDiscardedCopyLeavesNothing() throws Exception {
+        call("begin_bundle", "java-1");
+        Files.writeString(dir.resolve("bundles/java-1.part/release"), "half");
+        call("discard_bundle", "java-1");
+
+        assertEquals(List.of(), List.of(dir.resolve("bundles").toFile().list()));
+    }
+
+    @Test
     void anotherProcessWithTheOldIdIsNoSupervisor() throws Exception {
         Files.writeString(dir.resolve("process"), ProcessHandle.current().pid() + " 1 an-earlier-boot\n");
 
