@@ -37,7 +37,7 @@
       <artifactId>url-connection-client</artifactId>
       <version>${version.awssdk}</version>
     </dependency>
-    <!-- The SDK loads these for profiles with a role, for web identity and for SSO. -->
+    <!-- The SDK loads these for profiles with a role, for web identity, for SSO and for `aws login`. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
@@ -73,6 +73,22 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>ssooidc</artifactId>
+      <version>${version.awssdk}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>signin</artifactId>
       <version>${version.awssdk}</version>
       <scope>runtime</scope>
       <exclusions>

@@ -41,6 +41,8 @@ class AmazonRulesTest {
             [profile web]
             role_arn = arn:aws:iam::123456789012:role/writer
             web_identity_token_file = TOKEN_FILE
+            [profile login]
+            login_session = ada
             [profile sso]
             sso_session = company
             sso_account_id = 123456789012
@@ -122,6 +124,13 @@ class AmazonRulesTest {
         var _ = withProfile(profile).saveJson("number", 1);
         assertTrue(uploads.getFirst().contains("Credential=role-id/"), uploads::toString);
         assertTrue(uploads.getFirst().endsWith(" role-token"), uploads::toString);
+    }
+
+    @Test
+    void aProfileOfAwsLoginLooksForItsSession() {
+        String said = assertThrows(IOException.class, () -> withProfile("login").saveJson("number", 1))
+                .getMessage();
+        assertTrue(said.contains("login_session `ada` not found"), said);
     }
 
     @Test

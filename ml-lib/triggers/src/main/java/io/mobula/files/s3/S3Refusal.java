@@ -21,7 +21,7 @@ final class S3Refusal extends IOException implements RetryAfter {
     final transient HttpHeaders headers;
 
     S3Refusal(int status, HttpHeaders headers, S3Page answer, S3Server server, Optional<Keys> keys) {
-        super("the server answered " + status + detail(answer, keys) + ". " + remedy(status, answer, server));
+        super("the server answered " + status + detail(answer, keys) + ". " + remedy(status, headers, answer, server));
         this.status = status;
         this.code = answer.field("Code");
         this.headers = headers;
@@ -38,7 +38,7 @@ final class S3Refusal extends IOException implements RetryAfter {
         return (code.matches("[A-Za-z]{1,60}") ? " " + code : "") + (text.isEmpty() ? "" : " (" + text + ")");
     }
 
-    private static String remedy(int status, S3Page answer, S3Server server) {
+    private static String remedy(int status, HttpHeaders headers, S3Page answer, S3Server server) {
         if (status >= 500 || status == 429 || PASSING.contains(answer.field("Code")))
             return "Check the server, and try again";
         return switch (status) {
@@ -47,8 +47,15 @@ final class S3Refusal extends IOException implements RetryAfter {
                 answer.field("Code").equals("NoSuchKey")
                         ? "Correct the name of the file"
                         : "Create the bucket, or correct its name";
-            default -> "Check the bucket, the region and the endpoint";
+            default -> "Check the bucket, the region and the endpoint" + regionHint(headers);
         };
+    }
+
+    private static String regionHint(HttpHeaders headers) {
+        return headers.firstValue("x-amz-bucket-region")
+                .filter(region -> region.matches("[a-z0-9-]{1,30}"))
+                .map(region -> ". The bucket is in the region " + region)
+                .orElse("");
     }
 
     /** Whether the same request may succeed later. */

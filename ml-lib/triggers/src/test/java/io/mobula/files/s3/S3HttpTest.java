@@ -143,6 +143,16 @@ class S3HttpTest {
     }
 
     @Test
+    void aRedirectNamesTheRegionOfTheBucket() {
+        answers.add(exchange -> {
+            exchange.getResponseHeaders().set("x-amz-bucket-region", "ap-south-1");
+            answer(301, "").handle(exchange);
+        });
+        String message = assertThrows(IOException.class, this::list).getMessage();
+        assertTrue(message.contains("The bucket is in the region ap-south-1"), message);
+    }
+
+    @Test
     void aMissingBucketIsNoMissingFile() {
         answers.add(answer(404, "<Error><Code>NoSuchBucket</Code></Error>"));
         assertThrows(IOException.class, () -> files(1).open(FILE));
