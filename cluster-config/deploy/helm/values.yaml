@@ -25,6 +25,9 @@ volumeMounts: []
 podAnnotations: {}
 podLabels: {}
 
+# Limits of the operator, the autoscaler and the init container of each node, such as { cpu: 1 }. The default memory is 384Mi.
+helperLimits: {}
+
 # The service account of the nodes.
 serviceAccount:
   # An account that exists. Empty: the chart makes RELEASE-node, with these annotations.

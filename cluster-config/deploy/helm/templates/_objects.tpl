@@ -58,7 +58,7 @@ resources:
   requests:
     cpu: 50m
   limits:
-    memory: 384Mi
+    {{- merge (dict) (.Values.helperLimits | default dict) (dict "memory" "384Mi") | toYaml | nindent 4 }}
 {{- end }}
 
 {{/* The fields that the pods of the operator and the autoscaler share. */}}

@@ -82,6 +82,7 @@ final class PodLease implements AutoCloseable {
         String uid = wait.repeatWhileBusy(() -> kubectl.create(job));
         takenNanos = System.nanoTime();
         renewer.start();
+        // The Job is only an owner. As the pod's controller, it would disown the pod or delete it.
         for (ObjectNode owned : List.of(manifest.secret(), pod)) {
             owned.withArray("/metadata/ownerReferences")
                     .addObject()
