@@ -7,7 +7,7 @@ import types
 import pytest
 
 from mobula._errors import UnfitValue
-from mobula._remote import state
+from mobula._remote import key_arguments, state
 
 KINDS = {
     "dataclass": "@dataclass\nclass Card: {}",
@@ -56,6 +56,7 @@ def save(value):
 def read(saved, kind=Holder):
     actor = kind()
     state.restore(actor, saved)
+    state.forget(actor)
     return actor.value
 
 
@@ -81,6 +82,37 @@ def test_another_name_or_type_is_refused_or_migrated(version, kind, fields, word
     with pytest.raises(UnfitValue, match=words):
         read(saved)
     assert read(save(read(saved, Migrating))) == [{"points": 70}]
+
+
+@pytest.mark.parametrize("other", KINDS)
+@pytest.mark.parametrize("first", KINDS)
+def test_another_kind_of_class_has_the_same_values_or_is_refused(version, first, other):
+    saved = save(version(KINDS[first].format("points: int = 0")).Card(points=70))
+    version(KINDS[other].format("points: int = 0"))
+    if first != other and {first, other} & {"tuple", "pydantic"}:
+        with pytest.raises(UnfitValue, match="changed its kind"):
+            read(saved)
+    else:
+        assert read(saved).points == 70
+
+
+@each_kind
+def test_an_earlier_version_that_only_reads_keeps_the_newer_fields(version, kind):
+    saved = save(version(kind.format("points: int; level: int")).Card(points=70, level=5))
+    version(kind.format("points: int"))
+    actor = Holder()
+    state.restore(actor, saved)
+    assert state.snapshot(actor) == saved
+    actor.value = 1
+    assert read(state.snapshot(actor)) == 1
+
+
+def test_the_arguments_of_a_saved_send_keep_their_meaning(version):
+    text = "Op = Enum('Op', '{}DEBIT')\nclass Pay(NamedTuple): {}"
+    first = version(text.format("", "source: str; target: str"))
+    sent = pickle.dumps(key_arguments.wrapped([7, [first.Op.DEBIT, range(2)], first.Pay("ada", "bo")]))
+    second = version(text.format("CREDIT ", "target: str; source: str"))
+    assert pickle.loads(sent) == [7, [second.Op.DEBIT, range(2)], second.Pay(source="ada", target="bo")]
 
 
 def test_members_of_enums_keep_their_names(version):

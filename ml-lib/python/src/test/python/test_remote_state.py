@@ -159,6 +159,7 @@ class Cart(mobula.Restorable):
     def __init__(self, key): self.items = []
     def snapshot(self): return self.items
     def restore(self, items): self.items = items
+    def has(self, item): return item in self.items
     def add(self):
         self.items.append(Item(Size.M))
         return [item.label() for item in self.items if isinstance(item, Item) and item.size is Size.M]
@@ -171,7 +172,10 @@ def test_a_state_gets_the_classes_of_a_new_version():
     assert get(cell(SHOP)["cart"].add.remote()) == ["old M"]
     with pytest.raises(MobulaError, match=r"cannot read the saved state.*does not use Item"):
         get(cell(SHOP.replace("Item", "Article"))["cart"].add.remote())
-    assert get(cell(SHOP.replace("old", "new"))["cart"].add.remote()) == ["new M", "new M"]
+    cart = cell(SHOP.replace("old", "new").replace("size: Size", "size: Size; count: int = 1"))["cart"]
+    assert get(cart.add.remote()) == ["new M", "new M"]
+    other = cell(SHOP.replace(".define(Cart)", ""))
+    assert get(cart.has.remote(item=other["Item"](other["Size"].M)))
     by_key("shop").remove()
 
 

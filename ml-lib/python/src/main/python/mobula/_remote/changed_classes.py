@@ -1,8 +1,11 @@
 """Fits stored objects to classes that have changed, or refuses them. The rules are those of Java's `EarlierForm`."""
 
+import collections
+import copy
 import dataclasses
 import enum
 import functools
+import numbers
 import operator
 import re
 import types
@@ -11,9 +14,19 @@ from typing import Any
 
 from mobula._remote.shapes import Shape, fields_of, shape_of
 
+_WIDER: dict[type, type] = {int: numbers.Integral, float: numbers.Real}
+_NO_DEFAULT = "_MISSING_TYPE", "sentinel", "PydanticUndefinedType"
+"""The class of a script has copies of these marks, so only their types tell."""
+
 
 class ChangedClass(Exception):
     """A stored value might get another meaning."""
+
+
+def check_layout(kind: type, stored: Shape) -> None:
+    present = shape_of(kind).layout
+    if present and present.split()[0] != stored.layout.split()[0]:
+        raise ChangedClass(f"{kind.__name__} has changed its kind from {stored.layout} to {present}")
 
 
 def names_of_value(stored: Shape, value: object) -> list[str]:
@@ -42,6 +55,8 @@ def fitted(kind: type, stored: Shape, values: dict[str, Any]) -> dict[str, Any]:
     for name in earlier:
         if values.get(name) is None:
             continue
+        if name in stored and name not in present and hasattr(kind, name):
+            raise ChangedClass(f"The field {name} of {kind.__name__} is now an attribute of the class")
         if name not in present and added:
             raise ChangedClass(
                 f"The field {name} of {kind.__name__} is gone and {added[0]} is new, "
@@ -59,7 +74,7 @@ def fitted(kind: type, stored: Shape, values: dict[str, Any]) -> dict[str, Any]:
     return values | _defaults(kind, added)
 
 
-def _fields_among(kind: type, values: dict[str, Any]) -> Shape:
+def _fields_among(kind: type, values: dict[str, Any]) -> dict[str, str]:
     """Other classes than these may have attributes that were never fields."""
     has_only_fields = dataclasses.is_dataclass(kind) and not hasattr(kind, "__post_init__")
     if not (has_only_fields or hasattr(kind, "model_fields")):
@@ -79,26 +94,32 @@ def _fits(value: Any, hint: Any) -> bool:
     origin, parts = typing.get_origin(hint) or hint, typing.get_args(hint)
     if origin in (typing.Union, types.UnionType):
         return any(_fits(value, part) for part in parts)
+    if origin is typing.Literal:
+        return value in parts
+    if origin is typing.Annotated or hasattr(hint, "__supertype__"):
+        return _fits(value, parts[0] if parts else hint.__supertype__)
     if not isinstance(origin, type) or origin.__module__ == "typing":
         return True
     try:
-        if not isinstance(value, int | float if origin is float else origin):
+        if not isinstance(value, _WIDER.get(origin, origin)):
             return False
     except TypeError:  # a protocol or a TypedDict
         return True
-    if parts and isinstance(value, list | set | frozenset | dict) and value:
+    if parts and isinstance(value, list | tuple | set | frozenset | dict | collections.deque) and value:
         return any(_fits(item, parts[0]) for item in value)
     return True
 
 
 def _defaults(kind: type, names: list[str]) -> dict[str, Any]:
     """Those of a dataclass or a pydantic model. Any other class has its defaults as attributes."""
+    fields: dict[str, Any] = {}
+    for holder in "__dataclass_fields__", "model_fields", "__private_attributes__":
+        fields |= getattr(kind, holder, {})
     defaults = {}
-    for name in names:
-        if field := getattr(kind, "__dataclass_fields__", {}).get(name):
-            value = field.default if field.default_factory is dataclasses.MISSING else field.default_factory()
-            if value is not dataclasses.MISSING:
-                defaults[name] = value
-        elif (field := getattr(kind, "model_fields", {}).get(name)) and not field.is_required():
-            defaults[name] = field.get_default(call_default_factory=True)
+    for name in filter(fields.__contains__, names):
+        make, value = fields[name].default_factory, fields[name].default
+        if callable(make):
+            defaults[name] = make()
+        elif type(value).__name__ not in _NO_DEFAULT:
+            defaults[name] = value if dataclasses.is_dataclass(kind) else copy.deepcopy(value)
     return defaults

@@ -10,13 +10,14 @@ from typing import Any, NoReturn
 from mobula._names import signature_of
 from mobula._protocol import caller
 from mobula._protocol.packing import Objects
-from mobula._remote import actors, calls, options, state
+from mobula._remote import actors, calls, key_arguments, options, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef
 
+_SHAPES_SINCE_PROTOCOL = 7
 _PLAIN_OPTIONS = {"where": "where", "max_attempts": "attempts"}
 _TIME_OPTIONS = {"sleep_after": "sleepNanos", "call_timeout": "timeoutNanos"}
 
@@ -86,6 +87,12 @@ class ActorsByKey(Constant):
         return current().ask(question, self.namespace, self.name, *arguments, turn=turn)
 
 
+def _all_nodes_read_shapes() -> bool:
+    connection = current()
+    connection.reads_shapes = connection.reads_shapes or connection.ask("has_protocol", _SHAPES_SINCE_PROTOCOL)
+    return connection.reads_shapes
+
+
 def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
     if not isinstance(kind, type) or not issubclass(kind, state.Restorable):
         raise TypeError("define() takes a class that extends mobula.Restorable, without @mobula.remote")
@@ -137,6 +144,8 @@ class KeyMethod(Constant):
         return ObjectRefGenerator(self._call(options.STREAM, args, kwargs))
 
     def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+        if (values := key_arguments.wrapped([*args, *kwargs.values()])) and _all_nodes_read_shapes():
+            args, kwargs = tuple(values[: len(args)]), dict(zip(kwargs, values[len(args) :], strict=True))
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(self._name)
         call = self._key, self._name, results, packed, Objects(dependencies)
         return self._actors._ask("call_key", *call, turn=caller.key_turn())

@@ -16,12 +16,26 @@ from typing import Any
 from mobula._names import MAIN, annotations_of
 from mobula._snapshot import module_path
 
-Shape = dict[str, str]
-"""The type of each field, or the value of each member of an enum."""
+FROZEN_SLOTS = "object with frozen slots"
+OWN_STATE = "object with __setstate__"
+PYDANTIC = "pydantic model"
 
 _START = pickle.PROTO + bytes([5]) + pickle.BINUNICODE
 _LENGTH = struct.Struct("<I")
 _NO_FIELD = re.compile("ClassVar|InitVar|KW_ONLY")
+
+
+class Shape(dict[str, str]):
+    """The type of each field, or the value of each member of an enum."""
+
+    def __init__(self, layout: str = "", parts: Iterable[tuple[str, str]] = ()) -> None:
+        super().__init__(parts)
+        self.layout = layout
+        """The way in which the class is pickled. Empty if it is unknown, or if the class is a library's."""
+
+    def equals(self, other: "Shape") -> bool:
+        """The order counts too."""
+        return (self.layout, *self.items()) == (other.layout, *other.items())
 
 
 def name_of(kind: type) -> str:
@@ -49,16 +63,26 @@ def fields_of(kind: type) -> dict[str, Any]:
 
 @functools.lru_cache(maxsize=1024)
 def shape_of(kind: type) -> Shape:
-    """Empty for a class of a library, and for one that declares no fields."""
     if not is_own(kind):
-        return {}
+        return Shape()
     if issubclass(kind, enum.Enum):
-        return {name: repr(member.value) for name, member in kind.__members__.items()}
-    return {name: hint.__name__ if type(hint) is type else str(hint) for name, hint in fields_of(kind).items()}
+        return Shape("enum", ((name, repr(member.value)) for name, member in kind.__members__.items()))
+    types = {name: hint.__name__ if type(hint) is type else str(hint) for name, hint in fields_of(kind).items()}
+    return Shape(_layout_of(kind), types.items())
+
+
+def _layout_of(kind: Any) -> str:
+    """The layouts that begin with `object` can read each other's pickles."""
+    if issubclass(kind, tuple) and hasattr(kind, "_fields"):
+        return "named tuple"
+    if not hasattr(kind, "__setstate__"):
+        return "object with slots" if getattr(kind, "__slots__", ()) else "object"
+    known = {"dataclasses": FROZEN_SLOTS, "pydantic.main": PYDANTIC}
+    return known.get(getattr(kind.__setstate__, "__module__", ""), OWN_STATE)
 
 
 def add_to(pickled: bytes, classes: Iterable[type]) -> bytes:
-    shapes = {name_of(kind): shape for kind in classes if (shape := shape_of(kind))}
+    shapes = {name_of(kind): [shape.layout, shape] for kind in classes if (shape := shape_of(kind)).layout}
     if not shapes:
         return pickled
     text = json.dumps(shapes, separators=(",", ":")).encode()
@@ -71,4 +95,5 @@ def stored_in(saved: bytes) -> dict[str, Shape]:
         return {}
     begin = len(_START) + _LENGTH.size
     end = begin + _LENGTH.unpack_from(saved, len(_START))[0]
-    return dict(json.loads(saved[begin:end])) if saved[end : end + 1] == pickle.POP else {}
+    stored = json.loads(saved[begin:end]) if saved[end : end + 1] == pickle.POP else {}
+    return {name: Shape(layout, parts.items()) for name, (layout, parts) in stored.items()}

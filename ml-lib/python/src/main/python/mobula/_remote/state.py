@@ -17,6 +17,9 @@ _Sent = dict[tuple[str, str], set[Any]]
 _sent: _Sent = {}
 """The classes and functions that have come with the actor class of this worker, by module and name."""
 
+_of_other_version: dict[int, tuple[bytes, bytes]] = {}
+"""By the id of an actor: its state as this version writes it, and as it is stored. A read keeps unknown fields."""
+
 
 class Restorable(abc.ABC):
     """The base class of an actor whose state is saved after each call, and of actors by key.
@@ -62,23 +65,44 @@ def _sent_with(kind: type) -> _Sent:
 
 
 def snapshot(actor: Restorable) -> bytes:
-    state, stream = actor.snapshot(), io.BytesIO()
-    pickler = _StatePickler(stream)
+    state = actor.snapshot()
     try:
-        pickler.dump(state)
+        saved = _write(state)
     except Exception as error:
         raise UnfitValue(f"The snapshot of {type(actor).__name__} cannot be saved: {error}") from None
-    return shapes.add_to(stream.getvalue(), pickler.classes)
+    if (of_other := _of_other_version.get(id(actor))) and of_other[0] == saved:
+        return of_other[1]
+    forget(actor)
+    return saved
 
 
 def restore(actor: Restorable, saved: bytes) -> None:
     try:
-        state = _read(type(actor), saved, _sent)
+        state, has_other_classes = _read(type(actor), saved, _sent)
+        if has_other_classes:
+            _of_other_version[id(actor)] = _write(state), saved
     except Exception as error:
         raise UnfitValue(
             f"This version of {type(actor).__name__} cannot read the saved state, which is kept. {summary(error)}"
         ) from None
     actor.restore(state)
+
+
+def forget(actor: object) -> None:
+    _of_other_version.pop(id(actor), None)
+
+
+def own_version_of(module: str, name: str) -> Any:
+    """The class with this name that has come with the actor class of this worker. None unless there is exactly one."""
+    found = _sent.get((module, name), ())
+    return next(iter(found)) if len(found) == 1 else None
+
+
+def _write(state: Any) -> bytes:
+    stream = io.BytesIO()
+    pickler = _StatePickler(stream)
+    pickler.dump(state)
+    return shapes.add_to(stream.getvalue(), pickler.classes)
 
 
 def try_on(kind: type, states: dict[str, bytes]) -> None:
@@ -96,14 +120,14 @@ def try_on(kind: type, states: dict[str, bytes]) -> None:
             ) from error
 
 
-def _read(kind: Any, saved: bytes, sent: _Sent) -> Any:
+def _read(kind: Any, saved: bytes, sent: _Sent) -> state_readers.Read:
     find_sent = functools.partial(_named, sent=sent)
     try:
         return state_readers.read(saved, find_sent)
     except Exception:
         if not hasattr(kind, "migrate_state"):
             raise
-    return kind.migrate_state(state_readers.read_as_data(saved, find_sent))
+    return state_readers.Read(kind.migrate_state(state_readers.read_as_data(saved, find_sent)), False)
 
 
 class _StatePickler(pickle.Pickler):

@@ -1,12 +1,13 @@
 """Reads the pickle of a saved state with the classes of this version, or as data for a migration."""
 
+import contextlib
 import enum
 import functools
 import inspect
 import io
 import pickle
 from collections.abc import Callable
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 from mobula._remote import changed_classes, shapes
 from mobula._remote.shapes import Shape
@@ -18,22 +19,25 @@ _FINDS_SENT = "mobula._remote.state", "_named"
 _Find = Callable[[str, str], Any]
 
 
-def read(saved: bytes, find_sent: _Find) -> Any:
+class Read(NamedTuple):
+    value: Any
+    has_other_classes: bool
+    """Whether a class differs from its stored shape."""
+
+
+def read(saved: bytes, find_sent: _Find) -> Read:
     """Raises an exception if a stored value might get another meaning."""
     stored = shapes.stored_in(saved)
 
     def unchanged(find: _Find, module: str, name: str) -> Any:
         found = find(module, name)
-        shape = stored.get(f"{module}:{name}", {})
-        if isinstance(found, type) and list(shapes.shape_of(found).items()) != list(shape.items()):
+        if isinstance(found, type) and not shapes.shape_of(found).equals(stored.get(f"{module}:{name}", Shape())):
             raise _OtherShape
         return found
 
-    try:
-        return _Reader(saved, find_sent, unchanged).load()
-    except _OtherShape:
-        pass
-    return _FittingReader(saved, find_sent).load()
+    with contextlib.suppress(_OtherShape):
+        return Read(_Reader(saved, find_sent, unchanged).load(), False)
+    return Read(_FittingReader(saved, find_sent).load(), bool(stored))
 
 
 def read_as_data(saved: bytes, find_sent: _Find) -> Any:
@@ -47,7 +51,7 @@ def read_as_data(saved: bytes, find_sent: _Find) -> Any:
             found = None
         if found is not None and not _has_only_fields(found):
             return found
-        shape = stored.get(f"{module}:{name}") or (shapes.shape_of(found) if found else {})
+        shape = stored.get(f"{module}:{name}") or (shapes.shape_of(found) if found else Shape())
         return _StandIn(name, (_Fields,), {"shape": shape})
 
     return _Reader(saved, find_sent, stand_in).load()
@@ -66,7 +70,19 @@ def _attributes(state: Any, names: Shape) -> dict[str, Any]:
         return dict(zip(names, state, strict=True))
     if isinstance(state, tuple):
         return {**(state[0] or {}), **state[1]}
-    return dict(state.get("__dict__", state))
+    extra, private = state.get("__pydantic_extra__") or {}, state.get("__pydantic_private__") or {}
+    return {**state.get("__dict__", state), **extra, **private}
+
+
+def _parts_of_model(kind: Any, state: dict[str, Any], values: dict[str, Any]) -> dict[str, Any]:
+    """Divides the attributes as pydantic does."""
+    private = {name: values.pop(name) for name in kind.__private_attributes__ if name in values}
+    extra = state["__pydantic_extra__"]
+    return {
+        "__pydantic_private__": private if kind.__private_attributes__ else None,
+        "__pydantic_extra__": extra and {name: values.pop(name) for name in extra if name not in kind.model_fields},
+        "__dict__": values,
+    }
 
 
 class _OtherShape(Exception):
@@ -94,15 +110,25 @@ class _FittingReader(pickle._Unpickler):
     def __init__(self, saved: bytes, find_sent: _Find) -> None:
         super().__init__(io.BytesIO(saved))
         self._find_sent, self._stored = find_sent, shapes.stored_in(saved)
+        self._shapes: dict[type, Shape] = {}
         steps = {pickle.REDUCE: self._fit_member, pickle.NEWOBJ: self._fit_tuple, pickle.BUILD: self._fit_object}
         fitting = {code[0]: functools.partial(_fit_first, fit, self.dispatch[code[0]]) for code, fit in steps.items()}
         vars(self)["dispatch"] = self.dispatch | fitting
 
     def find_class(self, module: str, name: str) -> Any:
-        return self._find_sent if (module, name) == _FINDS_SENT else super().find_class(module, name)
+        if (module, name) == _FINDS_SENT:
+            return functools.partial(self._note, self._find_sent)
+        return self._note(super().find_class, module, name)
+
+    def _note(self, find: _Find, module: str, name: str) -> Any:
+        found, stored = find(module, name), self._stored.get(f"{module}:{name}")
+        if isinstance(found, type) and stored is not None:
+            changed_classes.check_layout(found, stored)
+            self._shapes[found] = stored
+        return found
 
     def _shape(self, kind: type) -> Shape:
-        return self._stored.get(shapes.name_of(kind), {})
+        return self._shapes.get(kind, Shape())
 
     def _fit_member(self, kind: Any, arguments: Any) -> Any:
         if not (isinstance(kind, type) and issubclass(kind, enum.Enum)):
@@ -119,16 +145,15 @@ class _FittingReader(pickle._Unpickler):
     def _fit_object(self, made: Any, state: Any) -> Any:
         kind: Any = type(made)
         present, stored = shapes.shape_of(kind), self._shape(kind)
-        setter = getattr(getattr(kind, "__setstate__", None), "__module__", None)
-        if not present or setter not in (None, "dataclasses", "pydantic.main"):
-            return state  # its own __setstate__ knows best
-        if list(present.items()) == list(stored.items()) or (isinstance(state, list) and not stored):
+        if present.layout in ("", shapes.OWN_STATE) or present.equals(stored):
+            return state
+        if isinstance(state, list) and not stored:
             return state
         values = changed_classes.fitted(kind, stored, _attributes(state, stored))
-        if setter == "dataclasses":
+        if present.layout == shapes.FROZEN_SLOTS:
             return [values[name] for name in present]
-        if setter:
-            return state | {"__dict__": values}
+        if present.layout == shapes.PYDANTIC:
+            return state | _parts_of_model(kind, state, values)
         slots = {
             name: values.pop(name) for name in list(values) if inspect.ismemberdescriptor(getattr(kind, name, None))
         }

@@ -38,4 +38,4 @@ class AwakeKeys:
         self.objects[key] = self.kind(key.text, *arguments.positional, **arguments.named)
 
     def sleep(self, key: Key) -> None:
-        self.objects.pop(key, None)  # its constructor may have failed
+        state.forget(self.objects.pop(key, None))  # its constructor may have failed

@@ -93,10 +93,10 @@ public sealed interface ShardRequest {
      * A send in the form in which shards store it. If it fails and is not within a {@link Once}, the receiver keeps it
      * (KEY-11). Since protocol version 7, like the next six requests.
      *
-     * @param classFile has the lambda, if the sender's present version lacks it (KEY-14)
+     * @param classFiles have the lambda, if the sender's present version lacks it (KEY-14)
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record StoredSend(String key, byte[] entry, Optional<byte[]> classFile) implements InTurn {}
+    record StoredSend(String key, byte[] entry, Optional<byte[]> classFiles) implements InTurn {}
 
     /** Like {@link Delete}, but overtakes the waiting calls, and interrupts the running one. */
     record DeleteNow(String key) implements InTurn {}

@@ -80,8 +80,11 @@ record KeyActivityReport(Activity activity, Console console) {
     private void listFailed() {
         for (FailedWork work : activity.failed()) {
             String subject = work.receiver()
-                    .map(to -> "A send of key '%s' to key '%s' of %s"
-                            .formatted(work.key(), to.key(), to.name().text()))
+                    .map(to -> to.key().equals(work.key())
+                            ? "A send to key '%s' of %s"
+                                    .formatted(to.key(), to.name().text())
+                            : "A send of key '%s' to key '%s' of %s"
+                                    .formatted(work.key(), to.key(), to.name().text()))
                     .orElseGet(() ->
                             "Timer '%s' of key '%s'".formatted(work.timer().orElseThrow(), work.key()));
             String next = switch (work.state()) {

@@ -93,6 +93,22 @@ class FixedReceiverTest {
     }
 
     @Test
+    void anOldLambdaWithASwitchDoesNotReadTheNumbersOfAnotherEnum() throws Exception {
+        String source = SOURCE.replace(
+                "a.receive(n)); }",
+                "a.receive(switch (Op.DEBIT) { case DEBIT -> n; default -> 0; })); } enum Op { DEBIT }");
+        program(
+                source.replace("+= n;", "+= n / 0;"),
+                accounts -> accounts.of("payer")
+                        .run(payer -> ((Runnable) payer).run())
+                        .get());
+        program(
+                source.replace("{ DEBIT }", "{ CREDIT, DEBIT }"),
+                _ -> until("it is refused", () -> show("payer").contains("a switch on an enum")));
+        program(source, _ -> until("the sends arrive", () -> show("payee").contains("\"123\"")));
+    }
+
+    @Test
     void theyArriveAlthoughTheirLambdaIsGone() throws Exception {
         program(
                 SOURCE.replace("+= n;", "+= n / 0;"),

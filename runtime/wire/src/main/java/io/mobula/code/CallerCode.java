@@ -165,6 +165,15 @@ public final class CallerCode {
                 .map(bytes -> define(owner, ExitCalls.refused(bytes)));
     }
 
+    /** Whether the caller's version of a method has numbers that may mean something else in the actor's build of its class. */
+    public boolean mayMisread(String className, String method) {
+        String file = className.replace('.', '/') + ".class";
+        return read(actor, file).isPresent()
+                && read(caller, file)
+                        .filter(callers -> ClassPart.usesNumbersOfItsBuild(callers, method))
+                        .isPresent();
+    }
+
     private static Optional<byte[]> read(ClassLoader loader, String file) {
         try (InputStream in = loader.getResourceAsStream(file)) {
             return in == null ? Optional.empty() : Optional.of(in.readAllBytes());

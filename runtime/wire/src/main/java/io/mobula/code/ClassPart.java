@@ -54,6 +54,21 @@ final class ClassPart {
         return root.map(_ -> part.write(context));
     }
 
+    /** Whether the part of a method would use the ordinal of an enum, as a switch does, or a local or anonymous class. */
+    static boolean usesNumbersOfItsBuild(byte[] file, String method) {
+        ClassModel whole = ClassFile.of().parse(file);
+        var part = new ClassPart(whole, whole.thisClass().asSymbol());
+        for (MethodModel each : whole.methods())
+            if (each.methodName().equalsString(method)
+                    && each.code().isPresent()
+                    && (isStatic(each) || isLambda(method))) part.move(each);
+        return part.moved.values().stream()
+                .flatMap(each -> each.code().orElseThrow().elementStream())
+                .anyMatch(element -> element instanceof InvokeInstruction call
+                        && (call.name().equalsString("ordinal")
+                                || call.owner().asInternalName().matches(".*\\$\\d.*")));
+    }
+
     static boolean isLambda(String method) {
         return method.startsWith(LAMBDA);
     }

@@ -42,6 +42,7 @@ record KeyCall<R extends @Nullable Object>(
         if (!isStream(request))
             EntryValues.tryToEncode(request, from)
                     .ifPresent(bytes -> fields.setRequest(bytes)
+                            .setLambdaMethod(named.code().name())
                             .setLambdaHash(OutboxCall.lambdaHash(request, CodeHash::ofOwnCode))
                             .setInstructionsHash(OutboxCall.lambdaHash(request, CodeHash::ofLambda)));
         return fields;

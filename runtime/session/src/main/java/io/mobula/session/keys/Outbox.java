@@ -5,7 +5,6 @@ import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.ShardRequest;
-import io.mobula.code.CallerLoader;
 import io.mobula.code.Sha256;
 import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
@@ -81,9 +80,8 @@ final class Outbox {
                 .setId(turn.id())
                 .setFromKey(turn.key())
                 .build();
-        ClassLoader sender = turn.classes() instanceof CallerLoader both ? both.caller() : turn.classes();
         Optional<SavedLambdas.Source> lambda =
-                fields.hasLambdaClass() ? SavedLambdas.Source.find(fields.getLambdaClass(), sender) : Optional.empty();
+                fields.hasLambdaClass() ? lambdas.sourceOf(fields.getLambdaClass(), turn.classes()) : Optional.empty();
         OutboxCall call = asSavedSend(fields, Sha256.of(send.entry()), lambda);
         call.failed(error);
         return addChanges(List.of(call), changes);

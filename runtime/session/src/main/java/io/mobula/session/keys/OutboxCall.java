@@ -53,6 +53,7 @@ final class OutboxCall {
         return new OutboxCall(fields.toBuilder()
                 .setSavedSend(request instanceof ShardRequest.Call call && call.body() instanceof ActorAction<?>)
                 .setInstructionsHash(lambdaHash(request, CodeHash::ofLambda))
+                .setLambdaMethod(Questions.nameOf(request).code().name())
                 .build());
     }
 

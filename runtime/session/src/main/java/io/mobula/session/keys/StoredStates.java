@@ -9,6 +9,7 @@ import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.state.StateStorage;
 import io.mobula.wire.value.ItemTypes;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,14 +59,26 @@ record StoredStates(MobulaSession session, ClassLoader classes, Class<?> actor, 
         if (!plain.isComplete())
             throw new CodeException(
                     changed.code(),
-                    "It cannot be migrated, because it has parts that are no plain data, such as a handle or a cycle. "
-                            + changed.detail(),
+                    "It cannot be migrated, because a part is no plain data: "
+                            + firstGap(plain.data()).orElse("") + ". " + changed.detail(),
                     changed);
         try {
             return checked(migration.orElseThrow().apply(Objects.requireNonNull(plain.data())));
         } catch (Exception failure) {
             throw new CodeException(changed.code(), "Its migration has failed: " + failure, failure);
         }
+    }
+
+    private static Optional<String> firstGap(@Nullable Object data) {
+        return switch (data) {
+            case String text
+            when text.startsWith(ValueOutline.GAP) ->
+                Optional.of(text.substring(ValueOutline.GAP.length()).strip());
+            case Map<?, ?> fields -> firstGap(fields.values());
+            case Collection<?> items ->
+                items.stream().flatMap(item -> firstGap(item).stream()).findFirst();
+            case null, default -> Optional.empty();
+        };
     }
 
     private Object checked(@Nullable Object state) {

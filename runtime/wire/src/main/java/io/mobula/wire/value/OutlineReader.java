@@ -258,7 +258,10 @@ public final class OutlineReader {
             char kind = field.charAt(0);
             boolean isObject = kind == 'L' || kind == '[';
             if (!isObject && !skips) itemsLeft--;
-            fields.put(field.substring(1), hasEnded ? ValueOutline.GAP : isObject ? read() : primitive(kind));
+            String name = field.substring(1);
+            // A class and its superclass may each have a field of this name.
+            for (int number = 2; fields.containsKey(name); number++) name = field.substring(1) + " (" + number + ")";
+            fields.put(name, hasEnded ? ValueOutline.GAP : isObject ? read() : primitive(kind));
         }
         return fields;
     }
