@@ -53,6 +53,8 @@ def options_file(file: Mapping[str, object], keys: Mapping[str, Any]) -> bytes:
 
 def deployment_file(name: str, target: object, options: Mapping[str, object], listen: object) -> bytes:
     keys = {key_of(option): to_json(value, option) for option, value in options.items()}
+    if isinstance(listen, Mapping):
+        listen = {key_of(str(option)): value for option, value in listen.items()}
     listener = {} if listen is None else {"listen": to_json(listen, "listen")}
     return options_file({"deployments": {name: {"python": target, **keys}}, **listener}, keys)
 

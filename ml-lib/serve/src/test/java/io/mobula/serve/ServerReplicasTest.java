@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import static io.mobula.serve.SharedServeFixture.assertHas;
 import static io.mobula.serve.TinyServer.isGone;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,9 +13,12 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.http.HttpLimits;
 import io.mobula.yaml.Mistake;
+import io.mobula.yaml.YamlParser;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +183,26 @@ class ServerReplicasTest extends ServeFixture {
                 .autoscale(scaling)
                 .deploy();
         until(() -> replicas().size() == 2);
+    }
+
+    @Test
+    void aFileSetsTheLimitsOfItsListener() {
+        var listen = ListenKey.read(
+                YamlParser.parse("listen", "{port: 0, max-body: 1GiB, read-timeout: 5m}".getBytes(UTF_8)));
+        assertEquals(HttpLimits.defaults().maxBodyBytes(1 << 30).readTimeout(Duration.ofMinutes(5)), listen.limits());
+    }
+
+    @Test
+    void headersThatConnectionNamesDoNotReachTheServer() throws IOException {
+        tiny().deploy();
+        try (var socket = new Socket(serve.uri().getHost(), serve.uri().getPort())) {
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nHost: h\r\nConnection: close, X-Hop,, x-forwarded-for\r\nX-Hop: 1\r\n\r\n"
+                            .getBytes(UTF_8));
+            String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            assertHas("x-forwarded-for=127.0.0.1", answer);
+            assertFalse(answer.contains("x-hop"), answer);
+        }
     }
 
     private Path installPodman() throws IOException {

@@ -23,6 +23,9 @@ final class BodyBytes {
     /** The largest array that is allocated at once for an announced length, after the first byte has come. */
     private static final int BELIEVED_BYTES = 64 << 10;
 
+    /** An upload makes progress with this many bytes. A client cannot keep its memory by sending single bytes. */
+    private static final int PROGRESS_BYTES = 64 << 10;
+
     private static final byte[] EMPTY = {};
 
     private final BodyMemory memory;
@@ -32,6 +35,7 @@ final class BodyBytes {
 
     private byte[] bytes = EMPTY;
     private int length;
+    private int lengthAtProgress;
     private boolean freed;
 
     /** @param announced the length that the client announced; -1 if it did not */
@@ -58,6 +62,13 @@ final class BodyBytes {
             length += count;
         }
         return added;
+    }
+
+    /** Whether the body has made progress since this method last returned true. */
+    boolean takeProgress() {
+        if (length - lengthAtProgress < PROGRESS_BYTES) return false;
+        lengthAtProgress = length;
+        return true;
     }
 
     private Added makeRoom(int count) {

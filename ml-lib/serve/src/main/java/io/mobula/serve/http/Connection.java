@@ -63,7 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     /** Whether further bytes of the client are dropped, because a request was refused before its end. The connection closes after that answer. */
     private boolean skipping;
-    /** The time at which the current request began. Between requests, the time at which the last one ended. */
+    /** The time at which the current request began, or its body last made progress. Between requests, the time at which the last one ended. */
     private long sinceNanos = System.nanoTime();
     /** The number of written bytes that the client had not read at the last check. The next field has the time since when this number has not changed. */
     private long untakenBytes;
@@ -159,6 +159,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         switch (into.add(content.content())) {
             case YES -> {
                 if (content instanceof LastHttpContent) complete(request, into);
+                else if (into.takeProgress()) sinceNanos = System.nanoTime();
             }
             case TOO_LARGE -> refuse(Refusals.tooLarge(shared));
             case NO_MEMORY -> refuse(Refusals.noMemory());
@@ -235,6 +236,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private void dispatch(HttpRequest request, OpenExchange exchange, byte[] whole) {
         RequestTarget target = RequestTarget.parse(request.uri()).orElseThrow();
         String method = request.method().name();
+        Headers.removeNamedByConnection(request.headers());
         try {
             shared.handler().handle(new Request(method, target, Map.of(), request.headers(), whole), exchange);
         } catch (RuntimeException e) {
@@ -343,12 +345,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else if (skipping) {
             if (open.isEmpty() && now - sinceNanos > LINGER_NANOS) close();
         } else if (head != null) {
-            if (now - sinceNanos > limits.readTimeout().toNanos()) {
-                refuse(Answer.error(
-                        408,
-                        "The request did not arrive within "
-                                + limits.readTimeout().toMillis() + " ms"));
-            }
+            if (now - sinceNanos > limits.readTimeout().toNanos()) refuse(Refusals.tooSlow(limits));
         } else if (open.isEmpty()
                 && (now - sinceNanos > limits.idleTimeout().toNanos()
                         || shared.draining().get())) {

@@ -81,10 +81,7 @@ final class GrpcCall extends ChannelInboundHandlerAdapter implements Exchange {
 
     private void begin(Http2Headers given) {
         headers = given;
-        Duration patience = shared.limits().readTimeout();
-        limit(
-                patience,
-                () -> answer(Answer.error(408, "The request did not arrive within " + patience.toMillis() + " ms")));
+        limitReading();
         if (!header("content-type").orElse("").startsWith(MEDIA_TYPE))
             finish(new DefaultHttp2Headers().status("415")); // other requests must use HTTP/1.1
         else if (coding().isEmpty())
@@ -113,6 +110,7 @@ final class GrpcCall extends ChannelInboundHandlerAdapter implements Exchange {
         missingBytes -= content.readableBytes();
         if (missingBytes < 0) answer(Answer.error(501, "Calls with several messages are not supported"));
         else Refusals.of(message.add(content), shared).ifPresent(this::answer);
+        if (!over && message.takeProgress()) limitReading();
     }
 
     private void complete() {
@@ -189,6 +187,10 @@ final class GrpcCall extends ChannelInboundHandlerAdapter implements Exchange {
         end();
         limitWriting();
         var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(last, true));
+    }
+
+    private void limitReading() {
+        limit(shared.limits().readTimeout(), () -> answer(Refusals.tooSlow(shared.limits())));
     }
 
     private void limitWriting() {

@@ -1,6 +1,8 @@
 package io.mobula.serve.http;
 
 import io.mobula.api.spi.PrintableText;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,6 +33,12 @@ public final class Headers {
     /** Whether only the listener reads and sets this header. */
     public static boolean isOfConnection(String name) {
         return OF_CONNECTION.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Removes the headers that the header {@code Connection} names, as a proxy must (RFC 9110, section 7.6.1). Those of the listener stay for it to read. */
+    public static void removeNamedByConnection(HttpHeaders headers) {
+        for (String names : headers.getAll(HttpHeaderNames.CONNECTION))
+            for (String name : names.split(",", -1)) if (!isOfConnection(name.strip())) headers.remove(name.strip());
     }
 
     /** Throws {@code IllegalArgumentException} if a route cannot set this header. The message leaves out the value, which may be a secret. */

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param maxPipelined the largest number of unanswered requests of one connection. The listener does not read further ones before it has answered. Default 64
  * @param maxInFlight the largest number of unanswered requests of all connections. Further ones are refused with status 503. Default 4,096
  * @param maxConnections the largest number of open connections. Further ones are closed at once. Default 10,000
- * @param readTimeout how long the body of a request may take to arrive after its headers. Then the request is refused with status 408. Default 30 s
+ * @param readTimeout how long the next 64 KiB of a request's body may take to arrive. Then the request is refused with status 408. Default 30 s
  * @param idleTimeout how long a connection may stay open without a request. Default 90 s
  * @param writeTimeout how long a client may read nothing of its answer before the connection is closed. Default 60 s
  * @param bodyMemoryBytes the memory for the bodies of all unanswered requests. Requests that need more are refused with status 503 and {@code Retry-After}. Empty, the default, stands for a sixth of the heap of the listener's JVM

@@ -91,4 +91,9 @@ final class Refusals {
                         + ", although the header Content-Encoding names it: "
                         + (malformed instanceof EOFException ? "it ends too early" : malformed.getMessage()));
     }
+
+    static Answer tooSlow(HttpLimits limits) {
+        return Answer.error(
+                408, "The request did not arrive within " + limits.readTimeout().toMillis() + " ms");
+    }
 }

@@ -56,6 +56,7 @@ final class ForwardedRequest {
     ServerConnection sendOver(ServerConnection connection) throws IOException {
         try {
             head = connection.send(encoded());
+            Headers.removeNamedByConnection(head.headers());
             return connection;
         } catch (IOException | RuntimeException failure) {
             connection.close();

@@ -1,6 +1,7 @@
 package io.mobula.serve.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -81,5 +82,14 @@ class BodyMemoryTest extends ListenerTest {
         Socket socket = dial(echoing(HttpLimits.defaults().bodyMemoryBytes(4 * MIB)));
         upload(socket, 5 * MIB, 0);
         assertTrue(response(socket).startsWith("413 "));
+    }
+
+    @Test
+    void onlyEach64KibOfAnUploadCountAsProgress() {
+        var body = new BodyBytes(new BodyMemory(1 << 20), 1 << 20, -1);
+        body.add(new byte[64 << 10], 64 << 10);
+        assertTrue(body.takeProgress());
+        body.add(new byte[1], 1);
+        assertFalse(body.takeProgress());
     }
 }
