@@ -81,7 +81,10 @@ class _Parent:
         signal.set_wakeup_fd(self._woken, warn_on_full_buffer=False)
         signal.signal(signal.SIGCHLD, lambda *_: None)
         signal.signal(signal.SIGTERM, sigterm.carry_on)
-        self._listener.bind(os.path.join(self._home, "socket"))
+        address = os.path.join(self._home, "socket")
+        if os.path.islink(address):  # to a folder of its own with a shorter path
+            address = os.readlink(address)
+        self._listener.bind(address)
         self._listener.listen(socket.SOMAXCONN)
         try:
             self._report("ready")
@@ -93,7 +96,8 @@ class _Parent:
         finally:
             for pid in self._workers:
                 _kill(pid)
-            shutil.rmtree(self._home, ignore_errors=True)
+            for folder in (os.path.dirname(address), self._home):
+                shutil.rmtree(folder, ignore_errors=True)
             os._exit(0)
 
     def _serve(self) -> None:

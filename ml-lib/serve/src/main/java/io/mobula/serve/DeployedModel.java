@@ -1,10 +1,10 @@
 package io.mobula.serve;
 
 import io.mobula.api.Mobula;
+import io.mobula.run.host.LastingFolder;
 import io.mobula.run.mlflow.MlflowClient;
 import io.mobula.run.mlflow.Registry;
 import io.mobula.serve.infer.ModelSignature;
-import io.mobula.serve.replica.LocalFiles;
 import io.mobula.workflow.AssetCheck;
 import io.mobula.workflow.Mlflow;
 import io.mobula.workflow.ModelVersion;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reference such as {@code delays@7}, or {@code models:/delays/7} for a version in MLflow
  */
-record DeployedModel(String reference, Path temporary) implements AutoCloseable {
+record DeployedModel(String reference, LastingFolder temporary) implements AutoCloseable {
     /** The name under which replicas find the files. */
     static final String FOLDER = "model";
 
@@ -86,11 +86,11 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
 
     private static DeployedModel copy(String reference, Source source) {
         try {
-            Path temporary = Files.createTempDirectory("mobula-model-");
+            var temporary = LastingFolder.create("model");
             try {
-                return new DeployedModel(source.copyTo(temporary.resolve(FOLDER)), temporary);
+                return new DeployedModel(source.copyTo(temporary.path().resolve(FOLDER)), temporary);
             } catch (IOException | RuntimeException failure) {
-                LocalFiles.delete(temporary);
+                temporary.close();
                 throw failure;
             }
         } catch (IOException failure) {
@@ -99,7 +99,7 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
     }
 
     Path folder() {
-        return temporary.resolve(FOLDER);
+        return temporary.path().resolve(FOLDER);
     }
 
     /** Opens the model once, so that a wrong one fails before anything is deployed. Clients see its number as the version. */
@@ -119,6 +119,6 @@ record DeployedModel(String reference, Path temporary) implements AutoCloseable 
 
     @Override
     public void close() {
-        LocalFiles.delete(temporary);
+        temporary.close();
     }
 }

@@ -11,6 +11,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.run.host.LastingFolder;
 import io.mobula.serve.replica.LocalFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +97,10 @@ class DeploymentFilesTest {
 
     @Test
     void theFolderOfADeadProcessIsDeletedByTheNextCopy() throws Exception {
-        Path left = Files.createTempDirectory("mobula-deployment-0-");
+        Path left;
+        try (var own = LastingFolder.create("test")) {
+            left = Files.createTempDirectory(own.path().getParent(), "0-deployment-");
+        }
         Files.createFile(left.resolve("lock"));
         var files =
                 new SentFiles("test", List.of(new SentFiles.Entry(List.of("empty"), SentFiles.Kind.FILE, List.of())));

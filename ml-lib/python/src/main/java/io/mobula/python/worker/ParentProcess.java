@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.python.project.Launch;
 import io.mobula.python.protocol.MessageSocket;
+import io.mobula.run.host.LastingFolder;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,11 +15,13 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -42,7 +45,10 @@ final class ParentProcess {
     private final Launch launch;
     private final Libraries libraries;
     private final List<String> imported;
-    private final Path home;
+    private final LastingFolder home;
+    /** In a temporary folder, because the home may have a long path, or lie on a network's disk. */
+    private final Path socket;
+
     private final Process process;
     private final CompletableFuture<Boolean> isReady = new CompletableFuture<>();
     private final Queue<Child> starting = new ConcurrentLinkedQueue<>();
@@ -57,12 +63,19 @@ final class ParentProcess {
         imported = FORKS ? libraries.modules() : List.of();
         String temporary =
                 Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().toString();
-        home = Files.createTempDirectory(
-                Path.of(temporary.length() <= MAX_FOLDER_CHARS ? temporary : "/tmp"), "mobula-python-");
+        home = LastingFolder.create("python");
+        socket = Path.of(
+                temporary.length() <= MAX_FOLDER_CHARS ? temporary : "/tmp",
+                "mobula-python-" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits()),
+                "socket");
         try {
+            Files.createDirectory(
+                    socket.resolveSibling(""),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createSymbolicLink(home().resolve("socket"), socket);
             process = builder(moreVariables).start();
         } catch (IOException failure) {
-            delete(home);
+            deleteFolders();
             throw failure;
         }
         Thread.ofPlatform()
@@ -75,14 +88,14 @@ final class ParentProcess {
     private ProcessBuilder builder(Map<String, String> moreVariables) throws IOException {
         var words = new ArrayList<>(List.of(
                 launch.interpreter().toString(),
-                PackageCopy.into(home).toString(),
+                PackageCopy.into(home()).toString(),
                 FORKS ? "fork" : "spawn",
                 launch.folder().toString()));
         words.addAll(launch.preload());
         imported.forEach(module -> words.add("?" + module));
         var builder = new ProcessBuilder(words)
                 .directory(launch.folder().toFile())
-                .redirectError(home.resolve("log").toFile());
+                .redirectError(home().resolve("log").toFile());
         Map<String, String> variables = builder.environment();
         variables.keySet().removeAll(List.of(ProcessVariables.TOKEN, ProcessVariables.JOB_TOKEN));
         launch.program().unset().forEach(variables::remove);
@@ -116,8 +129,9 @@ final class ParentProcess {
         return libraries;
     }
 
-    /** Whether workers have imported libraries that this process lacks. */
+    /** Whether workers have imported libraries that this process lacks, or the system has deleted its socket. */
     boolean isOutdated() {
+        if (isReady.getNow(false) && Files.notExists(socket)) return true;
         return FORKS && libraries.modules().size() > imported.size();
     }
 
@@ -129,7 +143,7 @@ final class ParentProcess {
     /** The parent groups the connections in their order, so an interrupt must not come between them. */
     private synchronized Child connect() throws IOException {
         if (end != null) throw new IOException(end);
-        var address = UnixDomainSocketAddress.of(home.resolve("socket"));
+        var address = UnixDomainSocketAddress.of(socket);
         SocketChannel messages = SocketChannel.open(StandardProtocolFamily.UNIX);
         SocketChannel output = SocketChannel.open(StandardProtocolFamily.UNIX);
         SocketChannel errors = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -225,14 +239,14 @@ final class ParentProcess {
             ended(pid, "was killed, because its parent process has ended with exit code " + code);
         }
         starting.forEach(child -> child.pid().completeExceptionally(new IOException(end)));
-        delete(home);
+        deleteFolders();
         if (!isReady.isDone() && !imported.isEmpty()) libraries.giveUp();
         isReady.complete(false);
     }
 
     private String log() {
         try {
-            String text = new String(Files.readAllBytes(home.resolve("log")), UTF_8).strip();
+            String text = new String(Files.readAllBytes(home().resolve("log")), UTF_8).strip();
             return text.isEmpty()
                     ? ""
                     : ": " + text.lines().toList().getLast() + "\n"
@@ -243,14 +257,19 @@ final class ParentProcess {
     }
 
     Path home() {
-        return home;
+        return home.path();
     }
 
     Launch launch() {
         return launch;
     }
 
-    /** Deletes the home, or a folder in it. */
+    private void deleteFolders() {
+        home.close();
+        delete(socket.resolveSibling(""));
+    }
+
+    /** Deletes a folder of the parent or of a worker. */
     static void delete(Path folder) {
         try {
             LocalFiles.delete(folder);

@@ -68,14 +68,16 @@ record CommandFolders(Path root) {
     /** Waits for the watchdogs that have lost their JVM, so that a new attempt does not run beside the programs they kill. */
     void awaitOrphans(Duration limit) throws InterruptedException {
         long startNanos = System.nanoTime();
-        for (Path folder : entries(root)) {
-            Matcher name = NAME.matcher(folder.getFileName().toString());
-            if (!name.matches()) continue;
-            long jvm = Long.parseLong(name.group(1));
-            if (jvm == ProcessHandle.current().pid()) continue;
-            while (isOrphan(Long.parseLong(name.group(2)), jvm) && System.nanoTime() - startNanos < limit.toNanos())
-                Thread.sleep(POLL);
-        }
+        for (Path folder : entries(root))
+            while (hasOrphan(folder) && System.nanoTime() - startNanos < limit.toNanos()) Thread.sleep(POLL);
+    }
+
+    /** Whether the watchdog of this folder has lost its JVM, and still needs the folder. */
+    static boolean hasOrphan(Path folder) {
+        Matcher name = NAME.matcher(folder.getFileName().toString());
+        if (!name.matches()) return false;
+        long jvm = Long.parseLong(name.group(1));
+        return jvm != ProcessHandle.current().pid() && isOrphan(Long.parseLong(name.group(2)), jvm);
     }
 
     private static boolean isOrphan(long watchdog, long jvm) {

@@ -54,6 +54,8 @@ public final class ProcessGroup implements AutoCloseable {
     /** Whether the folder has a script that removes a container. */
     private boolean hasRemoval;
 
+    private Optional<LastingFolder> lasting = Optional.empty();
+
     private ProcessGroup(Launcher launcher, String variable, Path folder, Optional<Watchdog> watchdog) {
         this.launcher = launcher;
         this.variable = variable;
@@ -67,7 +69,25 @@ public final class ProcessGroup implements AutoCloseable {
     }
 
     static ProcessGroup open(Launcher launcher, Watchdog.Listing listing) throws IOException, InterruptedException {
-        var folders = CommandFolders.ofUser();
+        return openIn(CommandFolders.ofUser(), launcher, listing);
+    }
+
+    /** Like {@link #open()}, for a program that may run for months. The group gets a {@link LastingFolder}. */
+    public static ProcessGroup openLasting() throws IOException, InterruptedException {
+        CommandFolders.ofUser().awaitOrphans(KILL_LIMIT);
+        ProcessGroup group =
+                openIn(new CommandFolders(LastingFolder.root()), Launcher.OF_MACHINE, Watchdog.Listing.OF_MACHINE);
+        try {
+            group.lasting = Optional.of(LastingFolder.hold(group.folder));
+            return group;
+        } catch (IOException failure) {
+            group.close();
+            throw failure;
+        }
+    }
+
+    private static ProcessGroup openIn(CommandFolders folders, Launcher launcher, Watchdog.Listing listing)
+            throws IOException, InterruptedException {
         folders.awaitOrphans(KILL_LIMIT);
         String id = UUID.randomUUID().toString().replace("-", "").substring(0, 12);
         Optional<Watchdog> watchdog = Files.isExecutable(Launcher.SHELL)
@@ -235,7 +255,7 @@ public final class ProcessGroup implements AutoCloseable {
         try {
             end();
         } finally {
-            CommandFolders.delete(folder);
+            lasting.ifPresentOrElse(LastingFolder::close, () -> CommandFolders.delete(folder));
             watchdog.ifPresent(Watchdog::release);
         }
     }

@@ -50,7 +50,7 @@ final class ServerProcess implements AutoCloseable {
     static ServerProcess start(ServerPlan plan, RunningFactory replica) throws IOException, InterruptedException {
         ReservedPort port = ReservedPort.take();
         try {
-            ProcessGroup group = ProcessGroup.open();
+            ProcessGroup group = ProcessGroup.openLasting();
             try {
                 return new ServerProcess(plan, replica, port, group);
             } catch (IOException | InterruptedException | RuntimeException | Error failure) {
