@@ -127,7 +127,11 @@ record Blueprints(
 
     /** The name of the image, if the replicas are servers in containers. */
     Optional<String> image() {
-        for (Object value : factory.captured()) if (value instanceof ServerPlan plan) return plan.image();
+        return server().flatMap(ServerPlan::image);
+    }
+
+    Optional<ServerPlan> server() {
+        for (Object value : factory.captured()) if (value instanceof ServerPlan plan) return Optional.of(plan);
         return Optional.empty();
     }
 
@@ -137,7 +141,7 @@ record Blueprints(
 
     /** See {@link ReplicaVariables#ofProcesses}. */
     Map<String, String> variablesOfProcesses(Mobula mobula) {
-        if (factory.captured().stream().anyMatch(ServerPlan.class::isInstance)) { // only the server needs them
+        if (server().isPresent()) { // only the server needs them
             var _ = ReplicaVariables.revealed(
                     environment, secret -> mobula.secrets().read(secret));
             return Map.of();

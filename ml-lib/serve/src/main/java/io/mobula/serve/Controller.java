@@ -177,9 +177,9 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return inLoop(() -> manager.modelVersions(name));
     }
 
-    /** Controllers of earlier revisions lack this method. */
+    /** Controllers before revision 6 lack this method. */
     int revision() {
-        return Revisions.FIRST_TOLD;
+        return Revisions.CURRENT;
     }
 
     ServeStatus status() throws Exception {

@@ -268,7 +268,7 @@ public final class Deployment<A> {
     }
 
     /**
-     * Limits the time that a replica of this version gets for its open requests when an update, scaling or a removal ends it. Set it if streams may be endless. Default: the replica runs as long as a client waits for it; only a removal ends streams, after {@link #timeout} and half a minute.
+     * Limits the time that a replica of this version gets for its open requests and its shutdown when an update, scaling or a removal ends it. Set it if streams may be endless. Default: the replica runs as long as a client waits for it, and then gets 30 s to shut down; only a removal ends streams, after {@link #timeout} and half a minute.
      *
      * <p>Failure: after this time its requests count as lost, so {@link #maxRetries} applies, and its streams end with an error.
      */

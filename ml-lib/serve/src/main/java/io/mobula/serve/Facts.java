@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
+ * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule}, the {@link #modelNames} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
  */
@@ -30,6 +30,7 @@ record Facts(
         Optional<String> tokenHash,
         Rules rules) {
     private static final String ASYNC = "respond-async ";
+    private static final String MODEL_NAME = "model-name ";
 
     /**
      * A route.
@@ -167,6 +168,20 @@ record Facts(
                 .findFirst();
     }
 
+    /** The entry that stands for one of {@link Server#modelNames}. */
+    static Path modelNameEntry(String name) {
+        return new Path(MODEL_NAME + name, false);
+    }
+
+    /** The names by which OpenAI's API reaches the deployment, with its own name first. None if it lacks that API. */
+    List<String> modelNames() {
+        if (!streams(RouteKey.OPENAI.text())) return List.of();
+        Stream<String> added = routes.stream()
+                .filter(route -> route.path.startsWith(MODEL_NAME))
+                .map(route -> route.path.substring(MODEL_NAME.length()));
+        return Stream.concat(Stream.of(name), added).toList();
+    }
+
     boolean streams(String path) {
         return routes.contains(new Path(path, false, true));
     }
@@ -192,7 +207,9 @@ record Facts(
 
     List<Path> httpRoutes() {
         return routes.stream()
-                .filter(route -> !KeyRule.isText(route.path) && !route.path.startsWith(ASYNC))
+                .filter(route -> !KeyRule.isText(route.path)
+                        && !route.path.startsWith(ASYNC)
+                        && !route.path.startsWith(MODEL_NAME))
                 .toList();
     }
 

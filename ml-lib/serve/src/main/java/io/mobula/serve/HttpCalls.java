@@ -59,6 +59,11 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     }
 
     @Override
+    public List<String> modelNames() {
+        return deployment.facts().modelNames();
+    }
+
+    @Override
     public List<String> postPaths() {
         return deployment.facts().postPaths();
     }

@@ -228,9 +228,9 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
         return uri;
     }
 
-    /** Listeners of earlier revisions lack this method. */
+    /** Listeners before revision 6 lack this method. */
     int revision() {
-        return Revisions.FIRST_TOLD;
+        return Revisions.CURRENT;
     }
 
     HttpLimits limits() {

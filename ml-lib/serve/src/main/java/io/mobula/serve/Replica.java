@@ -374,19 +374,20 @@ final class Replica implements AutoCloseable {
             draining = true;
             idle = ongoing == 0;
         }
-        if (idle) finish();
-        else if (drainTimeout.isPresent()) {
+        if (drainTimeout.isPresent()) {
             var _ = drained.completeOnTimeout(true, drainTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
         }
+        if (idle) finish();
         return drained;
     }
 
     /**
-     * Whether this draining replica runs a request whose client still waits.
+     * Whether this draining replica runs a request whose client still waits, or closes its object within the user's limit.
      *
      * @param streamLimit streams no longer count when the drain has taken this long, unless the user has set its limit
      */
     boolean isAwaited(Optional<Duration> streamLimit) {
+        if (finished.get()) return drainTimeout.isPresent() && !drained.isDone();
         Duration taken;
         synchronized (lock) {
             taken = Duration.ofNanos(draining ? System.nanoTime() - drainBeganNanos : 0);
@@ -406,8 +407,10 @@ final class Replica implements AutoCloseable {
                 LOG.warn("The close method of the object in replica {} failed", id, e);
             }
         }
-        var _ = drained.completeAsync(
-                () -> true, CompletableFuture.delayedExecutor(LEAVE_MILLIS, TimeUnit.MILLISECONDS));
+        CompletableFuture<?> stopped =
+                user instanceof RunningServer server ? server.stop() : CompletableFuture.completedFuture(true);
+        var _ = stopped.thenRunAsync(
+                () -> drained.complete(true), CompletableFuture.delayedExecutor(LEAVE_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Called once by the runtime when the actor ends. */

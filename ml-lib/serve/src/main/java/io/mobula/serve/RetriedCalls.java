@@ -28,14 +28,18 @@ final class RetriedCalls {
                 pause(moving);
             } catch (MobulaException failure) {
                 if (!isOfOtherRelease(failure) && !isOfOtherRelease(failure.getCause())) throw failure;
-                throw new ServeException(
-                        ServeException.Code.OTHER_RELEASE,
-                        "The deployments of this cluster run on another release of Mobula than this program, and keep"
-                                + " serving. Upgrade the nodes if they are older. Otherwise end the program that"
-                                + " started serving, then run `mobula cluster restart --rolling`",
-                        failure);
+                throw otherRelease(failure);
             }
         }
+    }
+
+    static ServeException otherRelease(@Nullable Throwable failure) {
+        return new ServeException(
+                ServeException.Code.OTHER_RELEASE,
+                "The deployments of this cluster run on another release of Mobula than this program, and keep"
+                        + " serving. Upgrade the nodes if they are older. Otherwise end the program that"
+                        + " started serving, then run `mobula cluster restart --rolling`",
+                failure);
     }
 
     /** Whether the other side of a call lacks a class, a field or a method of this library. */

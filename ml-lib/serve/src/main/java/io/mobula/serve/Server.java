@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.routing.KeySource;
@@ -41,6 +42,8 @@ public final class Server {
     private final Optional<String> prefix;
     private final List<String> gauges;
     private final boolean isOpenAi;
+    private final List<String> modelNames;
+    private final Optional<Bytes> sharedMemory;
 
     private Server(
             List<String> words,
@@ -48,13 +51,17 @@ public final class Server {
             Optional<String> health,
             Optional<String> prefix,
             List<String> gauges,
-            boolean isOpenAi) {
+            boolean isOpenAi,
+            List<String> modelNames,
+            Optional<Bytes> sharedMemory) {
         this.words = words;
         this.image = image;
         this.health = health;
         this.prefix = prefix;
         this.gauges = gauges;
         this.isOpenAi = isOpenAi;
+        this.modelNames = modelNames;
+        this.sharedMemory = sharedMemory;
     }
 
     /**
@@ -65,13 +72,21 @@ public final class Server {
     public static Server command(String... words) {
         if (words.length == 0 || words[0].isBlank())
             throw new IllegalArgumentException("The command of a server must begin with the name of a program");
-        return new Server(List.of(words), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
+        return new Server(
+                List.of(words),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
+                List.of(),
+                Optional.empty());
     }
 
     /** Runs the command in a container of this image, like {@link io.mobula.workflow.Command#image}. The image's entry point is not used. */
     public Server image(String name) {
         Image.checkName(name);
-        return new Server(words, Optional.of(name), health, prefix, gauges, isOpenAi);
+        return new Server(words, Optional.of(name), health, prefix, gauges, isOpenAi, modelNames, sharedMemory);
     }
 
     /**
@@ -83,7 +98,7 @@ public final class Server {
         if (!HEALTH.matcher(path).matches())
             throw new IllegalArgumentException("The health check \"" + PrintableText.of(path)
                     + "\" must be a path in ASCII without spaces, such as /health");
-        return new Server(words, image, Optional.of(path), prefix, gauges, isOpenAi);
+        return new Server(words, image, Optional.of(path), prefix, gauges, isOpenAi, modelNames, sharedMemory);
     }
 
     /** Passes on the requests below this path, and removes it from them: with {@code /shop}, the server gets {@code /shop/items} as {@code /items}. Default {@code /}; with {@link #openAi}, none. */
@@ -92,7 +107,7 @@ public final class Server {
             throw new IllegalArgumentException(
                     "The prefix \"" + PrintableText.of(path)
                             + "\" must be / or a path such as /shop, with letters, digits, '.', '_', '~' and '-', and without a slash at its end");
-        return new Server(words, image, health, Optional.of(path), gauges, isOpenAi);
+        return new Server(words, image, health, Optional.of(path), gauges, isOpenAi, modelNames, sharedMemory);
     }
 
     /**
@@ -105,12 +120,29 @@ public final class Server {
             if (!GAUGE.matcher(name).matches())
                 throw new IllegalArgumentException("The gauge \"" + PrintableText.of(name)
                         + "\" must be a name without labels, such as vllm:num_requests_waiting");
-        return new Server(words, image, health, prefix, List.of(names), isOpenAi);
+        return new Server(words, image, health, prefix, List.of(names), isOpenAi, modelNames, sharedMemory);
     }
 
     /** Passes on the requests of OpenAI's API under {@code /v1} whose {@code model} is the name of the deployment. Requests with the same beginning prefer the same replica. */
     public Server openAi() {
-        return new Server(words, image, health, prefix, gauges, true);
+        return new Server(words, image, health, prefix, gauges, true, modelNames, sharedMemory);
+    }
+
+    /**
+     * Adds names by which requests of {@linkplain #openAi OpenAI's API} reach this server, such as {@code Qwen/Qwen3-8B} or the name of an adapter.
+     *
+     * <p>Failure: {@code deploy} throws {@link ServeException} if another deployment has one of the names.
+     */
+    public Server modelNames(String... names) {
+        if (Stream.of(names).anyMatch(String::isBlank))
+            throw new IllegalArgumentException("The name of a model must not be blank");
+        return new Server(words, image, health, prefix, gauges, isOpenAi, List.of(names), sharedMemory);
+    }
+
+    /** Sets the size of {@code /dev/shm} in the container of the {@link #image}. Default 8 GiB. Apptainer refuses this option. */
+    public Server sharedMemory(Bytes size) {
+        if (size.count() == 0) throw new IllegalArgumentException("The size of shared memory must be more than 0");
+        return new Server(words, image, health, prefix, gauges, isOpenAi, modelNames, Optional.of(size));
     }
 
     List<RouteKey> routes() {
@@ -131,10 +163,16 @@ public final class Server {
             throw new IllegalArgumentException(start + "a target metric without gauges. Add the option gauges");
         if (options.targetMetric.isEmpty() && !gauges.isEmpty())
             throw new IllegalArgumentException(start + "gauges without a target metric. Add one to autoscale");
+        if (!modelNames.isEmpty() && !isOpenAi)
+            throw new IllegalArgumentException(start + "names of models without OpenAI's API. Add the option openai");
+        if (sharedMemory.isPresent() && image.isEmpty())
+            throw new IllegalArgumentException(start + "a size of shared memory without an image. Leave it out");
     }
 
     Stream<Facts.Path> paths() {
-        return routes().stream().map(route -> new Facts.Path(route.text(), false, true));
+        return Stream.concat(
+                routes().stream().map(route -> new Facts.Path(route.text(), false, true)),
+                modelNames.stream().map(Facts::modelNameEntry));
     }
 
     static ServeException withHint(ServeException notReady) {
@@ -155,7 +193,8 @@ public final class Server {
                 isOpenAi,
                 options.each,
                 options.deployTimeout,
-                options.retries > 0);
+                options.retries > 0,
+                sharedMemory);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,7 @@ final class Versions {
                                 + " has this name. Remove it first, or choose another name.",
                         null);
             }
+            refuseSameModelName(facts, there.facts());
             for (Facts.Path route : facts.httpRoutes()) {
                 if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
@@ -101,6 +103,17 @@ final class Versions {
                         null);
             }
         }
+    }
+
+    private static void refuseSameModelName(Facts next, Facts other) {
+        for (String name : next.modelNames())
+            if (other.modelNames().contains(name))
+                throw new ServeException(
+                        Code.ROUTE_TAKEN,
+                        "Deployment " + next.name() + " cannot be deployed: the model name " + name
+                                + " belongs to deployment " + other.name()
+                                + ". Choose another name, or remove that deployment.",
+                        null);
     }
 
     /** During an update, routers treat the replicas of both versions alike. */
@@ -132,7 +145,8 @@ final class Versions {
                 .filter(other -> !other.name().equals(facts.name()))
                 .filter(other -> other.previous()
                         .flatMap(plan -> facts(plan.version()))
-                        .filter(previous -> facts.keys().stream().anyMatch(previous::claims))
+                        .filter(previous -> facts.keys().stream().anyMatch(previous::claims)
+                                || !Collections.disjoint(facts.modelNames(), previous.modelNames()))
                         .isPresent())
                 .map(DeploymentState::name)
                 .toList();

@@ -205,6 +205,39 @@ class ServerReplicasTest extends ServeFixture {
         }
     }
 
+    @Test
+    void aServerGetsTimeToShutDown() {
+        Path flushed = directory.resolve("flushed");
+        String script = "trap 'sleep 3; touch \"$0\"' TERM; python3 tiny_server.py $HOST $PORT & wait";
+        TinyServer.on(serve, "tiny", Server.command("sh", "-c", script, flushed.toString()))
+                .deploy();
+        serve.remove("tiny");
+        assertTrue(Files.exists(flushed));
+    }
+
+    @Test
+    void theDrainTimeoutEndsAServerThatIgnoresSigterm() throws Exception {
+        Server deaf = Server.command("sh", "-c", "trap '' TERM; exec python3 tiny_server.py $HOST $PORT");
+        TinyServer.on(serve, "tiny", deaf).drainTimeout(Duration.ofMillis(100)).deploy();
+        long server = pid();
+        serve.remove("tiny");
+        until(() -> isGone(server));
+    }
+
+    @Test
+    void aModelNameMayHaveASlashAndBelongsToOneDeployment() throws Exception {
+        Server qwen = TinyServer.command("qwen").openAi().modelNames("Qwen/Qwen3-8B");
+        TinyServer.on(serve, "chat", qwen).deploy();
+        assertHas(
+                "200 {\"model\": \"qwen\"",
+                answer("/v1/chat/completions", "{\"model\":\"Qwen/Qwen3-8B\",\"messages\":[{}]}"));
+        assertEquals(200, send(at("/v1/models/Qwen/Qwen3-8B").build()).statusCode());
+        assertEquals(
+                ServeException.Code.ROUTE_TAKEN,
+                assertThrows(ServeException.class, TinyServer.on(serve, "other", qwen)::deploy)
+                        .code());
+    }
+
     private Path installPodman() throws IOException {
         Files.writeString(directory.resolve("podman.tag"), "1");
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
@@ -217,7 +250,10 @@ class ServerReplicasTest extends ServeFixture {
     void aContainerPublishesItsPortOnlyOnLoopback() throws Exception {
         Path podman = installPodman();
         try {
-            int port = TinyServer.on(serve, "boxed", TinyServer.command().image("localhost/tiny:1"))
+            int port = TinyServer.on(
+                            serve,
+                            "boxed",
+                            TinyServer.command().sharedMemory(Bytes.mebi(2)).image("localhost/tiny:1"))
                     .resources(Resources.none().memory(Bytes.mebi(64)))
                     .deploy()
                     .call(Server.Running::port)
@@ -226,6 +262,7 @@ class ServerReplicasTest extends ServeFixture {
             serve.remove("boxed");
             String calls = Files.readString(podman.resolveSibling("podman.calls"));
             assertHas("--publish=127.0.0.1:%d:%d ".formatted(port, port), calls);
+            assertHas("--shm-size=2097152 ", calls);
             assertHas("--memory=67108864 ", calls);
             assertHas("python3 tiny_server.py 0.0.0.0 " + port + "\nrm --force", calls);
         } finally {
@@ -247,6 +284,7 @@ class ServerReplicasTest extends ServeFixture {
             Path calls = podman.resolveSibling("podman.calls");
             assertFalse(Files.readString(calls).contains("02 python3"));
             TinyServer.on(serve, "tiny", server).deploy();
+            assertHas("--shm-size=8589934592 ", Files.readString(calls));
             assertHas("02 python3", Files.readString(calls));
         } finally {
             System.clearProperty("mobula.executor.container-engine");
@@ -268,6 +306,8 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], gauges: ['a{b}']", "must be a name without labels");
         assertRefused("command: [a], gauges: [a:b]", "gauges without a target metric");
         assertRefused("command: [a], autoscale: {min: 1, max: 2, target-metric: 1}", "Add the option gauges");
+        assertRefused("command: [a], model-names: [a/b]", "Add the option openai");
+        assertRefused("command: [a], shared-memory: 1GiB", "without an image");
         assertRefused("command: [a], class: A", "class");
     }
 

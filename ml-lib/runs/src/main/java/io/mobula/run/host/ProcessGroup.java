@@ -193,6 +193,17 @@ public final class ProcessGroup implements AutoCloseable {
         }
     }
 
+    /** Sends SIGTERM to all processes, and does not wait. */
+    public void askToEnd() {
+        if (program != null) {
+            var _ = signal(program, "TERM");
+        }
+    }
+
+    public boolean hasProcesses() {
+        return program != null && !signal(program, "0").isEmpty();
+    }
+
     private void removeContainer() throws IOException {
         ENDING.add(Thread.currentThread());
         try {

@@ -40,7 +40,7 @@ final class OpenAiEndpoints {
         this.submitted = submitted;
         for (Catalog.Target route : catalog.routes().all())
             if (route.key().kind() == RouteKey.Kind.OPENAI)
-                models.put(route.deployment().name(), route.deployment());
+                for (String name : route.deployment().modelNames()) models.put(name, route.deployment());
     }
 
     static void handle(Catalog catalog, SubmittedRequests submitted, Request request, Exchange client) {

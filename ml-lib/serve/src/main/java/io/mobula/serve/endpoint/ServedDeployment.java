@@ -24,6 +24,9 @@ public interface ServedDeployment {
 
     ModelVersions versions();
 
+    /** The names by which OpenAI's API reaches it. */
+    List<String> modelNames();
+
     /** All paths without parameters that take requests with {@code POST}. */
     List<String> postPaths();
 

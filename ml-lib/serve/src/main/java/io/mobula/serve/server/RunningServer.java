@@ -18,13 +18,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The object of a replica that is a {@link Server}. If the server ends by itself, the replica is lost at once. Thread safety: any thread. */
-public final class RunningServer implements Server.Running, HealthCheck, ScalingMetric, ProcessOwner, AutoCloseable {
+public final class RunningServer implements Server.Running, HealthCheck, ScalingMetric, ProcessOwner {
     private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
@@ -194,9 +195,20 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
         return Gauges.read(port(), plan.gauges());
     }
 
-    @Override
-    public void close() {
-        kill();
+    /** Lets the server end by itself, however long that takes. {@link #kill} cuts it short. */
+    public CompletableFuture<?> stop() {
+        closing = true;
+        pool.closeAll();
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        process.stop();
+                    } catch (InterruptedException atOnce) {
+                        Thread.currentThread().interrupt();
+                    }
+                    kill();
+                },
+                Thread::startVirtualThread);
     }
 
     @Override

@@ -7,7 +7,8 @@ import java.util.function.BiFunction;
 
 /** Reads the {@link Server} of an entry with the key {@code command} in a file of deployments. */
 public final class ServerEntries {
-    public static final List<String> KEYS = List.of("command", "image", "health", "prefix", "gauges", "openai");
+    public static final List<String> KEYS =
+            List.of("command", "image", "health", "prefix", "gauges", "openai", "model-names", "shared-memory");
 
     private ServerEntries() {}
 
@@ -20,10 +21,12 @@ public final class ServerEntries {
         YamlNode command = entry.get("command");
         String[] words = texts(command);
         Server server = command.checked(() -> Server.command(words));
-        server = with(server, entry, "image", Server::image);
-        server = with(server, entry, "health", Server::health);
-        server = with(server, entry, "prefix", Server::prefix);
-        if (entry.has("gauges")) server = withGauges(server, entry.get("gauges"));
+        server = with(server, entry, "image", (s, value) -> s.image(value.text()));
+        server = with(server, entry, "health", (s, value) -> s.health(value.text()));
+        server = with(server, entry, "prefix", (s, value) -> s.prefix(value.text()));
+        server = with(server, entry, "gauges", (s, value) -> s.gauges(texts(value)));
+        server = with(server, entry, "model-names", (s, value) -> s.modelNames(texts(value)));
+        server = with(server, entry, "shared-memory", (s, value) -> s.sharedMemory(value.size()));
         return entry.find("openai").filter(YamlNode::flag).isPresent() ? server.openAi() : server;
     }
 
@@ -31,14 +34,9 @@ public final class ServerEntries {
         return list.items().stream().map(YamlNode::text).toArray(String[]::new);
     }
 
-    private static Server withGauges(Server server, YamlNode list) {
-        String[] names = texts(list);
-        return list.checked(() -> server.gauges(names));
-    }
-
-    private static Server with(Server server, YamlNode entry, String key, BiFunction<Server, String, Server> option) {
+    private static Server with(Server server, YamlNode entry, String key, BiFunction<Server, YamlNode, Server> option) {
         return entry.find(key)
-                .map(value -> value.checked(() -> option.apply(server, value.text())))
+                .map(value -> value.checked(() -> option.apply(server, value)))
                 .orElse(server);
     }
 }

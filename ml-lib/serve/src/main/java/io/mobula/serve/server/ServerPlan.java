@@ -1,7 +1,9 @@
 package io.mobula.serve.server;
 
 import io.mobula.api.ActorFactory;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.AddedField;
 import io.mobula.serve.ReplicaContext;
 import io.mobula.serve.Server;
 import io.mobula.serve.replica.RunningFactory;
@@ -25,7 +27,21 @@ public record ServerPlan(
         boolean isOpenAi,
         Resources resources,
         Duration startLimit,
-        boolean mayRepeat) {
+        boolean mayRepeat,
+        @AddedField Optional<Bytes> sharedMemory) {
+    /** Reads the deployments of earlier releases, which have no size of shared memory. */
+    public ServerPlan(
+            List<String> words,
+            Optional<String> image,
+            Optional<String> health,
+            List<String> gauges,
+            boolean isOpenAi,
+            Resources resources,
+            Duration startLimit,
+            boolean mayRepeat) {
+        this(words, image, health, gauges, isOpenAi, resources, startLimit, mayRepeat, Optional.empty());
+    }
+
     public ActorFactory<Server.Running> factory() {
         return this::start;
     }

@@ -33,6 +33,8 @@ final class ServerProcess implements AutoCloseable {
     /** How long the rest of the output may take after the processes have ended. */
     private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(1);
 
+    private static final Duration STOP_POLL = Duration.ofMillis(100);
+
     private final String program;
     private final ReservedPort port;
     private final ProcessGroup group;
@@ -80,7 +82,7 @@ final class ServerProcess implements AutoCloseable {
         variables.putAll(replica.variables());
         container = plan.image().isEmpty()
                 ? Optional.empty()
-                : Optional.of(Container.prepare(replica.image().orElseThrow(), folder, variables)
+                : Optional.of(Container.prepare(replica.image().orElseThrow(), plan.sharedMemory(), folder, variables)
                         .serving(port.number(), plan.resources()));
         boolean hasOwnNetwork = container.filter(Container::hasOwnNetwork).isPresent();
         variables.put("HOST", hasOwnNetwork ? "0.0.0.0" : ReservedPort.LOOPBACK);
@@ -177,6 +179,19 @@ final class ServerProcess implements AutoCloseable {
             String text = new String(tail.toBytes(), UTF_8).strip();
             return hint + (text.isEmpty() ? "" : "\nIts last output:\n" + (tail.dropped() > 0 ? "…" : "") + text);
         }
+    }
+
+    /** Asks all processes to end, and waits until they have, or until another thread calls {@link #close}. */
+    void stop() throws InterruptedException {
+        synchronized (this) {
+            group.askToEnd();
+        }
+        process.waitFor();
+        while (hasProcesses()) Thread.sleep(STOP_POLL);
+    }
+
+    private synchronized boolean hasProcesses() {
+        return group.hasProcesses();
     }
 
     /** Returns when all processes have ended. An interrupt does not end the wait. */

@@ -1,6 +1,7 @@
 package io.mobula.workflow.container;
 
 import io.mobula.api.Gpus;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProcessVariables;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The container of one attempt of a command, or of a server. Confined to the thread that starts it. */
@@ -67,11 +69,17 @@ public final class Container {
     }
 
     /** Finds or pulls exactly this image, whatever its tag stands for now. */
-    public static Container prepare(PinnedImage pinned, Path folder, Map<String, String> variables)
+    public static Container prepare(
+            PinnedImage pinned, Optional<Bytes> sharedMemory, Path folder, Map<String, String> variables)
             throws IOException, InterruptedException {
         variables.forEach(Container::checkVariable);
         Engine engine = Engines.ofNode();
-        return announced(engine, ImageOptions.of(pinned.name()), pinned.obtain(engine), folder, variables);
+        return announced(
+                engine,
+                ImageOptions.of(pinned.name()).withSharedMemory(sharedMemory),
+                pinned.obtain(engine),
+                folder,
+                variables);
     }
 
     private static Container announced(

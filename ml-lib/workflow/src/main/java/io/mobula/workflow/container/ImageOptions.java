@@ -51,6 +51,10 @@ public record ImageOptions(
         return new ImageOptions(name, false, Optional.empty(), Command.Pull.ALWAYS, Optional.empty(), Optional.empty());
     }
 
+    ImageOptions withSharedMemory(Optional<Bytes> size) {
+        return new ImageOptions(name, usesEntrypoint, workdir, pull, size, podTemplate);
+    }
+
     /** Removes the options from a command's environment. Empty if the command has no image. */
     public static Optional<ImageOptions> take(Map<String, String> environment) {
         Function<String, Optional<String>> take = key -> Optional.ofNullable(environment.remove(key));

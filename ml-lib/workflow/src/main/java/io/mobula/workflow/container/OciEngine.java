@@ -1,5 +1,6 @@
 package io.mobula.workflow.container;
 
+import io.mobula.api.resource.Bytes;
 import io.mobula.run.host.ProcessGroup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,9 @@ record OciEngine(EngineProgram program, Optional<NamedUser> user) implements Eng
 
     /** A file of variables has one on each line, and engines read lines of at most 64 KiB. */
     private static final Pattern FITS_A_LINE = Pattern.compile("[^\\r\\n]{0,16000}");
+
+    /** The processes of a model on several GPUs need more than the usual 64 MiB. Only the part in use takes memory. */
+    private static final Bytes SHARED_MEMORY_OF_SERVER = Bytes.gibi(8);
 
     static OciEngine podman(EngineProgram program) {
         return new OciEngine(program, Optional.empty());
@@ -97,10 +101,15 @@ record OciEngine(EngineProgram program, Optional<NamedUser> user) implements Eng
         // The output reaches the step through the client. A second copy would keep secrets and fill the disk.
         words.addAll(List.of("--log-driver=none", "--stop-timeout=0", "--security-opt=label=disable"));
         words.addAll(userOptions(container.folder()));
+        boolean isServer = container.port().isPresent();
+        // Images such as vLLM's let other users than root write only if they are in group 0.
+        if (isServer && user.isPresent()) words.add("--group-add=0");
         ImageOptions options = container.options();
         if (!options.usesEntrypoint()) words.add("--entrypoint=");
         options.workingFolder(container.folder()).ifPresent(path -> words.add("--workdir=" + path));
-        options.sharedMemory().ifPresent(size -> words.add("--shm-size=" + size.count()));
+        options.sharedMemory()
+                .or(() -> Optional.of(SHARED_MEMORY_OF_SERVER).filter(_ -> isServer))
+                .ifPresent(size -> words.add("--shm-size=" + size.count()));
         words.addAll(container.mountOptions());
         words.addAll(container.limitOptions());
         container.port().ifPresent(port -> words.add("--publish=127.0.0.1:" + port + ":" + port));
