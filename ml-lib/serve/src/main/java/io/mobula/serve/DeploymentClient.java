@@ -76,14 +76,17 @@ final class DeploymentClient {
     volatile KeyRule keys = KeyRule.NONE;
     private volatile ModelVersions versions;
     private volatile boolean hasReplicas;
+    /** When the last replica was lost; has no meaning while there are replicas. */
+    private volatile long emptySinceNanos = System.nanoTime();
+
     private volatile @Nullable Shadow shadow;
     private volatile Map<String, ActorHandle<Replica>> handles = Map.of();
     private final ConcurrentHashMap<ReplicaCall<PendingRequest>, CallKind.Sent> running = new ConcurrentHashMap<>();
 
     /** How often to check for replicas that have stopped answering. */
     private static final long CHECK_MILLIS = 250;
-    /** How long a replica may take to answer that it is alive. It is not asked again before this time has passed. */
-    private static final Duration ALIVE_ANSWER_LIMIT = Duration.ofSeconds(5);
+    /** Identifies this client in its claims. */
+    private final long number = ThreadLocalRandom.current().nextLong();
 
     private final Future<?> checks;
 
@@ -104,12 +107,14 @@ final class DeploymentClient {
 
     private void check() {
         withLock(core::checkForSilence);
+        withLock(core::checkInquiry);
         load.reportIfDue();
     }
 
     private static Dispatcher.Limits limits(Facts facts) {
         Facts.Limits limits = facts.limits();
-        return new Dispatcher.Limits(limits.maxOngoing(), limits.maxQueued(), limits.retries());
+        return new Dispatcher.Limits(limits.maxOngoing(), limits.maxQueued(), limits.retries())
+                .forTimeout(TimeUnit.NANOSECONDS.convert(limits.timeout()));
     }
 
     RequestErrors errors() {
@@ -151,6 +156,7 @@ final class DeploymentClient {
         for (Table.Ready replica : entry.ready()) next.put(replica.id(), replica.handle());
         canary.ifPresent(there -> there.ready().forEach(replica -> next.put(replica.id(), replica.handle())));
         handles = next;
+        if (hasReplicas) emptySinceNanos = System.nanoTime();
         hasReplicas = !entry.ready().isEmpty();
         Dispatcher.Canary share = canary.map(there -> new Dispatcher.Canary(ids(there.ready()), there.percent()))
                 .orElse(Dispatcher.Canary.NONE);
@@ -192,10 +198,16 @@ final class DeploymentClient {
         return new BatchGroup(kind, limits.batchMax(), limits.batchWait().toNanos(), limits.batchPaced());
     }
 
-    /** Accepts an HTTP request. If the deployment is not ready, it is refused at once, so that a load balancer can send it elsewhere. */
+    /** Accepts an HTTP request. It waits for a replica, unless the deployment has lacked one for longer than its timeout. */
     PendingRequest submitHttp(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
         var request = new PendingRequest(item, keys.narrow(group, demands), demands, span);
-        if (facts.scalesToZero()) withLock(now -> core.arrivedToWait(request.ticket(), now));
+        boolean mayWait = hasReplicas
+                || facts.scalesToZero()
+                || facts.limits()
+                        .timeout()
+                        .minusNanos(System.nanoTime() - emptySinceNanos)
+                        .isPositive();
+        if (mayWait) withLock(now -> core.arrivedToWait(request.ticket(), now));
         else withLock(now -> core.arrived(request.ticket(), now));
         accepted(request, group, demands.limit(facts.limits().timeout()));
         return request;
@@ -275,7 +287,26 @@ final class DeploymentClient {
 
         @Override
         public void ask(String replica) {
-            orders.add(() -> askWhetherAlive(replica));
+            ActorHandle<Replica> handle = handles.get(replica);
+            if (handle == null) return;
+            orders.add(() -> {
+                var _ = ReplicaQuestions.lives(handle)
+                        .thenAccept(lives -> withLock(now -> {
+                            if (lives) core.heard(replica, now);
+                            else core.notHeard(replica);
+                        }));
+            });
+        }
+
+        @Override
+        public void claim(String replica) {
+            ActorHandle<Replica> handle = handles.get(replica);
+            if (handle == null) return;
+            orders.add(() -> {
+                var _ = ReplicaQuestions.claim(handle, number).thenAccept(agrees -> {
+                    if (agrees) withLock(now -> core.claimed(replica, now));
+                });
+            });
         }
 
         @Override
@@ -299,23 +330,6 @@ final class DeploymentClient {
             wakeNanos = Long.MAX_VALUE;
             core.wake(now);
         });
-    }
-
-    private void askWhetherAlive(String replica) {
-        ActorHandle<Replica> handle = handles.get(replica);
-        if (handle == null) return;
-        try {
-            var _ = handle.withGroup(Starter.CONTROL)
-                    .withTimeout(ALIVE_ANSWER_LIMIT)
-                    .call(Replica::lives)
-                    .toCompletableFuture()
-                    .whenComplete((_, error) -> withLock(now -> {
-                        if (error == null) core.heard(replica, now);
-                        else core.notHeard(replica);
-                    }));
-        } catch (RuntimeException refused) {
-            withLock(_ -> core.notHeard(replica));
-        }
     }
 
     /** Sends the requests of a silent replica to other replicas, so a request may run twice. The silent replica's answer still counts if it comes first. */
@@ -402,7 +416,7 @@ final class DeploymentClient {
             case TaskFailedException failed
             when failed.cause(DrainingException.class).isPresent() -> Optional.of(Dispatcher.Loss.NOT_RUN);
             case ActorDiedException _, ActorUnavailableException _, TaskLostException _ ->
-                Optional.of(Dispatcher.Loss.MAY_HAVE_RUN);
+                Optional.of(Dispatcher.Loss.CRASHED);
             default -> Optional.empty();
         };
     }

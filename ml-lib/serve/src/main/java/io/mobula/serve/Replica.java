@@ -22,6 +22,7 @@ import io.mobula.serve.replica.Metrics;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
+import io.mobula.serve.replica.TrialClaim;
 import io.mobula.serve.server.Forwarding;
 import io.mobula.serve.server.RunningServer;
 import io.mobula.serve.spi.ProcessOwner;
@@ -72,6 +73,7 @@ final class Replica implements AutoCloseable {
     private final AtomicBoolean finished = new AtomicBoolean();
     private final RunningCalls running = new RunningCalls();
     private final CallSlots slots;
+    private final TrialClaim claim;
     private final Optional<Duration> drainTimeout;
     private final Optional<Double> targetMetric;
 
@@ -95,6 +97,8 @@ final class Replica implements AutoCloseable {
         this.id = id;
         this.node = RunningActor.node();
         this.slots = new CallSlots(id, blueprints);
+        this.claim =
+                blueprints.startsProcess() || blueprints.server().isPresent() ? new TrialClaim() : TrialClaim.OF_JVM;
         this.drainTimeout = blueprints.drainTimeout();
         this.targetMetric = blueprints.targetMetric();
         ClassLoader loader = programsClasses();
@@ -320,6 +324,11 @@ final class Replica implements AutoCloseable {
     /** Shows the caller that this process is running and reachable. */
     boolean lives() {
         return true;
+    }
+
+    /** See {@link TrialClaim#take}. */
+    boolean claim(long router) {
+        return claim.take(router);
     }
 
     Report report() {

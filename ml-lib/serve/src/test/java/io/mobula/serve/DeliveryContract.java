@@ -102,7 +102,7 @@ abstract class DeliveryContract extends ContractFixture {
     }
 
     @Test
-    void aHandleWaitsForAStartingReplicaWhileHttpIsRefused(@TempDir Path folder) throws Exception {
+    void requestsWaitForAReplacementWhileTheHealthCheckFails(@TempDir Path folder) throws Exception {
         String hold = folder.resolve("hold").toString();
         Handle<Adder> handle = adder().deploy(() -> {
             while (Files.exists(Path.of(hold))) Thread.sleep(5);
@@ -111,7 +111,7 @@ abstract class DeliveryContract extends ContractFixture {
         Files.createFile(Path.of(hold));
         killFirstReplica();
         until(() -> send(at("/-/healthz").build()).statusCode() == 503);
-        assertEquals(503, send(post("/add", "{\"x\":1,\"y\":2}")).statusCode());
+        var posted = sendAsync("/add", "{\"x\":1,\"y\":2}");
         Handle<Adder> hasty = handle.withTimeout(Duration.ofMillis(20));
         until(() -> assertThrows(MobulaException.class, hasty.call(a -> a.add(new Point(1, 2)))::get)
                 .getMessage()
@@ -120,5 +120,6 @@ abstract class DeliveryContract extends ContractFixture {
         var waiting = handle.call(a -> a.add(new Point(1, 2)));
         Files.delete(Path.of(hold));
         assertEquals(3, waiting.get().sum());
+        assertEquals(200, posted.get().statusCode());
     }
 }

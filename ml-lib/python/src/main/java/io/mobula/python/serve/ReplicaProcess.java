@@ -3,6 +3,7 @@ package io.mobula.python.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Fields;
 import io.mobula.python.values.Received;
@@ -43,6 +44,8 @@ final class ReplicaProcess
             bodies = worker.call(Map.class, ".bodies");
             schemas = worker.call(Map.class, ".schemas");
             hasHealthCheck = worker.call(Boolean.class, ".has_health_check");
+            Consumer<String> loseReplica = Providers.get().actorLoss();
+            worker.whenLost(why -> loseReplica.accept(withoutPlace(why)));
         } catch (InterruptedException | RuntimeException | Error e) {
             kill();
             throw e;
@@ -110,13 +113,13 @@ final class ReplicaProcess
             if (answer.value() instanceof String refusal) throw new BadRequest(refusal);
             return answer;
         } catch (WorkerLostException lost) {
-            throw withoutPlace(lost);
+            throw new WorkerLostException(withoutPlace(lost.why()));
         }
     }
 
     /** A client may get this text. The replica's output has the place of the crash. */
-    private static WorkerLostException withoutPlace(WorkerLostException lost) {
-        return new WorkerLostException(lost.why().replaceFirst("(?s) in File \".*", ""));
+    private static String withoutPlace(String why) {
+        return why.replaceFirst("(?s) in File \".*", "");
     }
 
     /** @param pieces the type and the bytes of each result */

@@ -20,6 +20,9 @@ public interface DispatchEffects<T> {
     /** Treat the open calls to this replica as lost: it has stopped answering, while other replicas still answer. */
     void silent(String replica);
 
+    /** Ask the replica to take the suspects of only this dispatcher for a moment. Call {@link Dispatcher#claimed} if it agrees. */
+    void claim(String replica);
+
     /** Why a request was refused. */
     enum Refusal {
         /** {@code maxQueued} requests are already waiting. */
@@ -28,6 +31,8 @@ public interface DispatchEffects<T> {
         NO_REPLICA,
         /** The request names a version of the model that has stopped serving. */
         VERSION_GONE,
+        /** The request was in a replica that crashed, and has then crashed another one by itself. */
+        CAUSED_CRASH,
         /** Every replica that the request was sent to was lost, and no retries are left. */
         LOST
     }

@@ -2,9 +2,7 @@ package io.mobula.serve.core;
 
 import io.mobula.serve.core.DispatchEffects.Refusal;
 import io.mobula.serve.core.Ticket.Place;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when and to which replica the requests of one deployment go. It limits the queue, builds batches, chooses replicas, and sends requests again after a replica was lost.
+ * Decides when and to which replica the requests of one deployment go. It limits the queue, builds batches, chooses replicas, and sends requests again after a replica was lost. After a crash, a {@link CrashInquiry} finds its cause.
  *
  * <p>Only the calls of this process count. A canary gets a random share of the requests. If it loses one, or has no usable replica, the other replicas answer. A request that names a version of the model goes only to replicas of that version. If a request has a key, the key decides between the canary and the others, and {@link KeyAffinity} chooses the replica.
  *
@@ -38,8 +36,20 @@ public final class Dispatcher<T> {
      * @param maxOngoing the largest number of open calls to one replica
      * @param maxQueued the largest number of waiting requests
      * @param retries how often a request is sent again after a call that may have run it
+     * @param inquiryNanos the time limit of a {@link CrashInquiry}
      */
-    public record Limits(int maxOngoing, int maxQueued, int retries) {
+    public record Limits(int maxOngoing, int maxQueued, int retries, long inquiryNanos) {
+        private static final long MAX_INQUIRY_NANOS = 10_000_000_000L;
+
+        public Limits(int maxOngoing, int maxQueued, int retries) {
+            this(maxOngoing, maxQueued, retries, MAX_INQUIRY_NANOS);
+        }
+
+        /** Returns a copy whose inquiries leave the suspects half of their timeout. */
+        public Limits forTimeout(long timeoutNanos) {
+            return new Limits(maxOngoing, maxQueued, retries, Math.min(inquiryNanos, timeoutNanos / 2));
+        }
+
         public Limits {
             if (maxOngoing < 1) throw new IllegalArgumentException("maxOngoing is " + maxOngoing);
             if (maxQueued < 0) throw new IllegalArgumentException("maxQueued is " + maxQueued);
@@ -59,8 +69,10 @@ public final class Dispatcher<T> {
     public enum Loss {
         /** The replica refused the call, or had ended before the call arrived. */
         NOT_RUN,
-        /** The replica was lost after the call was sent. */
-        MAY_HAVE_RUN
+        /** The replica has stopped answering after the call was sent. */
+        MAY_HAVE_RUN,
+        /** The replica has died. The call may have run, and may be the cause. */
+        CRASHED
     }
 
     private final DispatchEffects<T> effects;
@@ -76,10 +88,9 @@ public final class Dispatcher<T> {
     private final SilentReplicas silentReplicas = new SilentReplicas();
     private final Map<QueueKey, RequestQueue<T>> queues = new HashMap<>();
 
-    /** The queues that are not empty, in the order of their turns. */
-    private final Set<RequestQueue<T>> waiting = new LinkedHashSet<>();
+    private final WaitingRequests<T> waiting = new WaitingRequests<>();
+    private final CrashInquiry<T> inquiry = new CrashInquiry<>();
 
-    private int waitingCount;
     private int ongoing;
     private boolean closed;
 
@@ -92,7 +103,7 @@ public final class Dispatcher<T> {
 
     /** The number of requests that wait for a replica or for their batch. */
     public int waiting() {
-        return waitingCount;
+        return waiting.count();
     }
 
     /** The number of open calls. */
@@ -134,10 +145,10 @@ public final class Dispatcher<T> {
     }
 
     private void moveRequestsWithoutReplicas(long nowNanos) {
-        for (RequestQueue<T> queue : List.copyOf(waiting)) {
+        for (RequestQueue<T> queue : waiting.queues()) {
             if (!queue.isOutdated()) continue;
             for (Ticket<T> ticket : List.copyOf(queue.tickets).reversed()) {
-                leave(ticket);
+                waiting.leave(ticket);
                 waitFirst(ticket, nowNanos);
             }
         }
@@ -153,7 +164,7 @@ public final class Dispatcher<T> {
         boolean keepsSide = ticket.key.isPresent() && ticket.mayHaveRun == 0;
         RequestQueue<T> queue = queue(ticket, keepsSide ? side(ticket, pools, nowNanos) : pools.usual(), nowNanos);
         queue.tickets.addFirst(ticket);
-        entered(queue, ticket);
+        waiting.entered(queue, ticket);
     }
 
     /** Null if the request names a version that does not serve. */
@@ -172,14 +183,8 @@ public final class Dispatcher<T> {
         targets = List.of();
         anyVersion.set(List.of(), List.of());
         byVersion.clear();
-        var left = new ArrayList<Ticket<T>>(waitingCount);
-        for (RequestQueue<T> queue : waiting) {
-            left.addAll(queue.tickets);
-            queue.tickets.clear();
-        }
-        waiting.clear();
-        waitingCount = 0;
-        for (Ticket<T> ticket : left) refuse(ticket, Refusal.NO_REPLICA);
+        for (Ticket<T> ticket : inquiry.end()) refuse(ticket, Refusal.NO_REPLICA);
+        for (Ticket<T> ticket : waiting.takeAll()) refuse(ticket, Refusal.NO_REPLICA);
     }
 
     private void refuse(Ticket<T> ticket, Refusal reason) {
@@ -214,7 +219,7 @@ public final class Dispatcher<T> {
 
     private void accept(Ticket<T> ticket, TargetPool pool, long nowNanos) {
         RequestQueue<T> queue = queue(ticket, pool, nowNanos);
-        if (ticket.group.max() == 1 && waitingCount == 0) {
+        if (ticket.group.max() == 1 && waiting.count() == 0) {
             Target target = queue.pick(limits.maxOngoing(), nowNanos);
             if (target != null) {
                 call(target, queue, List.of(ticket), nowNanos);
@@ -223,10 +228,10 @@ public final class Dispatcher<T> {
         }
         ticket.sinceNanos = nowNanos;
         queue.tickets.addLast(ticket);
-        entered(queue, ticket);
+        waiting.entered(queue, ticket);
         send(nowNanos);
-        if (waitingCount > limits.maxQueued() && ticket.place == Place.WAITING) {
-            leave(ticket);
+        if (waiting.count() > limits.maxQueued() && ticket.place == Place.WAITING) {
+            waiting.leave(ticket);
             effects.refuse(ticket, Refusal.QUEUE_FULL);
         }
     }
@@ -267,29 +272,27 @@ public final class Dispatcher<T> {
         call.queue.pace.lost();
         for (Ticket<T> ticket : call.tickets().reversed()) {
             ticket.call = null;
-            if (ticket.place == Place.CALLED) again(ticket, loss, nowNanos);
+            if (ticket.place == Place.CALLED) again(ticket, call, loss, nowNanos);
         }
         send(nowNanos);
     }
 
-    private void again(Ticket<T> ticket, Loss loss, long nowNanos) {
-        if (loss == Loss.MAY_HAVE_RUN) ticket.mayHaveRun++;
-        if (ticket.mayHaveRun > limits.retries() || ticket.calls - ticket.returns >= MOST_CALLS) {
-            refuse(ticket, Refusal.LOST);
-            return;
-        }
-        if (closed) {
-            refuse(ticket, Refusal.NO_REPLICA);
-            return;
-        }
+    private void again(Ticket<T> ticket, ReplicaCall<T> call, Loss loss, long nowNanos) {
+        if (loss != Loss.NOT_RUN) ticket.mayHaveRun++;
         ticket.sinceNanos = nowNanos;
-        waitFirst(ticket, nowNanos);
+        if (loss == Loss.CRASHED && inquiry.isTrial(call)) refuse(ticket, Refusal.CAUSED_CRASH);
+        else if (ticket.mayHaveRun > limits.retries() || ticket.calls - ticket.returns >= MOST_CALLS)
+            refuse(ticket, Refusal.LOST);
+        else if (closed) refuse(ticket, Refusal.NO_REPLICA);
+        else if (loss == Loss.CRASHED || inquiry.isTrial(call)) inquiry.add(ticket);
+        else waitFirst(ticket, nowNanos);
     }
 
     /** Removes a request whose answer is no longer needed. */
     public void cancelled(Ticket<T> ticket, long nowNanos) {
         switch (ticket.place) {
-            case WAITING -> leave(ticket);
+            case WAITING -> waiting.leave(ticket);
+            case SUSPECT -> inquiry.remove(ticket);
             case CALLED -> {
                 ReplicaCall<T> call = ticket.call;
                 ticket.place = Place.GONE;
@@ -303,6 +306,19 @@ public final class Dispatcher<T> {
 
     /** Sends the requests that are due. Called at the time that {@link DispatchEffects#wakeAt} ordered. */
     public void wake(long nowNanos) {
+        send(nowNanos);
+    }
+
+    /** Notes that a replica has agreed to {@link DispatchEffects#claim}. */
+    public void claimed(String replica, long nowNanos) {
+        inquiry.claimed(replica);
+        send(nowNanos);
+    }
+
+    /** Keeps an inquiry going. The owner should call this a few times a second. */
+    public void checkInquiry(long nowNanos) {
+        if (!inquiry.isOpen()) return;
+        inquiry.renewClaim(effects);
         send(nowNanos);
     }
 
@@ -343,31 +359,28 @@ public final class Dispatcher<T> {
                 key -> new RequestQueue<>(key.group, key.pool, key.preferred));
     }
 
-    /** Counts a request that was added to this queue as waiting. */
-    private void entered(RequestQueue<T> queue, Ticket<T> ticket) {
-        ticket.place = Place.WAITING;
-        ticket.queue = queue;
-        waiting.add(queue);
-        waitingCount++;
-        queue.changed();
-    }
-
-    private void leave(Ticket<T> ticket) {
-        RequestQueue<T> queue = Objects.requireNonNull(ticket.queue);
-        queue.tickets.remove(ticket);
-        queue.changed();
-        if (queue.tickets.isEmpty()) waiting.remove(queue);
-        ticket.place = Place.GONE;
-        waitingCount--;
+    /** Starts the next trial if its replica is free, or ends the inquiry. */
+    private void inquire(long nowNanos) {
+        Ticket<T> suspect = inquiry.next();
+        SplitPools pools = suspect == null ? anyVersion : pools(suspect);
+        if (pools == null || inquiry.isOver(limits.inquiryNanos(), nowNanos)) {
+            for (Ticket<T> ticket : inquiry.end().reversed()) waitFirst(ticket, nowNanos);
+        } else if (suspect != null) {
+            Target target = inquiry.replicaAmong(pools.usual().targets(), nowNanos, effects);
+            if (target == null) return;
+            call(target, queue(suspect, pools.usual(), nowNanos), List.of(suspect), nowNanos);
+            inquiry.began(Objects.requireNonNull(suspect.call));
+        }
     }
 
     /** Sends due requests as long as a replica is free. The queues take turns. */
     private void send(long nowNanos) {
-        if (waitingCount == 0) return;
+        if (inquiry.isOpen()) inquire(nowNanos);
+        if (waiting.count() == 0) return;
         boolean sent = true;
         while (sent) {
             sent = false;
-            for (RequestQueue<T> queue : List.copyOf(waiting)) sent |= sendNext(queue, nowNanos);
+            for (RequestQueue<T> queue : waiting.queues()) sent |= sendNext(queue, nowNanos);
         }
         orderWake(nowNanos);
     }
@@ -375,11 +388,7 @@ public final class Dispatcher<T> {
     private boolean sendNext(RequestQueue<T> queue, long nowNanos) {
         Target target = queue.pickIfDue(limits.maxOngoing(), nowNanos);
         if (target == null) return false;
-        List<Ticket<T>> batch = queue.take();
-        waitingCount -= batch.size();
-        waiting.remove(queue);
-        if (!queue.tickets.isEmpty()) waiting.add(queue); // its next turn comes after those of all others
-        call(target, queue, batch, nowNanos);
+        call(target, queue, waiting.take(queue), nowNanos);
         return true;
     }
 
@@ -398,34 +407,12 @@ public final class Dispatcher<T> {
 
     /** Orders a wake-up for the next batch that is due, or for the first avoided replica that may get calls again. Full replicas need none, because their next answer triggers sending. */
     private void orderWake(long nowNanos) {
-        long next = Long.MAX_VALUE;
-        for (RequestQueue<T> queue : waiting) next = Math.min(next, queue.wakeNanos(nowNanos));
+        long next = waiting.wakeNanos(nowNanos);
         if (next != Long.MAX_VALUE) effects.wakeAt(next);
     }
 
     /** Throws {@link IllegalStateException} if an invariant of the package is broken. */
     public void validate() {
-        int queued = 0;
-        for (RequestQueue<T> queue : waiting) {
-            check(!queue.tickets.isEmpty(), "a queue without waiting requests is still listed");
-            for (Ticket<T> ticket : queue.tickets)
-                check(ticket.place == Place.WAITING, "a queue contains a request that is not waiting");
-            queued += queue.tickets.size();
-        }
-        check(
-                queued == waitingCount,
-                "SERVE-1: " + waitingCount + " requests are counted as waiting, but " + queued + " are in queues");
-        check(ongoing >= 0, "SERVE-1: " + ongoing + " calls are ongoing");
-        for (Target target : targets) {
-            check(target.ongoing >= 0, "SERVE-2: " + target.id + " has " + target.ongoing + " calls");
-            int calls = 0;
-            for (RequestQueue<T> queue : waiting)
-                if (target.equals(queue.preferred)) calls += Math.ceilDiv(queue.tickets.size(), queue.group.max());
-            check(calls == target.waitingCalls, "SERVE-8: the load of " + target.id + " is counted wrongly");
-        }
-    }
-
-    private static void check(boolean holds, String broken) {
-        if (!holds) throw new IllegalStateException(broken);
+        waiting.validate(targets, ongoing);
     }
 }

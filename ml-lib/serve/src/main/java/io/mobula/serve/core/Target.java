@@ -13,6 +13,8 @@ final class Target {
     long calledNanos;
     /** The replica gets no calls before this time, because it has lost or refused one. */
     long avoidUntilNanos = Long.MIN_VALUE;
+    /** Whether the replica gets only the trials of a {@link CrashInquiry}. */
+    boolean isReserved;
 
     /** The time of the last answer, or of the first open call if that is later. Has no meaning while {@link #ongoing} is 0. */
     long quietSinceNanos;
@@ -35,11 +37,11 @@ final class Target {
     }
 
     boolean isAvoided(long nowNanos) {
-        return nowNanos < avoidUntilNanos;
+        return isReserved || nowNanos < avoidUntilNanos;
     }
 
     boolean takes(int maxOngoing, long nowNanos) {
-        return ongoing < maxOngoing && nowNanos >= avoidUntilNanos;
+        return ongoing < maxOngoing && !isAvoided(nowNanos);
     }
 
     void called(long nowNanos) {

@@ -6,10 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one request in a {@link Dispatcher}. Guarded by the same lock. */
 public final class Ticket<T> {
-    /** Where the request is. It may change between WAITING and CALLED several times; the other states come once. */
+    /** Where the request is. It may change between WAITING, SUSPECT and CALLED several times; the other states come once. */
     enum Place {
         NEW,
         WAITING,
+        /** It waits for its trial in a {@link CrashInquiry}. */
+        SUSPECT,
         CALLED,
         GONE
     }

@@ -5,6 +5,7 @@ import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskFailedException;
+import io.mobula.api.error.TaskLostException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.serve.core.DispatchEffects;
 import java.time.Duration;
@@ -56,6 +57,14 @@ public record RequestErrors(String deployment, int maxQueued) {
                                 + " metadata of the model lists its versions.",
                         context,
                         null);
+            case CAUSED_CRASH ->
+                new TaskLostException(
+                        ErrorCode.TASK_LOST_RETRIES_EXHAUSTED,
+                        "A request of deployment " + deployment
+                                + " has crashed two replicas, the second one when it ran alone. Do not send it again. The output"
+                                + " of the replicas has the cause.",
+                        context,
+                        request.lost);
             case LOST -> lost(request, context);
         };
     }

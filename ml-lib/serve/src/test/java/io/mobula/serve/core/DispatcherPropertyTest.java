@@ -36,6 +36,7 @@ class DispatcherPropertyTest {
         final Map<String, Integer> ongoing = new HashMap<>();
         final List<Ticket<Integer>> open = new ArrayList<>();
         final List<String> silent = new ArrayList<>();
+        final List<String> claims = new ArrayList<>();
         List<String> replicas = List.of();
         long now = 1_000_000;
         long wakeAt = Long.MAX_VALUE;
@@ -63,6 +64,11 @@ class DispatcherPropertyTest {
         @Override
         public void abandon(ReplicaCall<Integer> call) {
             assertTrue(running.contains(call));
+        }
+
+        @Override
+        public void claim(String replica) {
+            claims.add(replica);
         }
 
         @Override
@@ -131,7 +137,7 @@ class DispatcherPropertyTest {
                 }
                 case 7 -> {
                     if (!running.isEmpty() && random.nextInt(3) == 0) {
-                        dispatcher.lost(take(), random.nextBoolean() ? Loss.NOT_RUN : Loss.MAY_HAVE_RUN, now);
+                        dispatcher.lost(take(), List.of(Loss.values()).get(random.nextInt(3)), now);
                         now += random.nextInt(3) == 0 ? 2_000_000_001L : 0;
                     }
                 }
@@ -153,6 +159,7 @@ class DispatcherPropertyTest {
                 giveUpSilent();
                 if (random.nextBoolean() && !replicas.isEmpty()) dispatcher.heard(replicas.getFirst(), now);
             }
+            if (!claims.isEmpty()) dispatcher.claimed(claims.removeFirst(), now);
             if (now >= wakeAt) {
                 wakeAt = Long.MAX_VALUE;
                 dispatcher.wake(now);

@@ -84,6 +84,9 @@ class KeyAffinityTest {
         public void abandon(ReplicaCall<String> call) {}
 
         @Override
+        public void claim(String replica) {}
+
+        @Override
         public void ask(String replica) {}
 
         @Override

@@ -34,6 +34,9 @@ class SilentReplicasTest implements DispatchEffects<String> {
     public void abandon(ReplicaCall<String> call) {}
 
     @Override
+    public void claim(String replica) {}
+
+    @Override
     public void ask(String replica) {
         asked.add(replica);
     }

@@ -1,0 +1,39 @@
+package io.mobula.serve;
+
+import io.mobula.api.ActorCall;
+import io.mobula.api.ActorHandle;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.TaskFailedException;
+import io.mobula.serve.util.Errors;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The questions of a router to a replica. They do not wait behind requests, and their answers never fail. */
+final class ReplicaQuestions {
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
+
+    private ReplicaQuestions() {}
+
+    static CompletableFuture<Boolean> lives(ActorHandle<Replica> replica) {
+        return ask(replica, Replica::lives).exceptionally(_ -> false);
+    }
+
+    /** A replica of an earlier release lacks the method. Its refusal still shows that it lives. */
+    static CompletableFuture<Boolean> claim(ActorHandle<Replica> replica, long router) {
+        return ask(replica, r -> r.claim(router)).exceptionally(error -> switch (Errors.unwrapped(error)) {
+            case CodeException _, TaskFailedException _ -> true;
+            default -> false;
+        });
+    }
+
+    private static CompletableFuture<Boolean> ask(ActorHandle<Replica> replica, ActorCall<Replica, Boolean> question) {
+        try {
+            return replica.withGroup(Starter.CONTROL)
+                    .withTimeout(ANSWER_LIMIT)
+                    .<Boolean>call(question)
+                    .toCompletableFuture();
+        } catch (RuntimeException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+}
