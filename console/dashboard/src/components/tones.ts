@@ -31,6 +31,7 @@ const states: Record<Exclude<Tone, 'idle'>, string[]> = {
     'retrying',
     'restarting',
     'draining',
+    'stalled',
     'stopping',
     'cancelling',
     'suspect',

@@ -8,6 +8,7 @@ import gc
 import inspect
 import json
 import threading
+import time
 import weakref
 from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mapping
 from typing import Any
@@ -34,11 +35,16 @@ from mobula._worker.routes import (
 from mobula._worker.targets import resolve
 
 _LOOK_SECONDS = 0.1
+_BLOCKED_SECONDS = 2
 _END = object()
 
 
 class _Cancelled(BaseException):
     """Java has stopped the call."""
+
+
+class _NoTurn(BaseException):
+    """The request has not begun, and may fare better in another replica."""
 
 
 def _reason(refused: serving.BadInput) -> str:
@@ -51,19 +57,35 @@ def _this_call() -> Call:
     return open_calls[caller.this_thread.call]
 
 
-@contextlib.contextmanager
-def _holding(room: threading.Semaphore) -> Iterator[None]:
-    """Waits for room, unless the request is cancelled first."""
-    call = _this_call()
-    while not room.acquire(timeout=_LOOK_SECONDS):
-        if call.is_stopped:
-            raise _Cancelled
-    try:
-        if call.is_stopped:
-            raise _Cancelled
-        yield
-    finally:
-        room.release()
+class _Room(threading.Semaphore):
+    """Limits the requests that run at the same time."""
+
+    _entries = 0
+
+    @contextlib.contextmanager
+    def entered(self, *, may_leave: bool) -> Iterator[None]:
+        """Waits for room, unless the request is cancelled first. One that may leave does not wait behind a hang."""
+        call = _this_call()
+        entries, since = self._entries, time.monotonic()
+        while not self.acquire(timeout=_LOOK_SECONDS):
+            if call.is_stopped:
+                raise _Cancelled
+            if entries != self._entries:
+                entries, since = self._entries, time.monotonic()
+            elif may_leave and time.monotonic() - since > _BLOCKED_SECONDS:
+                raise _NoTurn
+        self._entries += 1
+        try:
+            if call.is_stopped:
+                raise _Cancelled
+            yield
+        finally:
+            self.release()
+
+
+def _may_leave(style: str) -> bool:
+    """Java code makes a `CALL`, and may have done other work for the same request."""
+    return style != "CALL"
 
 
 class Replica:
@@ -88,8 +110,8 @@ class Replica:
             self._model: Any = None
         else:
             self._bind(self._create(), self._routes)
-        self._slots = threading.Semaphore(settings["max_ongoing"])
-        self._turn = threading.Semaphore(1 if settings["takes_turns"] else settings["max_ongoing"])
+        self._slots = _Room(settings["max_ongoing"])
+        self._turn = _Room(1 if settings["takes_turns"] else settings["max_ongoing"])
         is_single = settings["takes_turns"] or settings["max_ongoing"] == 1
         self._blocks = settings["id"].rpartition("#")[0] if is_single else None
         self._loop = asyncio.new_event_loop()
@@ -134,14 +156,17 @@ class Replica:
     def has_health_check(self) -> bool:
         return callable(getattr(self._model, "check_health", None))
 
-    def request(self, key: str | None, head: bytes, *contents: bytes) -> list[bytes] | str:
-        """Returns the type and the bytes of each result, or the reason why the input is bad."""
-        # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
-        with self._using(key) as replica, _holding(self._slots):
-            try:
-                return replica._run(*json.loads(head), contents=contents)
-            except serving.BadInput as refused:
-                return _reason(refused)
+    def request(self, key: str | None, head: bytes, *contents: bytes) -> list[bytes] | str | None:
+        """Returns the type and the bytes of each result, the reason why the input is bad, or None without a turn."""
+        style, name, heads = json.loads(head)
+        try:
+            # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
+            with self._using(key) as replica, self._slots.entered(may_leave=_may_leave(style)):
+                return replica._run(style, name, heads, contents=contents)
+        except serving.BadInput as refused:
+            return _reason(refused)
+        except _NoTurn:
+            return None
 
     def scaling_metric(self, key: str | None) -> float:
         with self._using(key) as replica:
@@ -213,7 +238,7 @@ class Replica:
             inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
             arguments = [inputs if style == "BATCH" else inputs[0]]
         is_async = inspect.iscoroutinefunction(method) or inspect.isasyncgenfunction(method)
-        with contextlib.nullcontext() if is_async else _holding(self._turn):
+        with contextlib.nullcontext() if is_async else self._turn.entered(may_leave=_may_leave(style)):
             caller.this_thread.blocked_deployment = None if is_async else self._blocks
             result = method(*arguments, **keywords)
             if style == "BATCH" and inspect.isgenerator(result):
@@ -249,7 +274,7 @@ class Replica:
                 if is_async:
                     element = self._awaited(anext(elements, _END))
                 else:
-                    with _holding(self._turn):
+                    with self._turn.entered(may_leave=False):
                         element = next(elements, _END)
                 if element is _END or not caller.ask("yield", *write_result(element)):
                     return

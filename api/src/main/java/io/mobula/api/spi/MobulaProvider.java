@@ -206,6 +206,14 @@ public interface MobulaProvider {
         return _ -> {};
     }
 
+    /** The memory that a process takes with its descendants, and the free and total memory of its machine or container. */
+    record MemoryUse(long usedBytes, long freeBytes, long totalBytes) {}
+
+    /** Measures a process as a node does when memory runs out. Reads the list of all processes. Empty without Linux. */
+    default Optional<MemoryUse> memoryOf(long pid) {
+        return Optional.empty();
+    }
+
     /** Returns when this program has shown the lines that its tasks have printed so far, or after a few seconds. */
     default void awaitOutput(Mobula session) {}
 

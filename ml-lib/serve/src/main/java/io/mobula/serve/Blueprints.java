@@ -7,6 +7,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.AddedField;
+import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.server.ServerPlan;
 import io.mobula.serve.spi.ProcessOwner;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param objectsOfKeys the largest number of objects in a replica; empty if one object serves all keys
  * @param targetMetric the {@link ScalingMetric} for which there is one replica
  * @param asyncTimeout the time limit of submitted requests; empty if the deployment takes none
+ * @param health empty for the defaults
  */
 record Blueprints(
         String deployment,
@@ -40,7 +42,38 @@ record Blueprints(
         Optional<String> model,
         @AddedField Optional<Integer> objectsOfKeys,
         @AddedField Optional<Double> targetMetric,
-        @AddedField Optional<Duration> asyncTimeout) {
+        @AddedField Optional<Duration> asyncTimeout,
+        @AddedField Optional<HealthLimits> health) {
+    /** Reads the deployments of earlier releases, which have no limits for their health. */
+    Blueprints(
+            String deployment,
+            Blueprint factory,
+            List<RouteSpec> routes,
+            Resources each,
+            int maxOngoing,
+            SentFiles files,
+            Map<String, String> environment,
+            Optional<Duration> drainTimeout,
+            Optional<String> model,
+            Optional<Integer> objectsOfKeys,
+            Optional<Double> targetMetric,
+            Optional<Duration> asyncTimeout) {
+        this(
+                deployment,
+                factory,
+                routes,
+                each,
+                maxOngoing,
+                files,
+                environment,
+                drainTimeout,
+                model,
+                objectsOfKeys,
+                targetMetric,
+                asyncTimeout,
+                Optional.empty());
+    }
+
     /** Reads the deployments of earlier releases, which have neither keys nor a metric. */
     Blueprints(
             String deployment,
@@ -115,7 +148,8 @@ record Blueprints(
                 model,
                 objectsOfKeys,
                 targetMetric,
-                asyncTimeout);
+                asyncTimeout,
+                health);
     }
 
     /** The refs that the factory and the routes captured. */

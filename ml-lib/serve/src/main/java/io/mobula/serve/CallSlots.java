@@ -42,12 +42,16 @@ final class CallSlots {
                 && rejected.getCause() instanceof DrainingException;
     }
 
+    /** Routers of earlier releases know the cause, and also send the request again. */
+    RejectedExecutionException full() {
+        return new RejectedExecutionException("Replica " + replica + " is full", new DrainingException(replica));
+    }
+
     <R extends @Nullable Object> R run(Supplier<R> call) {
         if (free == null) return call.get();
         try {
-            // Routers of earlier releases know the cause, and also send the request again.
-            if (!free.tryAcquire(Dispatcher.SLOT_WAIT_NANOS, TimeUnit.NANOSECONDS))
-                throw new RejectedExecutionException("Replica " + replica + " is full", new DrainingException(replica));
+
+            if (!free.tryAcquire(Dispatcher.SLOT_WAIT_NANOS, TimeUnit.NANOSECONDS)) throw full();
         } catch (InterruptedException cancelled) {
             throw Sneaky.rethrown(cancelled);
         }

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import io.mobula.serve.core.FleetEffect;
 import io.mobula.serve.core.FleetEffect.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -24,4 +25,13 @@ sealed interface DeployProgress {
 
     /** The controller does not know this deploy, because it lost its state or the deploy ended long ago. */
     record Unknown() implements DeployProgress {}
+
+    /** @param cause the exception of the version's factory, if it has thrown one */
+    static DeployProgress of(FleetEffect.Settlement settlement, long table, @Nullable Throwable cause) {
+        return switch (settlement) {
+            case FleetEffect.Settlement.Serves() -> new Serves(table);
+            case FleetEffect.Settlement.Failed(FleetEffect.Reason reason, String detail) ->
+                new Failed(reason, detail, reason == FleetEffect.Reason.FACTORY_FAILED ? cause : null);
+        };
+    }
 }

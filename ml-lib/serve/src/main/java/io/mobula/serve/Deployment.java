@@ -7,9 +7,11 @@ import static io.mobula.serve.util.Arguments.positiveNanos;
 
 import io.mobula.api.ActorFactory;
 import io.mobula.api.Secret;
+import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
+import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
@@ -251,6 +253,21 @@ public final class Deployment<A> {
      */
     public Deployment<A> timeout(Duration longest) {
         return with(o -> o.timeout = positive("timeout", longest));
+    }
+
+    /** Sets how long a request may still run after its {@link #timeout} has interrupted it. Then its replica is replaced. A late health check gets the same time. Default 30 s. */
+    public Deployment<A> grace(Duration longest) {
+        return with(o -> o.health = new HealthLimits(positiveNanos("grace", longest), o.health.maxMemoryBytes()));
+    }
+
+    /**
+     * Replaces a replica whose memory grows beyond this size. It serves until its replacement is ready. For a Python class or a server, its processes count; for a Java class, all live objects of its JVM.
+     *
+     * <p>Default: a replica is replaced when less than a tenth of the memory is free, and it has grown by more than that rest.
+     */
+    public Deployment<A> maxMemory(Bytes size) {
+        if (size.count() == 0) throw new IllegalArgumentException("maxMemory is 0: it must be positive");
+        return with(o -> o.health = new HealthLimits(o.health.graceNanos(), Optional.of(size.count())));
     }
 
     /**

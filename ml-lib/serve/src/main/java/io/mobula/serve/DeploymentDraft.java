@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorFactory;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.http.InferencePaths;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
@@ -180,7 +181,8 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                     options.model,
                     options.objectsOfKeys,
                     options.targetMetric,
-                    options.asyncTimeout);
+                    options.asyncTimeout,
+                    Optional.of(options.health).filter(limits -> !limits.equals(HealthLimits.DEFAULT)));
             return serving.deploy(facts, blueprints, progress);
         }
     }

@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Step;
+import io.mobula.serve.ReplicaMonitor.Finding;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.Fleet;
 import io.mobula.serve.core.FleetEffect;
@@ -12,6 +13,7 @@ import io.mobula.serve.core.FleetEvent;
 import io.mobula.serve.core.FleetEvent.End;
 import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.Load;
+import io.mobula.serve.core.ReplicaHealth;
 import io.mobula.serve.core.ReplicaState;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.core.TrafficWatch;
@@ -208,9 +210,7 @@ final class DeploymentManager {
     }
 
     ServeStatus status() {
-        var reports = new LinkedHashMap<String, Replica.Report>();
-        replicas.forEach((id, monitor) -> monitor.report().ifPresent(report -> reports.put(id, report)));
-        return new Statuses(versions, reports).of(fleet);
+        return new Statuses(versions, replicas).of(fleet);
     }
 
     Optional<DeploymentDetails> details(String name) {
@@ -226,10 +226,7 @@ final class DeploymentManager {
     }
 
     Map<String, TokenFigures> tokenFigures() {
-        var all = new LinkedHashMap<String, TokenFigures>();
-        replicas.forEach((id, monitor) -> monitor.tokens()
-                .ifPresent(own -> fleet.holding(id).ifPresent(of -> all.merge(of.name(), own, TokenFigures::plus))));
-        return all;
+        return new Statuses(versions, replicas).tokenFigures(fleet);
     }
 
     void refused(String name, long requests) {
@@ -336,41 +333,36 @@ final class DeploymentManager {
     private void kill(String id) {
         ReplicaMonitor monitor = replicas.remove(id);
         if (monitor != null) monitor.kill();
-        else Thread.ofVirtual().name("mobula-serve-kill").start(() -> killByName(id));
-    }
-
-    /** Kills a replica whose handle is not known, because its starter or the controller died just after creating it. Otherwise the replica would keep its resources forever. */
-    private void killByName(String id) {
-        try {
-            mobula.find(Replica.class, Starter.actor(id)).ifPresent(ActorHandle::kill);
-        } catch (MobulaException e) {
-            LOG.warn("Could not kill replica {}, which may still hold its resources: {}", id, e.getMessage());
-        }
+        else Thread.ofVirtual().name("mobula-serve-kill").start(() -> ReplicaMonitor.killByName(mobula, id));
     }
 
     private void watch(String id, ActorHandle<Replica> handle) {
-        var monitor = new ReplicaMonitor(id, handle, loop, this::handle);
+        var monitor = new ReplicaMonitor(id, handle, () -> versions.timeoutNanos(fleet, id), loop, this::handle);
         replicas.put(id, monitor);
         monitor.ask();
     }
 
     /** Handles what a monitor has found out about its replica. */
-    void handle(ReplicaMonitor.Finding finding) {
+    void handle(Finding finding) {
         switch (finding) {
-            case ReplicaMonitor.Finding.Answered(String id, boolean processEnding) -> {
+            case Finding.Answered(String id, boolean processEnding) -> {
                 take(new FleetEvent.ReplicaStarted(id));
                 take(processEnding ? new FleetEvent.ProcessEnding(id) : new FleetEvent.ProcessStaying(id));
             }
-            case ReplicaMonitor.Finding.Awaited(String id) -> take(new FleetEvent.ReplicaAwaited(id));
-            case ReplicaMonitor.Finding.Drained(String id) -> take(new FleetEvent.ReplicaDrained(id));
-            case ReplicaMonitor.Finding.Ran(String id, long requests, long errors) ->
+            case Finding.Judged(String id, ReplicaHealth.Decision decision) -> judged(id, decision);
+            case Finding.Worn(String id) ->
+                fleet.replica(id)
+                        .ifPresent(r -> take(new FleetEvent.ReplicaWorn(id, versions.deployNanos(r.version()))));
+            case Finding.Awaited(String id) -> take(new FleetEvent.ReplicaAwaited(id));
+            case Finding.Drained(String id) -> take(new FleetEvent.ReplicaDrained(id));
+            case Finding.Ran(String id, long requests, long errors) ->
                 fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), requests, errors));
-            case ReplicaMonitor.Finding.Measured(String id, double needed) ->
+            case Finding.Measured(String id, double needed) ->
                 fleet.replica(id).ifPresent(replica -> traffic.measured(replica, needed));
-            case ReplicaMonitor.Finding.Counted(String id, RequestCounts before, RequestCounts now) ->
+            case Finding.Counted(String id, RequestCounts before, RequestCounts now) ->
                 fleet.holding(id)
                         .ifPresent(deployment -> histories.of(deployment.name()).add(before, now));
-            case ReplicaMonitor.Finding.Lost(String id, Throwable error) -> {
+            case Finding.Lost(String id, Throwable error) -> {
                 // A version that crashes its process reports no failed requests. A replica that has never
                 // reported may have ended with the cluster, which says nothing about its version.
                 if (replicas.containsKey(id) && replicas.get(id).report().isPresent())
@@ -378,6 +370,18 @@ final class DeploymentManager {
                 ended(id, error);
             }
         }
+    }
+
+    private void judged(String id, ReplicaHealth.Decision decision) {
+        // The first health check may load the model, so only the time of the deploy limits it.
+        boolean starts = fleet.replica(id).map(ReplicaState::phase).equals(Optional.of(ReplicaState.Phase.STARTING));
+        if (starts && decision.state() != ReplicaHealth.State.BROKEN) return;
+        LOG.warn("Replica {} is {}: {}", id, decision.state(), decision.reason());
+        switch (decision.state()) {
+            case WORKING, STALLED, WORN -> perform(new FleetEffect.Publish());
+            case HUNG, BROKEN -> handle(new Finding.Lost(id, new IllegalStateException(decision.reason())));
+        }
+        persist();
     }
 
     private void ended(String id, Throwable error) {
@@ -394,12 +398,7 @@ final class DeploymentManager {
     }
 
     private void settle(FleetEffect.Settle settle) {
-        Throwable cause = causes.remove(settle.version());
-        DeployProgress outcome = switch (settle.settlement()) {
-            case FleetEffect.Settlement.Serves() -> new DeployProgress.Serves(table);
-            case FleetEffect.Settlement.Failed(FleetEffect.Reason reason, String detail) ->
-                new DeployProgress.Failed(reason, detail, reason == FleetEffect.Reason.FACTORY_FAILED ? cause : null);
-        };
+        DeployProgress outcome = DeployProgress.of(settle.settlement(), table, causes.remove(settle.version()));
         LOG.info("Deployment {} version {}: {}", settle.deployment(), settle.version(), settle.settlement());
         if (outcome instanceof DeployProgress.Failed failed && failed.reason() != FleetEffect.Reason.ROLLED_BACK)
             histories.of(settle.deployment()).failed(versions.ordinal(settle.version()), failed.detail());

@@ -63,6 +63,8 @@ final class DeploymentReader {
         options.put("max-retries", (d, value) -> d.maxRetries(value.whole()));
         options.put("batch", (d, value) -> d.batch(value.whole()));
         options.put("timeout", (d, value) -> d.timeout(value.duration()));
+        options.put("grace", (d, value) -> d.grace(value.duration()));
+        options.put("max-memory", (d, value) -> d.maxMemory(value.size()));
         options.put("respond-async", (d, value) -> d.respondAsync(value.duration()));
         options.put("drain-timeout", (d, value) -> d.drainTimeout(value.duration()));
         options.put("deploy-timeout", (d, value) -> d.deployTimeout(value.duration()));

@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.ActorFactory;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.core.ErrorLimit;
+import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.routing.KeyRule;
@@ -30,6 +31,7 @@ final class Options implements Cloneable {
 
     Duration timeout = Duration.ofSeconds(60);
     Duration deployTimeout = Duration.ofMinutes(2);
+    HealthLimits health = HealthLimits.DEFAULT;
     Optional<Duration> drainTimeout = Optional.empty();
     Optional<Duration> asyncTimeout = Optional.empty();
     Optional<String> tokenHash = Optional.empty();

@@ -6,8 +6,8 @@ import io.mobula.api.Secret;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.serve.Batches.Repeat;
-import io.mobula.serve.core.Histogram;
-import io.mobula.serve.core.Window;
+import io.mobula.serve.core.HealthLimits;
+import io.mobula.serve.core.Vitals;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
@@ -19,6 +19,8 @@ import io.mobula.serve.replica.JsonWarmUp;
 import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.LocalFiles;
 import io.mobula.serve.replica.Metrics;
+import io.mobula.serve.replica.NoTurn;
+import io.mobula.serve.replica.ReplicaMemory;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
@@ -50,7 +52,6 @@ import org.slf4j.LoggerFactory;
 /** The actor that holds one object of the user and runs requests on it, on several threads at the same time. It also measures its traffic and can drain. */
 final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-    private static final double NANOS_PER_MILLI = 1e6;
     private static final int MIB = 1 << 20;
     /** How long a drained replica still runs so that its last answers can leave the process: the controller then kills it. A request whose answer did not leave in time goes to another replica. */
     private static final long LEAVE_MILLIS = 250;
@@ -71,7 +72,9 @@ final class Replica implements AutoCloseable {
     private final Map<String, JsonStream> streams = new HashMap<>();
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
     private final AtomicBoolean finished = new AtomicBoolean();
-    private final RunningCalls running = new RunningCalls();
+    private final RunningCalls running;
+    private final HealthLimits limits;
+    private final ReplicaMemory memory;
     private final CallSlots slots;
     private final TrialClaim claim;
     private final Optional<Duration> drainTimeout;
@@ -80,11 +83,8 @@ final class Replica implements AutoCloseable {
     /** Guards the fields below. */
     private final Object lock = new Object();
 
-    private final Window window = new Window(System.nanoTime());
-    private final Histogram durations = new Histogram();
+    private final ReplicaTraffic traffic = new ReplicaTraffic();
     private int ongoing;
-    private long requests;
-    private long errors;
     private boolean draining;
     private long drainBeganNanos;
 
@@ -97,6 +97,8 @@ final class Replica implements AutoCloseable {
         this.id = id;
         this.node = RunningActor.node();
         this.slots = new CallSlots(id, blueprints);
+        this.running = new RunningCalls(blueprints.maxOngoing());
+        this.limits = blueprints.health().orElse(HealthLimits.DEFAULT);
         this.claim =
                 blueprints.startsProcess() || blueprints.server().isPresent() ? new TrialClaim() : TrialClaim.OF_JVM;
         this.drainTimeout = blueprints.drainTimeout();
@@ -110,8 +112,10 @@ final class Replica implements AutoCloseable {
                     files.paths(blueprints.files()),
                     ReplicaVariables.revealed(blueprints.environment(), Secret::read),
                     blueprints.maxOngoing(),
+                    running,
                     image);
             this.user = UserObjects.create(blueprints, context, loader);
+            this.memory = UserObjects.memoryOf(user, limits.maxMemoryBytes());
             for (RouteSpec spec : blueprints.routes()) {
                 Body body = spec.body().body(loader);
                 if (spec instanceof RouteSpec.Streamed stream)
@@ -194,7 +198,7 @@ final class Replica implements AutoCloseable {
             return;
         }
         RunningServer.Ending ending = metered(
-                RunningCalls.Kind.STREAM,
+                how == Forwarding.WEBSOCKET ? RunningCalls.Kind.SOCKET : RunningCalls.Kind.STREAM,
                 1,
                 end -> end.hasFailed() ? 1 : 0,
                 () -> server.forward(how, request, socket, out));
@@ -287,33 +291,32 @@ final class Replica implements AutoCloseable {
             if (draining) throw new DrainingException(id);
             ongoing += count;
         }
+        int ran = count;
         int failed = count;
-        try (var _ = running.begin(kind)) {
+        try (var _ = running.begin(kind, began)) {
             R result = work.call();
             failed = failures.applyAsInt(result);
             // A kill of the replica also cancels its calls. If they then succeeded, no other replica would get their
             // requests, and a client would take a stream for complete.
             if (RunningActor.cancellation().getAsBoolean()) throw new CancellationException("The call was cancelled");
             return result;
+        } catch (NoTurn notRun) {
+            ran = 0;
+            failed = 0;
+            throw slots.full();
         } catch (Exception e) {
             throw Sneaky.rethrown(e);
         } finally {
-            ended(count, failed, began);
+            ended(count, ran, failed, began);
         }
     }
 
-    private void ended(int count, int failed, long began) {
+    private void ended(int count, int ran, int failed, long began) {
         long now = System.nanoTime();
         boolean last;
         synchronized (lock) {
             ongoing -= count;
-            requests += count;
-            for (int i = 0; i < count; i++) {
-                durations.record(now - began);
-                if (i < failed) window.failed(now - began, now);
-                else window.ended(now - began, now);
-            }
-            errors += failed;
+            traffic.add(ran, failed, began, now);
             last = draining && ongoing == 0;
         }
         if (last) finish();
@@ -331,9 +334,14 @@ final class Replica implements AutoCloseable {
         return claim.take(router);
     }
 
+    Vitals vitals() {
+        return new Vitals(limits, running.measure(), memory.measure());
+    }
+
+    /** Runs the health check, so it may wait behind requests. */
     Report report() {
         String unhealthy = "";
-        if (user instanceof HealthCheck check) {
+        if (user instanceof HealthCheck check && !finished.get()) {
             try {
                 check.check();
             } catch (Exception e) {
@@ -343,15 +351,7 @@ final class Replica implements AutoCloseable {
             }
         }
         synchronized (lock) {
-            Window.Rates rates = window.rates(System.nanoTime());
-            var traffic = new ServeStatus.Traffic(
-                    requests,
-                    errors,
-                    rates.perSecond(),
-                    rates.errorsPerSecond(),
-                    rates.p50Nanos() / NANOS_PER_MILLI,
-                    rates.p99Nanos() / NANOS_PER_MILLI);
-            return new Report(node, ongoing, traffic, unhealthy);
+            return new Report(node, ongoing + running.leftBehind(), traffic.toStatus(), unhealthy);
         }
     }
 
@@ -362,7 +362,7 @@ final class Replica implements AutoCloseable {
 
     RequestCounts counts() {
         synchronized (lock) {
-            return new RequestCounts(errors, durations.toPairs());
+            return traffic.counts();
         }
     }
 
@@ -403,8 +403,7 @@ final class Replica implements AutoCloseable {
         }
         boolean streamsCount =
                 drainTimeout.isPresent() || streamLimit.isEmpty() || taken.compareTo(streamLimit.get()) < 0;
-        return running.isAwaited(RunningCalls.Kind.ANSWER)
-                || (streamsCount && running.isAwaited(RunningCalls.Kind.STREAM));
+        return running.isAwaited(kind -> streamsCount || kind == RunningCalls.Kind.ANSWER);
     }
 
     private void finish() {

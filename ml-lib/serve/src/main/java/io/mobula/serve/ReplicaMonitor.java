@@ -1,7 +1,11 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorDiedException;
+import io.mobula.api.error.MobulaException;
+import io.mobula.serve.core.ReplicaHealth;
+import io.mobula.serve.core.ReplicaHealth.State;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
@@ -9,22 +13,24 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Watches one replica for the controller: asks it for a report once a second, and tells the controller when the replica is ready, drained or lost. Runs in the controller's loop. */
+/** Watches one replica for the controller: asks it for a report and its vitals once a second, lets {@link ReplicaHealth} judge them, and tells the controller when the replica is ready, drained or lost. Runs in the controller's loop. */
 final class ReplicaMonitor {
-    private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final int MISSES_ALLOWED = 2;
 
     sealed interface Finding {
         /**
          * The replica works.
          *
-         * @param processEnding whether its process is about to end and waits for the replica
+         * @param processEnding whether its process is about to end and waits for the replica, or the replica is worn
          */
         record Answered(String replica, boolean processEnding) implements Finding {}
 
@@ -42,7 +48,13 @@ final class ReplicaMonitor {
         /** The metric of the replica needs this many replicas. */
         record Measured(String replica, double neededReplicas) implements Finding {}
 
-        /** The replica has died, or has failed its health check too often. */
+        /** The replica has another state than before. */
+        record Judged(String replica, ReplicaHealth.Decision decision) implements Finding {}
+
+        /** The replica answers, but must be replaced. */
+        record Worn(String replica) implements Finding {}
+
+        /** The replica has died. */
         record Lost(String replica, Throwable error) implements Finding {}
     }
 
@@ -50,9 +62,15 @@ final class ReplicaMonitor {
     private final ActorHandle<Replica> handle;
     private final Executor loop;
     private final Consumer<Finding> findings;
+    private final LongSupplier timeoutNanos;
+    private final ReplicaHealth health = new ReplicaHealth();
+    private State state = State.WORKING;
     private boolean asking;
-    private long askedNanos = System.nanoTime();
-    private int misses;
+    private boolean measuring;
+    /** Whether the user's factory has ended. Until then, questions have no time limit but {@code deployTimeout}. */
+    private boolean hasAnswered;
+
+    private long lookedNanos = System.nanoTime();
     private boolean over;
     private Optional<TokenFigures> tokens = Optional.empty();
 
@@ -69,7 +87,14 @@ final class ReplicaMonitor {
     /** Null until the replica drains. */
     private @Nullable Supplier<Optional<Duration>> streamLimit;
 
-    ReplicaMonitor(String id, ActorHandle<Replica> handle, Executor loop, Consumer<Finding> findings) {
+    /** @param timeoutNanos gives the timeout of the replica's requests */
+    ReplicaMonitor(
+            String id,
+            ActorHandle<Replica> handle,
+            LongSupplier timeoutNanos,
+            Executor loop,
+            Consumer<Finding> findings) {
+        this.timeoutNanos = timeoutNanos;
         this.id = id;
         this.handle = handle;
         this.loop = loop;
@@ -84,18 +109,52 @@ final class ReplicaMonitor {
         return Optional.ofNullable(report);
     }
 
-    void tick(long nowNanos) {
-        if (nowNanos - askedNanos >= EVERY_NANOS) ask();
+    boolean isStalled() {
+        return state == State.STALLED;
     }
 
-    /** Asks the replica for a report. The first report has no time limit, because it comes after the user's factory has run; {@code deployTimeout} limits that. */
+    void tick(long nowNanos) {
+        if (over || nowNanos - lookedNanos < ReplicaHealth.INTERVAL_NANOS) return;
+        lookedNanos = nowNanos;
+        if (streamLimit != null)
+            askWhetherAwaited(handle.withGroup(Starter.CONTROL).withTimeout(PATIENCE), streamLimit.get());
+        ask();
+        measure();
+    }
+
+    private void measure() {
+        if (measuring) return;
+        measuring = true;
+        ActorHandle<Replica> control = handle.withGroup(Starter.CONTROL);
+        var _ = (hasAnswered ? control.withTimeout(PATIENCE) : control)
+                .call(Replica::vitals)
+                .toCompletableFuture()
+                .whenCompleteAsync(
+                        (vitals, _) -> {
+                            measuring = false;
+                            if (!hasAnswered && asking) health.checkBegan(System.nanoTime());
+                            hasAnswered = true;
+                            health.measured(Optional.ofNullable(vitals), System.nanoTime());
+                            judge();
+                        },
+                        loop);
+    }
+
+    private void judge() {
+        if (over) return;
+        ReplicaHealth.Decision decision = health.decide(timeoutNanos.getAsLong(), System.nanoTime());
+        boolean hasChanged = decision.state() != state;
+        state = decision.state();
+        if (hasChanged) findings.accept(new Finding.Judged(id, decision));
+        if (state == State.WORN) findings.accept(new Finding.Worn(id));
+    }
+
+    /** Asks the replica for a report. The question has no time limit, because its health check may wait behind requests. */
     void ask() {
         if (asking || over) return;
         asking = true;
-        askedNanos = System.nanoTime();
+        health.checkBegan(System.nanoTime());
         ActorHandle<Replica> control = handle.withGroup(Starter.CONTROL);
-        if (report != null) control = control.withTimeout(PATIENCE);
-        if (streamLimit != null) askWhetherAwaited(control, streamLimit.get());
         CompletableFuture<Boolean> processEnding = control.call(Replica::isProcessEnding)
                 .toCompletableFuture()
                 .exceptionally(_ -> false); // a replica of an earlier release does not have this method
@@ -126,21 +185,21 @@ final class ReplicaMonitor {
     private void answered(Replica.@Nullable Report answer, @Nullable Throwable error, boolean processEnding) {
         asking = false;
         if (over) return;
+        hasAnswered = true;
         if (answer != null) reportTraffic(answer.traffic());
         if (answer != null && answer.unhealthy().isEmpty()) {
             report = answer;
-            misses = 0;
+            health.checkEnded(Optional.empty());
             if (asksForTokens) askForTokens();
             if (counts == null) count();
-            findings.accept(new Finding.Answered(id, processEnding));
+            findings.accept(new Finding.Answered(id, processEnding || state == State.WORN));
             if (asksForMetric && streamLimit == null) askForMetric();
             return;
         }
-        Throwable why = error == null
-                ? new IllegalStateException("unhealthy: " + (answer == null ? "" : answer.unhealthy()))
-                : Errors.unwrapped(error);
         if (answer != null) report = answer;
-        if (why instanceof ActorDiedException || ++misses > MISSES_ALLOWED) findings.accept(new Finding.Lost(id, why));
+        Throwable why = error == null ? null : Errors.unwrapped(error);
+        if (why instanceof ActorDiedException) findings.accept(new Finding.Lost(id, why));
+        else health.checkEnded(Optional.of(answer == null ? String.valueOf(why) : answer.unhealthy()));
     }
 
     private void askForMetric() {
@@ -218,5 +277,14 @@ final class ReplicaMonitor {
     void kill() {
         over = true;
         handle.kill();
+    }
+
+    /** Kills a replica whose handle is not known, because its starter or the controller died just after creating it. Otherwise the replica would keep its resources forever. */
+    static void killByName(Mobula mobula, String id) {
+        try {
+            mobula.find(Replica.class, Starter.actor(id)).ifPresent(ActorHandle::kill);
+        } catch (MobulaException e) {
+            LOG.warn("Could not kill replica {}, which may still hold its resources: {}", id, e.getMessage());
+        }
     }
 }

@@ -23,6 +23,7 @@ final class Revisions {
     /** Throws {@link ServeException} with {@code OTHER_RELEASE} if the deployment needs a later revision than an actor has. */
     static void require(Facts facts, Blueprints blueprints, ActorHandle<Controller> controller, Mobula namespace) {
         if (facts.modelNames().size() > 1
+                || blueprints.health().isPresent()
                 || blueprints.server().flatMap(ServerPlan::sharedMemory).isPresent()) {
             requireCurrent(controller, namespace);
             return;

@@ -32,7 +32,7 @@ record RoutingTables(Versions versions, Map<String, ReplicaMonitor> replicas) {
     private List<Table.Ready> withHandles(List<ReplicaState> ready) {
         return ready.stream()
                 .map(ReplicaState::id)
-                .filter(replicas::containsKey)
+                .filter(id -> replicas.containsKey(id) && !replicas.get(id).isStalled())
                 .map(id -> new Table.Ready(
                         id, Objects.requireNonNull(replicas.get(id)).handle()))
                 .toList();

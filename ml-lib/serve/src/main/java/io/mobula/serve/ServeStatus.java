@@ -51,7 +51,7 @@ public record ServeStatus(List<DeploymentStatus> deployments) {
      * One replica of a deployment.
      *
      * @param version the version that the replica runs
-     * @param state {@code STARTING}, {@code READY} or {@code DRAINING}
+     * @param state {@code STARTING}, {@code READY}, {@code STALLED} or {@code DRAINING}. A stalled replica is blocked by late work, and gets no requests
      * @param node the name of the replica's node; empty while it starts
      * @param ongoing the number of requests that the replica is running
      */

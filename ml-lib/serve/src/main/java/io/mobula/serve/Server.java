@@ -165,6 +165,8 @@ public final class Server {
             throw new IllegalArgumentException(start + "gauges without a target metric. Add one to autoscale");
         if (!modelNames.isEmpty() && !isOpenAi)
             throw new IllegalArgumentException(start + "names of models without OpenAI's API. Add the option openai");
+        if (options.health.maxMemoryBytes().isPresent() && image.isPresent())
+            throw new IllegalArgumentException(start + "maxMemory with an image. Limit the container with resources");
         if (sharedMemory.isPresent() && image.isEmpty())
             throw new IllegalArgumentException(start + "a size of shared memory without an image. Leave it out");
     }

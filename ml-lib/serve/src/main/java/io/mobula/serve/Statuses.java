@@ -8,13 +8,15 @@ import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.ReplicaState;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.openai.TokenFigures;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Converts the controller's state to the {@link ServeStatus} that users see. */
-record Statuses(Versions versions, Map<String, Replica.Report> reports) {
+record Statuses(Versions versions, Map<String, ReplicaMonitor> monitors) {
     ServeStatus of(FleetState fleet) {
         return new ServeStatus(
                 fleet.deployments().values().stream().map(this::of).toList());
@@ -25,13 +27,13 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
         var replicas = new ArrayList<ReplicaStatus>();
         Traffic traffic = Traffic.NONE;
         for (ReplicaState replica : deployment.replicas()) {
-            Optional<Replica.Report> report = Optional.ofNullable(reports.get(replica.id()));
+            Optional<Replica.Report> report = monitor(replica).flatMap(ReplicaMonitor::report);
             Traffic own = report.map(Replica.Report::traffic).orElse(Traffic.NONE);
             traffic = traffic.plus(own);
             replicas.add(new ReplicaStatus(
                     replica.id(),
                     versions.ordinal(replica.version()),
-                    shownPhase(replica).name(),
+                    shownState(replica),
                     report.map(Replica.Report::node).orElse(""),
                     report.map(Replica.Report::ongoing).orElse(0),
                     own));
@@ -51,16 +53,28 @@ record Statuses(Versions versions, Map<String, Replica.Report> reports) {
     }
 
     /** A replica from a snapshot may have died since. It counts as starting until it has answered this controller. */
-    private ReplicaState.Phase shownPhase(ReplicaState replica) {
-        if (!replica.takesRequests()) return replica.phase();
-        return reports.containsKey(replica.id()) ? ReplicaState.Phase.READY : ReplicaState.Phase.STARTING;
+    private String shownState(ReplicaState replica) {
+        if (!replica.takesRequests()) return replica.phase().name();
+        if (monitor(replica).filter(ReplicaMonitor::isStalled).isPresent()) return "STALLED";
+        return monitor(replica).flatMap(ReplicaMonitor::report).isPresent() ? "READY" : "STARTING";
+    }
+
+    private Optional<ReplicaMonitor> monitor(ReplicaState replica) {
+        return Optional.ofNullable(monitors.get(replica.id()));
+    }
+
+    Map<String, TokenFigures> tokenFigures(FleetState fleet) {
+        var all = new LinkedHashMap<String, TokenFigures>();
+        monitors.forEach((id, monitor) -> monitor.tokens()
+                .ifPresent(own -> fleet.holding(id).ifPresent(of -> all.merge(of.name(), own, TokenFigures::plus))));
+        return all;
     }
 
     private State state(DeploymentState deployment) {
         if (deployment.removing()) return State.REMOVING;
         if (deployment.updating()) return State.UPDATING;
         long ready = deployment.replicas().stream()
-                .filter(replica -> shownPhase(replica) == ReplicaState.Phase.READY)
+                .filter(replica -> shownState(replica).equals("READY"))
                 .count();
         long added = versions.facts(deployment.wanted().version())
                 .map(facts ->

@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.spi.Body;
 import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.Metrics;
+import io.mobula.serve.replica.ReplicaMemory;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
@@ -26,6 +27,16 @@ final class UserObjects {
             return new KeyedObjects(max, key -> checked(blueprints, () -> process.load(key)), Optional.of(host));
         if (host instanceof ProcessOwner process) process.kill();
         throw new IllegalArgumentException("The replicas of this deployment cannot have an object for each key");
+    }
+
+    /** Begins to measure a new object. If that fails, the object's process ends. */
+    static ReplicaMemory memoryOf(Object user, Optional<Long> maxBytes) {
+        try {
+            return new ReplicaMemory(user, maxBytes);
+        } catch (RuntimeException e) {
+            if (user instanceof ProcessOwner process) process.kill();
+            throw e;
+        }
     }
 
     private static Object checked(Blueprints blueprints, Callable<Object> factory) throws Exception {

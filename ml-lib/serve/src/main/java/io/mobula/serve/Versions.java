@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The versions of all deployments that have replicas or may get some, by their numbers. Runs in the controller's loop. */
@@ -186,6 +187,15 @@ final class Versions {
         return fleet.replica(replica)
                 .flatMap(state -> facts(state.version()))
                 .map(facts -> facts.limits().timeout());
+    }
+
+    /** Routers apply the timeout of the version that serves to all replicas. */
+    long timeoutNanos(FleetState fleet, String replica) {
+        return fleet.holding(replica)
+                .flatMap(deployment ->
+                        facts(deployment.served().orElse(deployment.wanted()).version()))
+                .map(facts -> TimeUnit.NANOSECONDS.convert(facts.limits().timeout()))
+                .orElse(Long.MAX_VALUE);
     }
 
     long deployNanos(long version) {

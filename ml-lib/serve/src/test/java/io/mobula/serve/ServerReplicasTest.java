@@ -238,6 +238,24 @@ class ServerReplicasTest extends ServeFixture {
                         .code());
     }
 
+    @Test
+    void aServerThatAnswersNothingIsReplaced() throws Exception {
+        tiny().timeout(Duration.ofSeconds(10)).grace(Duration.ofSeconds(1)).deploy();
+        long frozen = pid();
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -STOP " + frozen).start().waitFor());
+        until(() -> isGone(frozen) && answer("/", "").startsWith("201"));
+    }
+
+    @Test
+    void aServerThatBeginsAboveItsMemoryLimitFailsTheDeploy() {
+        assertHas(
+                "maxMemory",
+                assertThrows(ServeException.class, tiny().maxMemory(Bytes.mebi(1))::deploy)
+                        .getMessage());
+    }
+
     private Path installPodman() throws IOException {
         Files.writeString(directory.resolve("podman.tag"), "1");
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);
@@ -308,6 +326,7 @@ class ServerReplicasTest extends ServeFixture {
         assertRefused("command: [a], autoscale: {min: 1, max: 2, target-metric: 1}", "Add the option gauges");
         assertRefused("command: [a], model-names: [a/b]", "Add the option openai");
         assertRefused("command: [a], shared-memory: 1GiB", "without an image");
+        assertRefused("command: [a], image: localhost/a, max-memory: 1GiB", "maxMemory with an image");
         assertRefused("command: [a], class: A", "class");
     }
 

@@ -28,6 +28,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.driver.OfferedFiles;
+import io.mobula.node.MachineMemory;
 import io.mobula.session.ActorRef;
 import io.mobula.session.BlockingWaits;
 import io.mobula.session.CellRef;
@@ -201,6 +202,11 @@ public final class RuntimeProvider implements MobulaProvider {
         HostedTask task = running == null ? null : running.task();
         if (running == null || task == null) throw new IllegalStateException("No task or call runs on this thread");
         running.runtime().payloads().afterResult(task, action);
+    }
+
+    @Override
+    public Optional<MemoryUse> memoryOf(long pid) {
+        return MachineMemory.of(pid);
     }
 
     @Override

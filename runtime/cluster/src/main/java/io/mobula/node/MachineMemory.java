@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.spi.MobulaProvider.MemoryUse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,6 +55,14 @@ public record MachineMemory(Path root) {
         return new MachineMemory(Path.of("/"))
                 .limit()
                 .orElse(Runtime.getRuntime().maxMemory());
+    }
+
+    /** The memory of a process with its descendants, beside the free memory. Empty if the system does not report it. */
+    public static Optional<MemoryUse> of(long pid) {
+        var memory = new MachineMemory(Path.of("/"));
+        return memory.read()
+                .map(state -> new MemoryUse(
+                        memory.takenWithChildren(List.of(pid)).get(pid), state.availableBytes(), state.totalBytes()));
     }
 
     OptionalLong limit() {

@@ -196,7 +196,7 @@ components:
       properties:
         id: { type: string }
         version: { type: integer, format: int64 }
-        state: { type: string, enum: [STARTING, READY, DRAINING] }
+        state: { type: string, enum: [STARTING, READY, STALLED, DRAINING] }
         node: { type: string, description: Empty while it starts. }
         ongoing: { type: integer }
         traffic: { $ref: "#/components/schemas/ReplicaTraffic" }

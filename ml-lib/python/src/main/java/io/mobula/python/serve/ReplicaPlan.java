@@ -55,6 +55,7 @@ public record ReplicaPlan(
     /** Only one method without {@code async} runs at a time. */
     private PythonModel startInTurns() throws InterruptedException {
         var replica = (RunningFactory) ReplicaContext.current();
+        replica.calls().takeTurns();
         return new ReplicaProcess(this, replica, settings(replica, true));
     }
 

@@ -16,6 +16,8 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.openapi.RouteSchema;
 import io.mobula.serve.replica.Json;
+import io.mobula.serve.replica.NoTurn;
+import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
@@ -23,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.RawValue;
@@ -32,12 +36,14 @@ final class ReplicaProcess
         implements PythonObject, HealthCheck, KeyLoader, ProcessOwner, RouteSchema.Source, AutoCloseable {
 
     private final PythonWorker worker;
+    private final RunningCalls running;
     private final Map<?, ?> bodies;
     private final Map<?, ?> schemas;
     private final boolean hasHealthCheck;
     private volatile boolean closing;
 
     ReplicaProcess(ReplicaPlan plan, RunningFactory replica, Map<String, Object> settings) throws InterruptedException {
+        running = replica.calls();
         worker = PythonWorker.startAlone(plan.source(), replica.variables());
         try {
             worker.keep("mobula._worker.replica:Replica", plan.target(), settings);
@@ -84,7 +90,10 @@ final class ReplicaProcess
             throws InterruptedException {
         var arguments = new ArrayList<@Nullable Object>(request);
         arguments.addFirst(key);
-        Received answer = call(new Elements(elements), ".request", arguments.toArray());
+        long beganNanos = System.nanoTime();
+        Received answer = call(
+                new Elements(elements), end -> running.leaveBehind(beganNanos, end), ".request", arguments.toArray());
+        if (answer.value() == null) throw new NoTurn();
         return values(answer.as(List.class));
     }
 
@@ -108,8 +117,14 @@ final class ReplicaProcess
 
     @CanIgnoreReturnValue
     Received call(Asks asks, String method, @Nullable Object... arguments) throws InterruptedException {
+        return call(asks, _ -> {}, method, arguments);
+    }
+
+    private Received call(
+            Asks asks, Consumer<CompletableFuture<?>> leftBehind, String method, @Nullable Object... arguments)
+            throws InterruptedException {
         try {
-            Received answer = worker.callBeside(asks, Received.class, method, arguments);
+            Received answer = worker.callBeside(asks, leftBehind, Received.class, method, arguments);
             if (answer.value() instanceof String refusal) throw new BadRequest(refusal);
             return answer;
         } catch (WorkerLostException lost) {
@@ -177,5 +192,10 @@ final class ReplicaProcess
     @Override
     public void kill() {
         worker.kill();
+    }
+
+    @Override
+    public OptionalLong pid() {
+        return OptionalLong.of(worker.pid());
     }
 }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -192,9 +193,18 @@ public final class PythonWorker implements AutoCloseable {
         }
     }
 
-    /** Calls a method on a thread of its own, beside other such calls. An interrupt only tells the method to stop. */
+    /**
+     * Calls a method on a thread of its own, beside other such calls. An interrupt only tells the method to stop.
+     *
+     * @param leftBehind gets the end of a method that still runs when this thread leaves
+     */
     @CanIgnoreReturnValue
-    public <T> T callBeside(Asks asks, Class<T> result, String method, @Nullable Object... arguments)
+    public <T> T callBeside(
+            Asks asks,
+            Consumer<CompletableFuture<?>> leftBehind,
+            Class<T> result,
+            String method,
+            @Nullable Object... arguments)
             throws InterruptedException {
         var data = new DataCall<>(result, method, Arrays.asList(arguments));
         OpenCall call = start(data.message(Optional.empty(), true), asks);
@@ -202,6 +212,7 @@ public final class PythonWorker implements AutoCloseable {
             return data.result(call.await());
         } finally {
             call.stop();
+            if (!call.hasEnded()) leftBehind.accept(call.later());
         }
     }
 

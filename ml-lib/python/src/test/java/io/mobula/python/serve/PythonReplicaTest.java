@@ -157,6 +157,19 @@ class PythonReplicaTest extends ServingFixture {
     }
 
     @Test
+    void aHungMethodStallsItsReplicaUntilThatIsReplaced(@TempDir Path own) throws Exception {
+        var _ = Python.project(CODE, "python3")
+                .service("shop:Shop")
+                .argument("marks", own.toString())
+                .get("/hang", "slow")
+                .get("/after", "about")
+                .deploy(named("hung").timeout(Duration.ofSeconds(1)).grace(Duration.ofSeconds(3)));
+        until(() -> get("/hang").startsWith("504") && Files.exists(own.resolve("slow")));
+        until(() -> get("/-/healthz").contains("hung"));
+        until(() -> get("/after").startsWith("200"));
+    }
+
+    @Test
     void aGeneratorStreamsUntilItEndsOrFails() throws Exception {
         assertEquals("200 \"ä\"\n2\n", post("/letters", "\"ab\"").join());
         var request = at("/letters").POST(HttpRequest.BodyPublishers.ofString("\"bx\""));

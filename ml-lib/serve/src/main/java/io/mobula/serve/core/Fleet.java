@@ -15,7 +15,7 @@ import java.util.function.LongUnaryOperator;
  * <p>An update starts a quarter of the new replicas at a time, and drains an old replica for each new one that is ready. It fails if the user's factory throws before any new replica was ready, or if the time for the deploy ends. Then the earlier
  * version serves again.
  *
- * <p>A replica whose process is about to end takes requests until its replacement is ready.
+ * <p>A replica that is worn, or whose process is about to end, takes requests until its replacement is ready.
  *
  * <p>A version with a {@link Split} gets replicas of its own beside those that serve. Its promotion continues as an update, and so does the rollback of a version that already serves.
  */
@@ -87,6 +87,7 @@ public final class Fleet {
             case FleetEvent.ReplicaStarted started -> holding(state, started.replica());
             case FleetEvent.ReplicaEnded ended -> holding(state, ended.replica());
             case FleetEvent.ProcessEnding ending -> holding(state, ending.replica());
+            case FleetEvent.ReplicaWorn worn -> holding(state, worn.replica());
             case FleetEvent.ProcessStaying staying -> holding(state, staying.replica());
             case FleetEvent.ReplicaAwaited awaited -> holding(state, awaited.replica());
             case FleetEvent.ReplicaDrained drained -> holding(state, drained.replica());

@@ -58,6 +58,13 @@ public sealed interface FleetEvent {
     /** The replica's process is about to end, but waits for the replica. */
     record ProcessEnding(String replica) implements FleetEvent {}
 
+    /**
+     * The replica must be replaced, but still answers. Sent again and again until it has ended.
+     *
+     * @param patienceNanos the replica makes room if no replacement is ready after this time
+     */
+    record ReplicaWorn(String replica, long patienceNanos) implements FleetEvent {}
+
     /** The replica's process keeps running. Sent even if it was never about to end. */
     record ProcessStaying(String replica) implements FleetEvent {}
 

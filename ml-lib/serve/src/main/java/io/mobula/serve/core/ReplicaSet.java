@@ -117,6 +117,15 @@ final class ReplicaSet {
         }
     }
 
+    /** Ends a replica if another one has been starting for this long. Then that time begins again, so replicas make room one by one. */
+    void makeRoom(String id, long patienceNanos) {
+        Optional<ReplicaState> leaving = find(id).filter(r -> r.is(Phase.LEAVING));
+        if (leaving.isEmpty() || count(r -> r.is(Phase.STARTING) && nowNanos - r.sinceNanos() >= patienceNanos) == 0)
+            return;
+        end(leaving.get());
+        replicas.replaceAll(r -> r.is(Phase.STARTING) ? r.since(nowNanos) : r);
+    }
+
     void killIfDraining(String id) {
         find(id).filter(r -> r.is(Phase.DRAINING)).ifPresent(this::kill);
     }

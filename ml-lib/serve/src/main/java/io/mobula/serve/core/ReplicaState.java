@@ -17,7 +17,7 @@ public record ReplicaState(String id, long version, Phase phase, long sinceNanos
         STARTING,
         /** The replica takes requests. */
         READY,
-        /** The process of the replica is about to end. The replica takes requests until its replacement is ready. */
+        /** The replica is worn, or its process is about to end. The replica takes requests until its replacement is ready. */
         LEAVING,
         /** The replica refuses new requests, and ends when the open ones are answered. */
         DRAINING

@@ -79,6 +79,11 @@ final class Rollout {
             case FleetEvent.ReplicaEnded ended ->
                 replicas.find(ended.replica()).ifPresent(replica -> ended(replica, ended));
             case FleetEvent.ProcessEnding(String replica) -> replicas.move(replica, Phase.READY, Phase.LEAVING);
+            case FleetEvent.ReplicaWorn(String replica, long patienceNanos) -> {
+                replicas.move(replica, Phase.READY, Phase.LEAVING);
+                // A worn replica is better than none, so it stays while its replacements fail.
+                if (!backoff.hasRecentFailure(nowNanos)) replicas.makeRoom(replica, patienceNanos);
+            }
             case FleetEvent.ProcessStaying(String replica) -> replicas.move(replica, Phase.LEAVING, Phase.READY);
             case FleetEvent.ReplicaAwaited(String replica) -> replicas.extendDrain(replica);
             case FleetEvent.ReplicaDrained(String replica) -> replicas.killIfDraining(replica);

@@ -14,6 +14,7 @@
  *   <li>SERVE-7 Scaling keeps the number of replicas within its limits, and removes one only after no load has needed it for the delay.
  *   <li>SERVE-8 A request with a key goes to the same replica in every dispatcher, unless the load of that replica is beyond the bound or it has lost or returned a call.
  *   <li>SERVE-9 A request is blamed for a crash only if it was in two crashes, and was the only request of its dispatcher in the second.
+ *   <li>SERVE-10 A replica whose requests all end within their timeout is not replaced, unless its health check fails or its memory grows.
  * </ol>
  */
 @NullMarked

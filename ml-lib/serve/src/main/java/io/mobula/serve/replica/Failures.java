@@ -36,9 +36,9 @@ public final class Failures {
         }
     }
 
-    /** Lets the death of a child process leave the replica's call. The replica then counts as lost, and its requests go to others. */
+    /** Lets the death of a child process leave the replica's call. The replica then counts as lost, and its requests go to others. {@link NoTurn} leaves the call, too. */
     public static void rethrowIfLost(Throwable e) {
-        if (LostProcess.in(e).isPresent()) throw Sneaky.rethrown(e);
+        if (e instanceof NoTurn || LostProcess.in(e).isPresent()) throw Sneaky.rethrown(e);
     }
 
     /** @param key the text of a {@link RouteKey}, or another name for the route */

@@ -11,6 +11,7 @@ import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.Sneaky;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.stream.Stream;
@@ -128,5 +129,10 @@ public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOw
     @Override
     public void kill() {
         if (host.orElse(null) instanceof ProcessOwner process) process.kill();
+    }
+
+    @Override
+    public OptionalLong pid() {
+        return host.orElse(null) instanceof ProcessOwner process ? process.pid() : OptionalLong.empty();
     }
 }

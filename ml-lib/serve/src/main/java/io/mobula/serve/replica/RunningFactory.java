@@ -21,6 +21,7 @@ public record RunningFactory(
         Map<String, Path> files,
         Map<String, String> variables,
         int maxOngoing,
+        RunningCalls calls,
         Optional<PinnedImage> image,
         boolean hasKeys,
         Optional<String> ownKey)
@@ -32,17 +33,18 @@ public record RunningFactory(
             Map<String, Path> files,
             Map<String, String> variables,
             int maxOngoing,
+            RunningCalls calls,
             Optional<PinnedImage> image) {
-        this(id, files, variables, maxOngoing, image, false, Optional.empty());
+        this(id, files, variables, maxOngoing, calls, image, false, Optional.empty());
     }
 
     public RunningFactory forKey(String key) {
-        return new RunningFactory(id, files, variables, maxOngoing, image, true, Optional.of(key));
+        return new RunningFactory(id, files, variables, maxOngoing, calls, image, true, Optional.of(key));
     }
 
     /** The context of a factory that starts the process for the objects of all keys. */
     public RunningFactory forAllKeys() {
-        return new RunningFactory(id, files, variables, maxOngoing, image, true, Optional.empty());
+        return new RunningFactory(id, files, variables, maxOngoing, calls, image, true, Optional.empty());
     }
 
     @Override

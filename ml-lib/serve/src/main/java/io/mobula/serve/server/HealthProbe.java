@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param path empty if the server has no route for this
  */
 record HealthProbe(int port, Optional<String> path) {
-    /** Below the controller's 10 s, so that the report can name the reason. */
+    /** The time for a question whose caller cannot wait behind the server's requests. */
     static final Duration LIMIT = Duration.ofSeconds(9);
 
     private static final int MAX_BODY_BYTES = 64 << 10;
@@ -34,19 +34,23 @@ record HealthProbe(int port, Optional<String> path) {
         return request;
     }
 
-    /** Empty if the server is healthy. */
-    Optional<Problem> ask() throws InterruptedException {
+    /**
+     * Empty if the server is healthy.
+     *
+     * @param limit zero for none
+     */
+    Optional<Problem> ask(Duration limit) throws InterruptedException {
         HttpMethod method = path.isPresent() ? HttpMethod.GET : HttpMethod.OPTIONS;
         FullHttpRequest request = request(method, path.orElse("/"), port);
         String asked = method + " " + request.uri();
-        try (var connection = ServerConnection.open(port, LIMIT)) {
+        try (var connection = ServerConnection.open(port, limit)) {
             int status = connection.send(request).status().code();
             // Some servers log an error if a client leaves before the end.
             for (int read = 0; read < MAX_BODY_BYTES && !connection.isComplete(); ) read += connection.read().length;
             if (path.isPresent() ? status / 100 == 2 : status != 503) return Optional.empty();
             return Optional.of(new Problem(true, "answers " + asked + " with status " + status));
         } catch (SocketTimeoutException slow) {
-            return Optional.of(new Problem(true, "does not answer " + asked + " within " + LIMIT.toSeconds() + " s"));
+            return Optional.of(new Problem(true, "does not answer " + asked + " within " + limit.toSeconds() + " s"));
         } catch (IOException failure) {
             if (Thread.interrupted()) throw new InterruptedException();
             return Optional.of(

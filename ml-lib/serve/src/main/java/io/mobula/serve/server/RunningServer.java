@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -82,7 +83,9 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
     private void awaitHealth() throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Duration noteAfter = FIRST_NOTE;
-        for (Optional<HealthProbe.Problem> problem = probe.ask(); problem.isPresent(); problem = probe.ask()) {
+        for (Optional<HealthProbe.Problem> problem = probe.ask(HealthProbe.LIMIT);
+                problem.isPresent();
+                problem = probe.ask(HealthProbe.LIMIT)) {
             Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
             String state = process.program() + " " + problem.get().reason();
             if (waited.compareTo(noteAfter) > 0) {
@@ -160,7 +163,7 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
 
     /** Throws {@link ServerLostException} if more than one connection is broken. */
     private void checkListening() throws InterruptedException {
-        Optional<HealthProbe.Problem> problem = probe.ask().filter(found -> !found.isListening());
+        Optional<HealthProbe.Problem> problem = probe.ask(HealthProbe.LIMIT).filter(found -> !found.isListening());
         if (problem.isEmpty()) return;
         throw new ServerLostException(
                 process.endsWithin(END_LIMIT)
@@ -184,7 +187,8 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
     @Override
     public void check() throws IOException, InterruptedException {
         pool.closeOld();
-        Optional<HealthProbe.Problem> problem = probe.ask();
+        // The probe may wait behind requests, so only the controller can tell when it is late.
+        Optional<HealthProbe.Problem> problem = probe.ask(Duration.ZERO);
         if (problem.isPresent() && !closing)
             throw new IOException(
                     "The server " + process.program() + " " + problem.get().reason());
@@ -220,5 +224,10 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
         } catch (IOException failure) {
             LOG.warn("Could not end the server {}: {}", process.program(), failure.getMessage());
         }
+    }
+
+    @Override
+    public OptionalLong pid() {
+        return OptionalLong.of(process.pid());
     }
 }

@@ -154,6 +154,10 @@ final class ServerProcess implements AutoCloseable {
         return program;
     }
 
+    long pid() {
+        return process.pid();
+    }
+
     int port() {
         return port.number();
     }

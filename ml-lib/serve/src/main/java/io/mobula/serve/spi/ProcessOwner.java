@@ -1,6 +1,7 @@
 package io.mobula.serve.spi;
 
 import io.mobula.api.ActorFactory;
+import java.util.OptionalLong;
 
 /** A deployed object with a child process, which must end with its replica even if the replica was not drained. */
 public interface ProcessOwner {
@@ -17,4 +18,9 @@ public interface ProcessOwner {
 
     /** Returns when the process has ended. May be called after {@code close()}. */
     void kill();
+
+    /** The process whose memory counts as that of the replica. Empty for the heap of this JVM. */
+    default OptionalLong pid() {
+        return OptionalLong.empty();
+    }
 }
