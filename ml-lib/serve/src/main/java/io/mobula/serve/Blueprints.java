@@ -170,7 +170,13 @@ record Blueprints(
     }
 
     boolean startsProcess() {
-        return factory.captured().stream().anyMatch(ProcessOwner.Factory.class::isInstance);
+        return processFactory().isPresent();
+    }
+
+    Optional<ProcessOwner.Factory> processFactory() {
+        for (Object value : factory.captured())
+            if (value instanceof ProcessOwner.Factory plan) return Optional.of(plan);
+        return Optional.empty();
     }
 
     /** See {@link ReplicaVariables#ofProcesses}. */

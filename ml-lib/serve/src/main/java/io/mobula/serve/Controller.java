@@ -9,6 +9,7 @@ import io.mobula.serve.core.Load;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.ServeMonitor;
+import io.mobula.serve.monitor.VersionLabel;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.RunningActor;
 import java.util.List;
@@ -209,6 +210,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     @Override
     public Optional<DeploymentDetails> details(String deployment) throws Exception {
         return inLoop(() -> manager.details(deployment));
+    }
+
+    @Override
+    public Map<Long, VersionLabel> labels(String deployment) throws Exception {
+        return inLoop(() -> manager.labels(deployment));
     }
 
     @Override

@@ -57,7 +57,7 @@ public final class Deployment<A> {
         return new Deployment<>(serving, draft);
     }
 
-    private Deployment<A> with(Consumer<Options> change) {
+    Deployment<A> with(Consumer<Options> change) {
         return new Deployment<>(cluster, draft.with(change));
     }
 

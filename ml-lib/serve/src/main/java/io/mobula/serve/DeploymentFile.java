@@ -219,8 +219,10 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         try (Serving serving = Serving.on(mobula)) {
             listen.ifPresent(key -> key.open(serving));
             for (Entry entry : withTokens) {
+                Deployment<?> deployment =
+                        entry.deployment.with(o -> o.entryHash = () -> Optional.of(hash(entry.name, mobula)));
                 long version = entry.deploy
-                        .apply(entry.deployment.on(serving), mobula)
+                        .apply(deployment.on(serving), mobula)
                         .status()
                         .targetVersion();
                 // Not earlier, so that a first deploy that fails leaves no listener behind.

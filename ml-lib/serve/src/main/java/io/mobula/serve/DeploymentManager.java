@@ -23,6 +23,7 @@ import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.Histories;
 import io.mobula.serve.monitor.ReplicaEnds;
 import io.mobula.serve.monitor.RequestCounts;
+import io.mobula.serve.monitor.VersionLabel;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
 import java.util.ArrayList;
@@ -92,14 +93,10 @@ final class DeploymentManager {
         versions.refuseConflicts(fleet, facts, serve);
         for (String other : versions.withPreviousRoute(fleet, facts)) take(new FleetEvent.PreviousDropped(other));
         long version = versions.add(facts, starter, serve);
-        long ordinal = versions.ordinal(version);
         Facts.Rules rules = facts.rules();
         var plan = new DeploymentState.Plan(version, facts.limits().replicas(), rules.scaling(), rules.errorLimit());
-        histories
-                .of(facts.name())
-                .deployed(new DeploymentDetails.Version(
-                        ordinal, facts.type(), plan.replicas(), System.currentTimeMillis(), ""));
-        LOG.info("Deploying {} of class {} as version {}", facts.name(), facts.type(), ordinal);
+        versions.addTo(histories, version);
+        LOG.info("Deploying {} of class {} as version {}", facts.name(), facts.type(), versions.ordinal(version));
         take(new FleetEvent.DeployAsked(facts.name(), plan, versions.deployNanos(version), rules.split()));
         polls.gone(facts.name()); // ends the wait for the removal of an earlier deployment of this name
         return version;
@@ -202,7 +199,7 @@ final class DeploymentManager {
     }
 
     Optional<String> model(long version) {
-        return versions.find(version).flatMap(known -> ModelPins.modelOf(known.starter()));
+        return versions.find(version).flatMap(known -> StarterName.referenceIn(known.starter()));
     }
 
     boolean isEmpty() {
@@ -223,6 +220,10 @@ final class DeploymentManager {
                     histories.of(name).versions(),
                     decisions.details(deployment));
         });
+    }
+
+    Map<Long, VersionLabel> labels(String name) {
+        return histories.of(name).labels();
     }
 
     Map<String, TokenFigures> tokenFigures() {
@@ -269,7 +270,7 @@ final class DeploymentManager {
     }
 
     private void take(FleetEvent event) {
-        Step<FleetState, FleetEffect> step = Fleet.next(fleet, event, System.nanoTime());
+        Step<FleetState, FleetEffect> step = Fleet.next(fleet, event, versions::areEqual, System.nanoTime());
         boolean changed = !step.state().equals(fleet);
         if (changed) runs.changed(fleet, event, step);
         fleet = step.state();
@@ -425,7 +426,7 @@ final class DeploymentManager {
     }
 
     void restore(ControllerSnapshot state) {
-        versions.restore(state);
+        versions.restore(state, histories);
         fleet = Fleet.restored(state.deployments(), state.nextReplica(), versions::deployNanos, System.nanoTime());
         decisions.restore(state.decisions());
         runs.restored(fleet);

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Hashes the parts of one entry of a file of deployments. The folder in which the file lies does not count. */
@@ -38,14 +39,36 @@ final class EntryHash {
 
     /** Adds a file, or all files below a folder. */
     void addFiles(Path root) {
+        for (Path file : filesBelow(root))
+            parts.text(root.relativize(file).toString())
+                    .text(ofFile(mobula, file))
+                    .flag(Files.isExecutable(file));
+    }
+
+    static List<Path> filesBelow(Path root) {
         try (Stream<Path> below = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : below.filter(Files::isRegularFile).sorted().toList())
-                parts.text(root.relativize(file).toString())
-                        .text(RunStorage.of(mobula).hashFile(file))
-                        .flag(Files.isExecutable(file));
+            return below.filter(Files::isRegularFile).sorted().toList();
         } catch (IOException failure) {
-            throw new UncheckedIOException("A deployment cannot read its file " + root + ": " + failure, failure);
+            throw unreadable(root, failure);
         }
+    }
+
+    /** The SHA-256 hash of a file, or a hash of all files below a folder. */
+    static String ofFile(Mobula mobula, Path path) {
+        if (!Files.isRegularFile(path)) {
+            var folder = new EntryHash(mobula);
+            folder.addFiles(path);
+            return folder.toText();
+        }
+        try {
+            return RunStorage.of(mobula).hashFile(path);
+        } catch (IOException failure) {
+            throw unreadable(path, failure);
+        }
+    }
+
+    private static UncheckedIOException unreadable(Path path, IOException failure) {
+        return new UncheckedIOException("A deployment cannot read its file " + path + ": " + failure, failure);
     }
 
     /** An alias counts as the version that it names now, unless it is in MLflow: see {@link DeploymentFile#movedAlias}. */

@@ -13,32 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Pins the versions of models that the controller keeps for a deployment, so that their asset keeps them.
- *
- * <p>The name of a version's starter says which model it has. So the controller stores nothing more, and one of an earlier
- * release can serve models too.
- */
+/** Pins the versions of models that the controller keeps for a deployment, so that their asset keeps them. */
 record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
-    private static final String MARK = " with model ";
+
     private static final Logger LOG = LoggerFactory.getLogger(ModelPins.class);
-
-    static String starterName(String deployment, Optional<String> model) {
-        return "starter " + deployment + " " + UUID.randomUUID()
-                + model.map(reference -> MARK + reference).orElse("");
-    }
-
-    static Optional<String> modelOf(ActorHandle<Starter> starter) {
-        return starter.name()
-                .filter(name -> name.contains(MARK))
-                .map(name -> name.substring(name.indexOf(MARK) + MARK.length()));
-    }
 
     /** Like {@link #kept(String)}, without starting a controller. */
     static Map<Long, String> kept(Mobula mobula, String deployment) {

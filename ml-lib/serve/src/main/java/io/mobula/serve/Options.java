@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The options of a {@link Deployment}. Only {@link #with} changes them, and only in a new copy, so that deployments stay immutable. */
 final class Options implements Cloneable {
@@ -51,6 +52,9 @@ final class Options implements Cloneable {
 
     /** The program that each replica starts, in place of a factory. */
     Optional<Server> server = Optional.empty();
+
+    /** Gives the {@link StarterName#entryHash}. */
+    Supplier<Optional<String>> entryHash = Optional::empty;
 
     void setServer(Server program) {
         server = Optional.of(program);

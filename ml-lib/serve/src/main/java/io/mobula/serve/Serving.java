@@ -168,7 +168,7 @@ final class Serving implements Serve {
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
         Revisions.require(facts, blueprints, controller, namespace);
         progress.stage(() -> "storing its code, files and captured values on the nodes");
-        ActorHandle<Starter> starter = starter(facts.name(), blueprints);
+        ActorHandle<Starter> starter = starter(progress.version().toText(facts.name(), blueprints.model()), blueprints);
         long version;
         try {
             String serve = id;
@@ -206,7 +206,7 @@ final class Serving implements Serve {
     }
 
     /** Starts the actor that starts the replicas. Returns when the blueprints and the values of all refs in them are stored, so that they outlive this program. */
-    private ActorHandle<Starter> starter(String deployment, Blueprints blueprints) {
+    private ActorHandle<Starter> starter(String name, Blueprints blueprints) {
         List<ObjectRef<?>> refs = blueprints.refs();
         if (!refs.isEmpty()) mobula.await(refs, refs.size(), FOREVER);
         for (ObjectRef<?> ref : refs) if (ref.state() != Future.State.SUCCESS) ref.get();
@@ -216,7 +216,6 @@ final class Serving implements Serve {
         ObjectRef<Blueprints> made = blueprints.put(mobula);
         boolean readsSavedCopies = !FunctionCheck.isEmbedded(mobula);
         try {
-            String name = ModelPins.starterName(deployment, blueprints.model());
             ActorBuilder actor = namespace.actor().name(name).maxRestarts(-1).detached();
             if (blueprints.image().isPresent()) return ImageStarter.create(actor, name, room, made);
             return actor.start(() -> new Starter(session, room, made));

@@ -7,6 +7,9 @@ import io.mobula.serve.core.FleetState;
 import io.mobula.serve.core.ReplicaState;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.ModelSignature;
+import io.mobula.serve.monitor.DeploymentDetails;
+import io.mobula.serve.monitor.Histories;
+import io.mobula.serve.monitor.VersionLabel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,6 +70,29 @@ final class Versions {
     /** The number that users see; 0 for an unknown version. */
     long ordinal(long number) {
         return find(number).map(Version::ordinal).orElse(0L);
+    }
+
+    /** Whether two versions come from one unchanged entry. */
+    boolean areEqual(long one, long other) {
+        return name(one).flatMap(first -> name(other).filter(first::repeats)).isPresent();
+    }
+
+    private Optional<StarterName> name(long number) {
+        return find(number).flatMap(version -> StarterName.read(version.starter()));
+    }
+
+    /** Adds a version to the history of its deployment. Without a label, it counts as deployed now. */
+    void addTo(Histories histories, long number) {
+        Facts facts = facts(number).orElseThrow();
+        VersionLabel label = name(number)
+                .map(StarterName::label)
+                .orElseGet(() -> new VersionLabel(System.currentTimeMillis(), Optional.empty()));
+        histories
+                .of(facts.name())
+                .deployed(
+                        new DeploymentDetails.Version(
+                                ordinal(number), facts.type(), facts.limits().replicas(), label.deployedMillis(), ""),
+                        label);
     }
 
     /** Forgets a version and ends its starter. */
@@ -177,7 +203,7 @@ final class Versions {
         var models = new LinkedHashMap<Long, String>();
         for (Version version : byNumber.values())
             if (version.facts().name().equals(deployment))
-                ModelPins.modelOf(version.starter()).ifPresent(model -> models.put(version.ordinal(), model));
+                StarterName.referenceIn(version.starter()).ifPresent(model -> models.put(version.ordinal(), model));
         return models;
     }
 
@@ -213,12 +239,13 @@ final class Versions {
         return saved;
     }
 
-    void restore(ControllerSnapshot state) {
+    void restore(ControllerSnapshot state, Histories histories) {
         next = state.nextVersion();
         lastOrdinals.putAll(state.lastOrdinals());
         for (ControllerSnapshot.Version v : state.versions()) {
             byNumber.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
             lastOrdinals.merge(v.facts().name(), v.ordinal(), Math::max);
+            if (name(v.number()).isPresent()) addTo(histories, v.number());
         }
     }
 }

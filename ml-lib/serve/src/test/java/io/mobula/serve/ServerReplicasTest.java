@@ -256,6 +256,15 @@ class ServerReplicasTest extends ServeFixture {
                         .getMessage());
     }
 
+    @Test
+    void theStatusNamesTheLargestFileWithItsHash() throws IOException {
+        tiny().file(Files.write(directory.resolve("zero weights"), new byte[1 << 20]))
+                .deploy();
+        assertHas(
+                "version 1 has model zero weights, hash 30e14955ebf13522, deployed 2",
+                TinyServer.serveCommand(mobula, "status"));
+    }
+
     private Path installPodman() throws IOException {
         Files.writeString(directory.resolve("podman.tag"), "1");
         Path podman = Files.writeString(directory.resolve("podman"), PODMAN);

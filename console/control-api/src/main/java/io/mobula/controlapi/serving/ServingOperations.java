@@ -74,7 +74,8 @@ public record ServingOperations(Backend backend) implements Operations {
     private Reply one(ApiRequest request) {
         String name = request.path("name");
         Duration shown = Duration.ofMinutes(request.integer("minutes"));
-        return Reply.json(ServingViews.details(status(name), details(name), listeners(), shown));
+        return Reply.json(
+                ServingViews.details(status(name), details(name), monitor().labels(name), listeners(), shown));
     }
 
     private Reply promote(ApiRequest request) {

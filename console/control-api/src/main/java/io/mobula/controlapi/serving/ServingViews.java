@@ -5,9 +5,11 @@ import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.serve.monitor.VersionLabel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,6 +50,7 @@ final class ServingViews {
             int replicas,
             long readyReplicas,
             Instant deployedAt,
+            Optional<VersionLabel.Model> model,
             Optional<String> problem) {}
 
     record Interval(
@@ -76,7 +79,12 @@ final class ServingViews {
     }
 
     /** @param shown how far the history goes back from its newest interval */
-    static Details details(DeploymentStatus status, DeploymentDetails more, List<String> listeners, Duration shown) {
+    static Details details(
+            DeploymentStatus status,
+            DeploymentDetails more,
+            Map<Long, VersionLabel> labels,
+            List<String> listeners,
+            Duration shown) {
         List<DeploymentDetails.Interval> traffic = more.traffic();
         return new Details(
                 deployment(status),
@@ -85,7 +93,7 @@ final class ServingViews {
                 more.needsToken(),
                 status.replicas(),
                 more.versions().reversed().stream()
-                        .map(version -> version(version, status))
+                        .map(version -> version(version, labels, status))
                         .toList(),
                 traffic.stream()
                         .filter(interval -> traffic.getLast().endMillis() - interval.endMillis() < shown.toMillis())
@@ -104,7 +112,8 @@ final class ServingViews {
         return status.replicas().stream().filter(replica -> replica.state().equals("READY"));
     }
 
-    private static Version version(DeploymentDetails.Version version, DeploymentStatus status) {
+    private static Version version(
+            DeploymentDetails.Version version, Map<Long, VersionLabel> labels, DeploymentStatus status) {
         return new Version(
                 version.number(),
                 version.type(),
@@ -113,6 +122,7 @@ final class ServingViews {
                         .filter(replica -> replica.version() == version.number())
                         .count(),
                 Instant.ofEpochMilli(version.deployedMillis()),
+                Optional.ofNullable(labels.get(version.number())).flatMap(VersionLabel::model),
                 Texts.unlessEmpty(version.problem()));
     }
 

@@ -211,6 +211,13 @@ components:
           description: The number that the deploy has asked for. A canary or shadow starts only its share of them.
         readyReplicas: { type: integer, description: The number of its replicas that are ready now. }
         deployedAt: { type: string, format: date-time }
+        model:
+          type: object
+          description: The version's model, or else its largest file. Absent if it has no files.
+          required: [name, hash]
+          properties:
+            name: { type: string }
+            hash: { type: string, description: "For a file, the first 16 digits of its SHA-256 hash." }
         problem: { type: string, description: Why the deploy has failed. }
     TrafficInterval:
       type: object

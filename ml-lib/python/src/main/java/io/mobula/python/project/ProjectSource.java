@@ -14,4 +14,12 @@ public interface ProjectSource extends WorkerSource, Serializable {
     Optional<String> lock();
 
     ProjectSource withPreload(List<String> modules);
+
+    /** Changes whenever the code does. */
+    String codeVersion();
+
+    /** A digest of the model that a script has passed as an object. */
+    default Optional<String> modelVersion() {
+        return Optional.empty();
+    }
 }

@@ -12,6 +12,7 @@ import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.exec.CapturedFiles;
+import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,5 +123,18 @@ public record ScriptSource(
     @Override
     public Object inCacheKey() {
         return List.of(project().inCacheKey(), versions);
+    }
+
+    @Override
+    public String codeVersion() {
+        return new HashInput()
+                .text(project().codeVersion())
+                .map(new TreeMap<>(versions), HashInput::text)
+                .sha256();
+    }
+
+    @Override
+    public Optional<String> modelVersion() {
+        return Optional.ofNullable(versions.get("the model"));
     }
 }

@@ -7,7 +7,6 @@ import io.mobula.python.project.ProjectKey;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.project.Targets;
 import io.mobula.python.serve.PythonRoute.Style;
-import io.mobula.run.cache.CapturedCode;
 import io.mobula.serve.Deployment;
 import io.mobula.serve.spi.EntryReader;
 import io.mobula.yaml.YamlNode;
@@ -109,7 +108,7 @@ public final class PythonEntries implements EntryReader<PythonModel> {
                 deployment,
                 (ready, mobula) ->
                         checkpoint.isPresent() ? checkpoint.get().deploy(plan, ready, mobula) : plan.deploy(ready),
-                code instanceof CapturedCode packed ? Optional.of(packed.codeVersion()) : Optional.empty());
+                Optional.of(code.codeVersion()));
     }
 
     private static List<YamlNode.Field> fields(YamlNode entry, String key) {

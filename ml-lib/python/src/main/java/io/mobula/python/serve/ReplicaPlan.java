@@ -47,6 +47,11 @@ public record ReplicaPlan(
         return deployment.deploy(new ProcessOwner.ThreadChoice<PythonModel>(this::startInTurns, this::start));
     }
 
+    @Override
+    public Optional<String> modelVersion() {
+        return source.modelVersion();
+    }
+
     private PythonModel start() throws InterruptedException {
         var replica = (RunningFactory) ReplicaContext.current();
         return new ReplicaProcess(this, replica, settings(replica, false));

@@ -1,7 +1,9 @@
 package io.mobula.serve.cli;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.monitor.RolloutDetails;
+import io.mobula.serve.monitor.VersionLabel;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Instant;
@@ -43,6 +45,14 @@ public final class RolloutText {
         for (RolloutDetails.Decision decision : all.subList(Math.max(0, all.size() - DECISIONS_SHOWN), all.size()))
             lines.add(TIME.format(Instant.ofEpochMilli(decision.atMillis())) + "  " + decision.text());
         return lines;
+    }
+
+    static String line(long version, VersionLabel label) {
+        return "version " + version
+                + label.model()
+                        .map(model -> " has model " + PrintableText.of(model.name()) + ", hash " + model.hash() + ",")
+                        .orElse(" was")
+                + " deployed " + TIME.format(Instant.ofEpochMilli(label.deployedMillis()));
     }
 
     private static String plain(double number) {

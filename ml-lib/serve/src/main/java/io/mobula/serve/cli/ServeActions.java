@@ -8,6 +8,7 @@ import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.monitor.RolloutDetails;
 import io.mobula.serve.monitor.ServeMonitor;
+import io.mobula.serve.monitor.VersionLabel;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public record ServeActions(Console console, ServeAccess access) {
             List<ServeStatus.DeploymentStatus> deployments,
             Map<String, RolloutDetails> rollouts,
             Map<String, Map<Long, String>> models,
+            Map<String, Map<Long, VersionLabel>> versions,
             Map<String, TokenFigures> tokens) {}
 
     /** The names of a change: in the audit log, and in the message after it. */
@@ -52,7 +54,7 @@ public record ServeActions(Console console, ServeAccess access) {
     @Command(name = "status", description = "Show the listeners, the deployments, their replicas and their traffic.")
     void status(@Option(names = "--json", description = Actions.JSON) boolean json) {
         Optional<ServeStatus> status = Serve.status(mobula());
-        Map<String, TokenFigures> tokens = new ServeMonitor(mobula().withNamespace(Serve.NAMESPACE)).tokenFigures();
+        Map<String, TokenFigures> tokens = monitor().tokenFigures();
         if (json) {
             List<ServeStatus.DeploymentStatus> deployments =
                     status.map(ServeStatus::deployments).orElse(List.of());
@@ -62,21 +64,39 @@ public record ServeActions(Console console, ServeAccess access) {
             var models = new TreeMap<String, Map<Long, String>>();
             deployments.forEach(deployment -> models.put(deployment.name(), access.models(deployment.name())));
             models.values().removeIf(Map::isEmpty);
-            console.printJson(new Report(access.listeners(), deployments, rollouts, models, tokens));
+            var versions = new TreeMap<String, Map<Long, VersionLabel>>();
+            deployments.forEach(
+                    deployment -> versions.put(deployment.name(), monitor().labels(deployment.name())));
+            console.printJson(new Report(access.listeners(), deployments, rollouts, models, versions, tokens));
             return;
         }
         List<Cluster.Node> nodes = mobula().cluster().nodes();
         for (URI uri : access.listeners()) console.print("Listener " + uri + access.remark(uri, nodes));
         Function<String, List<String>> remarks = name -> Stream.of(
                         Stream.ofNullable(tokens.get(name)).map(TokenFigures::line),
-                        access.models(name).entrySet().stream()
-                                .map(model -> "version " + model.getKey() + " has model " + model.getValue()),
+                        versionLines(name),
                         access.rollout(name).map(RolloutText::lines).orElse(List.of()).stream())
                 .flatMap(lines -> lines)
                 .toList();
         console.terminal()
                 .out()
                 .print(status.map(there -> access.text(there, remarks)).orElse("Nothing is served in this project.\n"));
+    }
+
+    /** Of a version from an earlier release, only its registered model is known. */
+    private Stream<String> versionLines(String name) {
+        var lines = new TreeMap<Long, String>();
+        access.models(name)
+                .forEach((version, model) -> lines.put(version, "version " + version + " has model " + model));
+        monitor().labels(name).forEach((version, label) -> {
+            if (label.model().isPresent() || !lines.containsKey(version))
+                lines.put(version, RolloutText.line(version, label));
+        });
+        return lines.values().stream();
+    }
+
+    private ServeMonitor monitor() {
+        return new ServeMonitor(mobula().withNamespace(Serve.NAMESPACE));
     }
 
     @Command(name = "deploy", description = "Deploy the entries of a file.")

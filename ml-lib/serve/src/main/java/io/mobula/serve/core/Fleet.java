@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -22,8 +23,13 @@ import java.util.function.LongUnaryOperator;
 public final class Fleet {
     private Fleet() {}
 
-    /** Returns the new state and the orders that follow from an event. A pure function: the same arguments give the same result. */
-    public static Step<FleetState, FleetEffect> next(FleetState state, FleetEvent event, long nowNanos) {
+    /**
+     * Returns the new state and the orders that follow from an event. A pure function: the same arguments give the same result.
+     *
+     * @param areEqual tells whether two versions have the same code, model and options
+     */
+    public static Step<FleetState, FleetEffect> next(
+            FleetState state, FleetEvent event, BiPredicate<Long, Long> areEqual, long nowNanos) {
         var effects = new ArrayList<FleetEffect>();
         var deployments = new TreeMap<>(state.deployments());
         long nextReplica = state.nextReplica();
@@ -31,7 +37,7 @@ public final class Fleet {
             DeploymentState before = deployments.get(name);
             if (before == null && event instanceof FleetEvent.DeployAsked first) before = Rollout.beforeFirst(first);
             if (before == null) continue;
-            var work = new Rollout(before, nextReplica, nowNanos, effects);
+            var work = new Rollout(before, areEqual, nextReplica, nowNanos, effects);
             work.apply(event);
             Optional<DeploymentState> after = work.reconciled();
             nextReplica = work.nextReplica();

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /** Calculates the next state of one deployment: it applies an event, and then starts and ends replicas to get closer to the wanted version. Used for a single call of {@link Fleet#next}. */
 final class Rollout {
@@ -22,6 +23,7 @@ final class Rollout {
     private final List<FleetEffect> effects;
     private final ReplicaSet replicas;
     private final Set<Long> versionsBefore;
+    private final BiPredicate<Long, Long> areEqual;
 
     // The components of DeploymentState.
     private Plan wanted;
@@ -33,8 +35,14 @@ final class Rollout {
     private Optional<Plan> previous;
     private boolean watched;
 
-    Rollout(DeploymentState before, long nextReplica, long nowNanos, List<FleetEffect> effects) {
+    Rollout(
+            DeploymentState before,
+            BiPredicate<Long, Long> areEqual,
+            long nextReplica,
+            long nowNanos,
+            List<FleetEffect> effects) {
         this.name = before.name();
+        this.areEqual = areEqual;
         this.nowNanos = nowNanos;
         this.effects = effects;
         this.replicas = new ReplicaSet(name, before.replicas(), nextReplica, nowNanos, effects);
@@ -201,7 +209,9 @@ final class Rollout {
 
     private void replace() {
         if (state().updating() && readyWanted() >= wanted.replicas()) {
-            previous = state().rollbackTarget();
+            // An unchanged deploy keeps the way back.
+            if (previous.isEmpty() || !areEqual.test(served.orElseThrow().version(), wanted.version()))
+                previous = state().rollbackTarget();
             served = Optional.of(wanted);
             backoff = Backoff.NONE;
             deadlineNanos =

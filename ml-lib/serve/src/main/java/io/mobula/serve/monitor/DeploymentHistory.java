@@ -7,6 +7,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The traffic of one deployment in the last hour, and its last versions. Percentiles cover all its replicas. */
 public final class DeploymentHistory {
@@ -18,6 +20,7 @@ public final class DeploymentHistory {
 
     private final Deque<Interval> intervals = new ArrayDeque<>();
     private final List<Version> versions = new ArrayList<>();
+    private final Map<Long, VersionLabel> labels = new TreeMap<>();
 
     // The newest interval. The replicas are asked at its end, so their counts arrive a moment later.
     private final Histogram durations = new Histogram();
@@ -51,8 +54,10 @@ public final class DeploymentHistory {
         refused += requests;
     }
 
-    public void deployed(Version version) {
-        if (versions.size() == MOST_VERSIONS) versions.removeFirst();
+    public void deployed(Version version, VersionLabel label) {
+        if (versions.size() == MOST_VERSIONS)
+            labels.remove(versions.removeFirst().number());
+        labels.put(version.number(), label);
         versions.add(version);
     }
 
@@ -76,6 +81,11 @@ public final class DeploymentHistory {
 
     public List<Version> versions() {
         return List.copyOf(versions);
+    }
+
+    /** By the numbers of the {@link #versions}. */
+    public Map<Long, VersionLabel> labels() {
+        return new TreeMap<>(labels);
     }
 
     private Interval newest() {

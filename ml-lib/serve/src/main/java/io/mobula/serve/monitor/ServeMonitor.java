@@ -39,6 +39,8 @@ public record ServeMonitor(Mobula namespace) {
 
         Optional<DeploymentDetails> details(String deployment) throws Exception;
 
+        Map<Long, VersionLabel> labels(String deployment) throws Exception;
+
         Map<String, TokenFigures> tokenFigures() throws Exception;
     }
 
@@ -84,6 +86,17 @@ public record ServeMonitor(Mobula namespace) {
     public Optional<DeploymentDetails> details(String deployment) {
         return controller()
                 .flatMap(found -> found.call(c -> c.details(deployment)).get());
+    }
+
+    /** The labels of a deployment's last versions, by their numbers. None if the controller is of an earlier release. */
+    public Map<Long, VersionLabel> labels(String deployment) {
+        try {
+            return controller()
+                    .map(found -> found.call(c -> c.labels(deployment)).get())
+                    .orElse(Map.of());
+        } catch (CodeException | TaskFailedException lacksTheMethod) {
+            return Map.of();
+        }
     }
 
     /** The figures of the deployments that take OpenAI's API, by their names. None if the controller is of an earlier release. */

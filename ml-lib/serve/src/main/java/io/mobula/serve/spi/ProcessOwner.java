@@ -1,12 +1,23 @@
 package io.mobula.serve.spi;
 
 import io.mobula.api.ActorFactory;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A deployed object with a child process, which must end with its replica even if the replica was not drained. */
 public interface ProcessOwner {
     /** Marks the object whose method is the factory. It passes the deployment's variables to the process, also on an embedded node. */
-    interface Factory {}
+    interface Factory {
+        /** The name of the deployment's file that is the model. */
+        default Optional<String> model() {
+            return Optional.empty();
+        }
+
+        /** A digest of the model, if that is an object and no file. */
+        default Optional<String> modelVersion() {
+            return Optional.empty();
+        }
+    }
 
     /** Two factories, for a class that several threads may enter only if its deployment sets {@code maxOngoing}. */
     record ThreadChoice<A>(ActorFactory<A> byDefault, ActorFactory<A> withMaxOngoing) implements ActorFactory<A> {

@@ -37,7 +37,7 @@ final class FleetWorld {
 
     void take(FleetEvent event) {
         expectResult(event);
-        Step<FleetState, FleetEffect> step = Fleet.next(state, event, now);
+        Step<FleetState, FleetEffect> step = Fleet.next(state, event, Long::equals, now);
         state = step.state();
         last.clear();
         last.addAll(step.effects());
