@@ -7,6 +7,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.call.TestPorts;
 import io.mobula.cluster.Until;
+import io.mobula.mixed.FaultyService.Fault;
+import io.mobula.mixed.FaultyService.Kind;
 import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;
 import java.io.IOException;
@@ -25,7 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A model with a replica on each node. At each kill, every replica runs a call of a handle and an HTTP request. */
+/** A model with a replica on each node. At each kill, every replica runs a call of a handle and an HTTP request. After the kills, {@link FaultyService} draws each fault of user code once. */
 final class ServingWorkload implements Workload, AutoCloseable {
     private static final long PAUSE_MILLIS = 250;
 
@@ -38,6 +40,7 @@ final class ServingWorkload implements Workload, AutoCloseable {
     private final Serve serve;
     private final Handle<Model> handle;
     private final URI uri;
+    private final Path folder;
 
     record Question(Round round, int x) {
         int y() {
@@ -65,6 +68,7 @@ final class ServingWorkload implements Workload, AutoCloseable {
     }
 
     ServingWorkload(Mobula mobula, Path folder) throws IOException {
+        this.folder = folder;
         calls = Gate.in(folder.resolve("model-calls"), NODES);
         requests = Gate.in(folder.resolve("model-requests"), NODES);
         var model = new Model(calls, requests);
@@ -155,8 +159,19 @@ final class ServingWorkload implements Workload, AutoCloseable {
     }
 
     @Override
-    public void check() {
+    public void check() throws Exception {
         serve.remove("model");
+        // Java gets the faults that need no new JVM, which takes long to start.
+        FaultyService.drawFaults(
+                serve,
+                folder,
+                Map.of(
+                        Kind.JAVA,
+                        List.of(Fault.THROWS, Fault.BAD_VERSION),
+                        Kind.PYTHON,
+                        List.of(Fault.HANGS, Fault.EXITS),
+                        Kind.SERVER,
+                        List.of(Fault.LEAKS, Fault.FAILS_IN_CONSTRUCTOR)));
         assertEquals(List.of(), serve.status().deployments());
     }
 
