@@ -35,8 +35,8 @@ class Connection:
     """The `ProgramSettings` of a program. A worker has none."""
     project_top: str | None = None
     """The top of the folder in which a worker works."""
-    reads_shapes = False
-    """Whether all nodes are known to have `key_arguments`."""
+    has_upgraded_nodes = False
+    """Whether all nodes are known to read the options and arguments that keys have had since protocol version 7."""
     has_sent_to_keys = False
     """Whether a program may have sends to wait for at its end."""
 

@@ -17,8 +17,8 @@ from mobula._remote.options import Given
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef
 
-_SHAPES_SINCE_PROTOCOL = 7
-_PLAIN_OPTIONS = {"where": "where", "max_attempts": "attempts"}
+_FAULTS_SINCE_PROTOCOL = 7
+_PLAIN_OPTIONS = {"where": "where", "max_attempts": "attempts", "max_memory": "maxBytes"}
 _TIME_OPTIONS = {"sleep_after": "sleepNanos", "call_timeout": "timeoutNanos"}
 
 
@@ -45,6 +45,8 @@ class ActorsByKey(Constant):
         """Makes a new version, which takes over the saved state. A key wakes as `kind(key, *args, **kwargs)`."""
         _check_class(kind, args, kwargs)
         connection, given = current(), self._given
+        if "max_memory" in given and not _are_nodes_upgraded():
+            raise ValueError("Some nodes run an earlier release, whose keys have no max_memory. Upgrade all nodes")
         own = {"type": actors.type_of(kind), "variables": options.variables(given)}
         plain = {sent: given[name] for name, sent in _PLAIN_OPTIONS.items() if name in given}
         times = {sent: options.nanos(name, given[name]) for name, sent in _TIME_OPTIONS.items() if name in given}
@@ -60,7 +62,7 @@ class ActorsByKey(Constant):
     def options(self, **changes: Any) -> ActorsByKey:
         """These actors with options for `define`.
 
-        They are `sleep_after`, `call_timeout`, `max_attempts`, `check_states`, `where` and `runtime_env`.
+        They are `sleep_after`, `call_timeout`, `max_attempts`, `max_memory`, `check_states`, `where` and `runtime_env`.
         """
         return dataclasses.replace(self, _given=options.changed(self._given, changes, options.OF_KEYS, "actors by key"))
 
@@ -87,10 +89,12 @@ class ActorsByKey(Constant):
         return current().ask(question, self.namespace, self.name, *arguments, turn=turn)
 
 
-def _all_nodes_read_shapes() -> bool:
+def _are_nodes_upgraded() -> bool:
     connection = current()
-    connection.reads_shapes = connection.reads_shapes or connection.ask("has_protocol", _SHAPES_SINCE_PROTOCOL)
-    return connection.reads_shapes
+    connection.has_upgraded_nodes = connection.has_upgraded_nodes or connection.ask(
+        "has_protocol", _FAULTS_SINCE_PROTOCOL
+    )
+    return connection.has_upgraded_nodes
 
 
 def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
@@ -144,7 +148,7 @@ class KeyMethod(Constant):
         return ObjectRefGenerator(self._call(options.STREAM, args, kwargs))
 
     def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        if (values := key_arguments.wrapped([*args, *kwargs.values()])) and _all_nodes_read_shapes():
+        if (values := key_arguments.wrapped([*args, *kwargs.values()])) and _are_nodes_upgraded():
             args, kwargs = tuple(values[: len(args)]), dict(zip(kwargs, values[len(args) :], strict=True))
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(self._name)
         call = self._key, self._name, results, packed, Objects(dependencies)

@@ -130,6 +130,7 @@ _RULES: dict[str, tuple[Callable[[Any], bool], str]] = {
     "sleep_after": _AMOUNT,
     "call_timeout": (lambda value: _is_amount(value) and value > 0, "a number of seconds above 0"),
     "max_attempts": _whole(1),
+    "max_memory": (lambda value: type(value) is int and value > 0, "a whole number of bytes, such as 4 * 2**30"),
     "check_states": _FLAG,
     "where": _TEXT,
     "lifetime": (lambda value: value in ("detached", "non_detached"), '"detached" or "non_detached"'),
@@ -146,7 +147,7 @@ _OF_NAMED = ("namespace", "lifetime", "get_if_exists")
 _OF_THREADS = ("max_concurrency", "concurrency_groups", "allow_out_of_order_execution")
 OF_ALL_METHODS = ("enable_task_events", "max_pending_calls")
 OF_ACTOR = (*_PLACED, *_OF_NAMED, *_OF_THREADS, *OF_ALL_METHODS, "max_restarts", "max_task_retries", "snapshot_every")
-OF_KEYS = ("sleep_after", "call_timeout", "max_attempts", "check_states", "where", "runtime_env")
+OF_KEYS = ("sleep_after", "call_timeout", "max_attempts", "max_memory", "check_states", "where", "runtime_env")
 
 
 def checked(given: Given, known: Iterable[str], owner: str, of_env: Iterable[str] = ("env_vars",)) -> dict[str, Any]:

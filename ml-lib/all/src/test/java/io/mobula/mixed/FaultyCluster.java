@@ -36,6 +36,7 @@ final class FaultyCluster implements AutoCloseable {
                 new ArrayList<>(List.of("tls.mode=on", "node.unix-socket=off", "api.port=off", "executor.spares=0"));
         // A slow process must not count as dead. The end of a process is noticed without these limits.
         settings.addAll(List.of("control.node-timeout=20 s", "driver.grace=3 min"));
+        settings.add("executor.heap=384MiB"); // a leak fills it soon
         settings.add("node.resources." + REPLICA + "=1");
         cluster = TestCluster.start(
                 folder.dir(),

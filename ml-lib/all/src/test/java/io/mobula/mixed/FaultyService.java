@@ -22,10 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -42,15 +40,6 @@ final class FaultyService {
         JAVA,
         PYTHON,
         SERVER
-    }
-
-    enum Fault {
-        THROWS,
-        HANGS,
-        EXITS,
-        LEAKS,
-        FAILS_IN_CONSTRUCTOR,
-        BAD_VERSION
     }
 
     /** The twin of the class in {@code faulty_model.py}. It throws for an order that equals its version. */
@@ -100,18 +89,14 @@ final class FaultyService {
 
     /** Runs a service of each kind side by side. Each gets its faults in a drawn order. */
     static void drawFaults(Serve serve, Path folder, Map<Kind, List<Fault>> faults) throws Exception {
-        long seed = Long.getLong("tests.seed", System.nanoTime());
-        System.out.println("The faults of services are drawn with -Dtests.seed=" + seed);
-        var random = new Random(seed);
         try (var http = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .build();
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var runs = new ArrayList<Future<?>>();
             for (Kind kind : Kind.values()) {
-                var order = new ArrayList<>(faults.get(kind));
-                Collections.shuffle(order, random);
-                var service = new FaultyService(serve, kind, order, http, folder);
+
+                var service = new FaultyService(serve, kind, Fault.shuffled(faults.get(kind)), http, folder);
                 runs.add(threads.submit(() -> {
                     service.survive();
                     return kind;

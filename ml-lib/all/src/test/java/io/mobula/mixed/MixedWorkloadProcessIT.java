@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
 import io.mobula.cluster.Until;
+import io.mobula.mixed.FaultyBank.Language;
 import io.mobula.workflow.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,13 @@ class MixedWorkloadProcessIT {
             for (Round round : Round.ALL) play(round, cluster, python);
             for (Workload workload : workloads) workload.check();
             assertEquals(Set.copyOf(gates()), lostAnExecutor, "the work that was hit");
+            FaultyBank.drawFaults(
+                    cluster,
+                    mobula,
+                    folder,
+                    Map.of(
+                            Language.JAVA, List.of(Fault.THROWS, Fault.HANGS, Fault.BAD_VERSION),
+                            Language.PYTHON, List.of(Fault.EXITS, Fault.LEAKS, Fault.FAILS_IN_CONSTRUCTOR)));
         }
     }
 

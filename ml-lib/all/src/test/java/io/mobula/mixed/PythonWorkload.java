@@ -31,17 +31,22 @@ final class PythonWorkload implements Workload, AutoCloseable {
         // A copy, because Mobula's own pyproject.toml lies above the original.
         Path script = Files.createDirectory(folder.resolve("project")).resolve("program.py");
         Files.copy(Path.of("src/test/resources/mixed/program.py"), script);
-        var builder = new ProcessBuilder(
-                "python3", script.toString(), folder.toString(), Integer.toString(NODES), Integer.toString(KEYS));
+        program = python(cluster, script, folder.toString(), Integer.toString(NODES), Integer.toString(KEYS))
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
+    /** Runs a script on the cluster, with both its streams as its output. */
+    static ProcessBuilder python(Path cluster, Path script, String... arguments) throws IOException {
+        var builder = new ProcessBuilder("python3", script.toString());
+        builder.command().addAll(List.of(arguments));
         Map<String, String> variables = builder.environment();
         variables.remove("MOBULA_ADDRESS");
         variables.put("MOBULA_DIR", cluster.toString());
         variables.put("PYTHONDONTWRITEBYTECODE", "1");
         variables.put(
                 "PYTHONPATH", Path.of("../python/src/main/python").toRealPath().toString());
-        program = builder.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        return builder.redirectErrorStream(true);
     }
 
     /** The Python workers that wait at the gates. */

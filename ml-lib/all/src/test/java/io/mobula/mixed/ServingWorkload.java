@@ -7,7 +7,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.call.TestPorts;
 import io.mobula.cluster.Until;
-import io.mobula.mixed.FaultyService.Fault;
 import io.mobula.mixed.FaultyService.Kind;
 import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;

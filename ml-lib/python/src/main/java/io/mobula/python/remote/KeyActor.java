@@ -5,6 +5,7 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
 import io.mobula.api.TimerListener;
+import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.ChildObject;
 import io.mobula.api.spi.NamedBody;
 import io.mobula.python.PythonActor;
@@ -42,16 +43,29 @@ final class KeyActor extends PythonActor
      * @param session becomes that of a shard, which no single call can cancel
      * @param definition keeps the workers of two names or versions apart
      * @param type the Python class with its module
+     * @param maxBytes the memory above which a worker is replaced
      */
-    record Factory(Mobula session, String definition, Program program, Code code, String type, Inputs inputs)
+    record Factory(
+            Mobula session,
+            String definition,
+            Program program,
+            Code code,
+            String type,
+            Inputs inputs,
+            @AddedField Optional<Long> maxBytes)
             implements Fn<String, KeyActor>, NamedBody {
+        /** Reads the definitions of earlier releases. */
+        Factory(Mobula session, String definition, Program program, Code code, String type, Inputs inputs) {
+            this(session, definition, program, code, type, inputs, Optional.empty());
+        }
+
         @Override
         public KeyActor apply(String key) throws InterruptedException {
             List<Pickled> values = inputs.call();
             KeyWorker shared = KeyWorker.join(definition, key);
             Runnable undo = () -> shared.leave(key, true);
             try {
-                PythonWorker worker = shared.worker(session, program);
+                PythonWorker worker = shared.worker(session, program, maxBytes);
                 var actor = new KeyActor(
                         shared, new Instance(worker, Optional.of(new Message.Key(key, LAST_NUMBER.incrementAndGet()))));
                 undo = actor::close;

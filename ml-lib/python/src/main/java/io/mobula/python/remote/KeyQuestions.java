@@ -67,7 +67,8 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
                 peer.program().lasting(scope.session()).with(options.variables()),
                 code,
                 options.fields().text("type"),
-                inputs);
+                inputs,
+                options.fields().find("maxBytes", Long.class));
         actors.define(options.keys(), factory);
     }
 

@@ -2,16 +2,24 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ChildObject;
+import io.mobula.api.spi.MobulaProvider.MemoryUse;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.worker.PythonWorker;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A Python process that awake keys share. A definition has one for each CPU of this JVM, because a Python process computes
@@ -22,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: any thread. The lock of {@link #ALL} guards all fields but the process.
  */
 final class KeyWorker {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyWorker.class);
+    private static final Duration MEMORY_INTERVAL = Duration.ofSeconds(5);
     private static final int SHARED_WORKERS = Runtime.getRuntime().availableProcessors();
 
     /** More suspects than this share the separate workers, and each further crash divides them again. */
@@ -91,15 +101,49 @@ final class KeyWorker {
     }
 
     /** Starts the process at the first call. */
-    synchronized PythonWorker worker(Mobula session, Program program) throws InterruptedException {
+    synchronized PythonWorker worker(Mobula session, Program program, Optional<Long> maxBytes)
+            throws InterruptedException {
         PythonWorker present = worker;
         if (present == null) {
             present = PythonWorker.start(program, Map.of());
             present.peer().workFor(new Peer.Scope(session, Optional.empty(), Optional.empty()), program);
             present.setIsShared(() -> isShared);
+            watchMemory(present, maxBytes);
             worker = present;
         }
         return present;
+    }
+
+    private void watchMemory(PythonWorker started, Optional<Long> maxBytes) {
+        Optional<Long> firstBytes = Providers.get().memoryOf(started.pid()).map(MemoryUse::usedBytes);
+        if (maxBytes.isPresent()
+                && firstBytes.filter(bytes -> bytes <= maxBytes.get()).isEmpty()) {
+            started.close();
+            throw new IllegalArgumentException(firstBytes
+                    .map(bytes -> "A Python worker takes %,d bytes before its first key wakes. Raise max_memory"
+                            .formatted(bytes))
+                    .orElse("max_memory needs Linux. Leave it out"));
+        }
+        firstBytes.ifPresent(bytes -> checkMemoryLater(started, use -> use.leaks(bytes, maxBytes)));
+    }
+
+    private void checkMemoryLater(PythonWorker started, Predicate<MemoryUse> leaks) {
+        CompletableFuture.delayedExecutor(MEMORY_INTERVAL.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (started.isAlive())
+                        Providers.get()
+                                .memoryOf(started.pid())
+                                .filter(leaks)
+                                .ifPresentOrElse(
+                                        use -> {
+                                            LOG.warn(
+                                                    "Python worker {} of some keys has grown to {} MiB, and is replaced",
+                                                    started.pid(),
+                                                    use.usedBytes() >> 20);
+                                            retire();
+                                        },
+                                        () -> checkMemoryLater(started, leaks));
+                });
     }
 
     /** See {@link ChildObject#beginCall}. */
@@ -124,11 +168,13 @@ final class KeyWorker {
         }
     }
 
-    /** Lets the other keys move to a new process. The caller must {@link #leave} afterwards. */
+    /** Lets the keys move to a new process after their running calls. */
     void retire() {
         synchronized (ALL) {
             isRetired = true;
+            if (keysInCall > 0) return;
         }
+        Objects.requireNonNull(worker).close();
     }
 
     void leave(String key, boolean isInCall) {

@@ -1,5 +1,6 @@
 package io.mobula.serve.core;
 
+import io.mobula.api.spi.MobulaProvider.MemoryUse;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -18,8 +19,6 @@ public final class ReplicaHealth {
     private static final long CHECK_NANOS = 10_000_000_000L;
 
     private static final int MAX_FAILED_CHECKS = 3;
-    /** Memory is short below this free share. A node kills processes only at a smaller share. */
-    private static final double SHORT_SHARE = 0.1;
 
     public enum State {
         /** Idle or busy. */
@@ -120,11 +119,8 @@ public final class ReplicaHealth {
                         + (memory.usedBytes() >> 20) + " MiB");
     }
 
-    /** Only growth counts, because a new replica would need as much as this one has begun with. */
     private boolean leaks(Vitals.Memory memory) {
-        return limits.maxMemoryBytes()
-                .map(max -> memory.usedBytes() > max && memory.leastBytes() <= max)
-                .orElse(memory.freeBytes() < SHORT_SHARE * memory.totalBytes()
-                        && memory.usedBytes() - memory.leastBytes() > memory.freeBytes());
+        return new MemoryUse(memory.usedBytes(), memory.freeBytes(), memory.totalBytes())
+                .leaks(memory.leastBytes(), limits.maxMemoryBytes());
     }
 }

@@ -1,7 +1,7 @@
 package io.mobula.mixed;
 
 import io.mobula.api.Mobula;
-import io.mobula.mixed.FaultyService.Fault;
+import io.mobula.mixed.FaultyBank.Language;
 import io.mobula.mixed.FaultyService.Kind;
 import io.mobula.serve.Serve;
 import java.nio.file.Path;
@@ -14,20 +14,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** The long form of the faults in {@link ServingWorkload}: each kind of replica gets each fault. {@code -Dtests.faults.minutes} repeats that. */
+/** The long form of the faults in {@link MixedWorkloadProcessIT}: each kind of key and of replica gets each fault. {@code -Dtests.faults.minutes} repeats that. */
 @Isolated
 @Tag("slow")
-class ServingFaultsProcessIT {
+class UserFaultsProcessIT {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
-    void servicesRecoverFromFaultsOfTheirCode(@TempDir Path folder) throws Exception {
+    void keysAndServicesRecoverFromFaultsOfTheirCode(@TempDir Path folder) throws Exception {
         List<Fault> all = List.of(Fault.values());
         long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("tests.faults.minutes", 0));
         try (var cluster = new FaultyCluster();
                 Mobula mobula = cluster.connect();
                 Serve serve = Serve.on(mobula).http(0)) {
-            do FaultyService.drawFaults(serve, folder, Map.of(Kind.JAVA, all, Kind.PYTHON, all, Kind.SERVER, all));
-            while (System.nanoTime() - endNanos < 0);
+            do {
+                FaultyBank.drawFaults(cluster, mobula, folder, Map.of(Language.JAVA, all, Language.PYTHON, all));
+                FaultyService.drawFaults(serve, folder, Map.of(Kind.JAVA, all, Kind.PYTHON, all, Kind.SERVER, all));
+            } while (System.nanoTime() - endNanos < 0);
         }
     }
 }
