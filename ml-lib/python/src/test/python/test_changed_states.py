@@ -3,6 +3,7 @@
 import pickle
 import sys
 import types
+from fractions import Fraction
 
 import pytest
 
@@ -113,6 +114,14 @@ def test_the_arguments_of_a_saved_send_keep_their_meaning(version):
     sent = pickle.dumps(key_arguments.wrapped([7, [first.Op.DEBIT, range(2)], first.Pay("ada", "bo")]))
     second = version(text.format("CREDIT ", "target: str; source: str"))
     assert pickle.loads(sent) == [7, [second.Op.DEBIT, range(2)], second.Pay(source="ada", target="bo")]
+
+
+def test_a_new_field_without_a_default_is_migrated_but_a_missing_package_is_not(version):
+    saved = save([version(KINDS["dataclass"].format("points: int")).Card(70), Fraction(1)])
+    version(KINDS["dataclass"].format("points: int; level: int"))
+    assert read(saved, Migrating) == [{"points": 70}, 1]
+    with pytest.raises(UnfitValue, match="No module named"):
+        read(saved.replace(b"fractions", b"not_there"), Migrating)
 
 
 def test_members_of_enums_keep_their_names(version):

@@ -71,7 +71,16 @@ def fitted(kind: type, stored: Shape, values: dict[str, Any]) -> dict[str, Any]:
             raise ChangedClass(
                 f"The field {name} of {kind.__name__} was a {stored[name]}, and is now a {present[name]}"
             )
-    return values | _defaults(kind, added)
+    values = values | _defaults(kind, added)
+    if stored.layout and (missing := [name for name in added if name not in values and _is_required(kind, name)]):
+        raise ChangedClass(f"The new field {missing[0]} of {kind.__name__} has no default")
+    return values
+
+
+def _is_required(kind: type, name: str) -> bool:
+    if field := getattr(kind, "__dataclass_fields__", {}).get(name):
+        return bool(field.init)
+    return name in getattr(kind, "model_fields", ())
 
 
 def _fields_among(kind: type, values: dict[str, Any]) -> dict[str, str]:

@@ -6,11 +6,13 @@ import inspect
 import io
 import pickle
 import types
+import warnings
 from typing import Any
 
 from mobula._errors import MobulaError, UnfitValue
 from mobula._raised import summary
 from mobula._remote import code, shapes, state_readers
+from mobula._remote.changed_classes import ChangedClass
 
 _Sent = dict[tuple[str, str], set[Any]]
 
@@ -111,23 +113,30 @@ def try_on(kind: type, states: dict[str, bytes]) -> None:
     for key, saved in states.items():
         try:
             _read(kind, saved, sent)
-        except Exception as error:
+        except (ChangedClass, EOFError) as error:
             raise MobulaError(
                 "CLASS_NOT_SHIPPED",
                 f"This version of {kind.__name__} was not defined, because it cannot read the saved state of key "
                 f"{key!r}. {summary(error)}. Undo the change, convert the state in a static method "
                 "migrate_state(stored), or accept failing keys with options(check_states=False)",
             ) from error
+        except Exception as error:  # only the workers may have a package or a GPU
+            warnings.warn(f"The states of {kind.__name__} cannot be checked here. {summary(error)}", stacklevel=3)
+            return
 
 
 def _read(kind: Any, saved: bytes, sent: _Sent) -> state_readers.Read:
     find_sent = functools.partial(_named, sent=sent)
     try:
         return state_readers.read(saved, find_sent)
-    except Exception:
+    except ChangedClass:
         if not hasattr(kind, "migrate_state"):
             raise
-    return state_readers.Read(kind.migrate_state(state_readers.read_as_data(saved, find_sent)), False)
+    stored = state_readers.read_as_data(saved, find_sent)
+    try:
+        return state_readers.Read(kind.migrate_state(stored), False)
+    except Exception as error:
+        raise ChangedClass(f"Its migration has failed with {summary(error)}") from error
 
 
 class _StatePickler(pickle.Pickler):

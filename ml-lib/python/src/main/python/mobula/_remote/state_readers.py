@@ -9,7 +9,9 @@ import pickle
 from collections.abc import Callable
 from typing import Any, ClassVar, NamedTuple
 
+from mobula._raised import summary
 from mobula._remote import changed_classes, shapes
+from mobula._remote.changed_classes import ChangedClass
 from mobula._remote.shapes import Shape
 
 _FINDS_SENT = "mobula._remote.state", "_named"
@@ -26,18 +28,31 @@ class Read(NamedTuple):
 
 
 def read(saved: bytes, find_sent: _Find) -> Read:
-    """Raises an exception if a stored value might get another meaning."""
+    """Raises `ChangedClass` if a stored value might get another meaning."""
     stored = shapes.stored_in(saved)
 
     def unchanged(find: _Find, module: str, name: str) -> Any:
-        found = find(module, name)
+        found = _find_stored(find, module, name, stored)
         if isinstance(found, type) and not shapes.shape_of(found).equals(stored.get(f"{module}:{name}", Shape())):
             raise _OtherShape
         return found
 
     with contextlib.suppress(_OtherShape):
         return Read(_Reader(saved, find_sent, unchanged).load(), False)
-    return Read(_FittingReader(saved, find_sent).load(), bool(stored))
+    try:
+        return Read(_FittingReader(saved, find_sent).load(), bool(stored))
+    except (AttributeError, LookupError, TypeError, ValueError) as error:
+        raise ChangedClass(f"A changed class refuses its stored values with {summary(error)}") from error
+
+
+def _find_stored(find: _Find, module: str, name: str, stored: dict[str, Shape]) -> Any:
+    """A package that this machine lacks is no change of the user's classes."""
+    try:
+        return find(module, name)
+    except (ImportError, AttributeError, LookupError) as error:
+        if f"{module}:{name}" not in stored and (stored or isinstance(error, ImportError)):
+            raise
+        raise ChangedClass(str(error)) from error
 
 
 def read_as_data(saved: bytes, find_sent: _Find) -> Any:
@@ -46,8 +61,8 @@ def read_as_data(saved: bytes, find_sent: _Find) -> Any:
 
     def stand_in(find: _Find, module: str, name: str) -> Any:
         try:
-            found = find(module, name)
-        except (ImportError, AttributeError, LookupError):
+            found = _find_stored(find, module, name, stored)
+        except ChangedClass:
             found = None
         if found is not None and not _has_only_fields(found):
             return found
@@ -121,7 +136,7 @@ class _FittingReader(pickle._Unpickler):
         return self._note(super().find_class, module, name)
 
     def _note(self, find: _Find, module: str, name: str) -> Any:
-        found, stored = find(module, name), self._stored.get(f"{module}:{name}")
+        found, stored = _find_stored(find, module, name, self._stored), self._stored.get(f"{module}:{name}")
         if isinstance(found, type) and stored is not None:
             changed_classes.check_layout(found, stored)
             self._shapes[found] = stored

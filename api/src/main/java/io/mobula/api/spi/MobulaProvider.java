@@ -207,16 +207,7 @@ public interface MobulaProvider {
     }
 
     /** The memory that a process takes with its descendants, and the free and total memory of its machine or container. */
-    record MemoryUse(long usedBytes, long freeBytes, long totalBytes) {
-        /** Memory is short below this free share. A node kills processes only at a smaller share. */
-        private static final double SHORT_SHARE = 0.1;
-
-        /** Whether to replace the process. Only growth counts, because a new one would need as much as this one has begun with. */
-        public boolean leaks(long leastBytes, Optional<Long> maxBytes) {
-            return maxBytes.map(max -> usedBytes > max && leastBytes <= max)
-                    .orElse(freeBytes < SHORT_SHARE * totalBytes && usedBytes - leastBytes > freeBytes);
-        }
-    }
+    record MemoryUse(long usedBytes, long freeBytes, long totalBytes) {}
 
     /** Measures a process as a node does when memory runs out. Reads the list of all processes. Empty without Linux. */
     default Optional<MemoryUse> memoryOf(long pid) {

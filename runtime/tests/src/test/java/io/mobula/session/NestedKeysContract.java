@@ -60,7 +60,13 @@ interface NestedKeysContract extends ContractBase {
         @Override
         public void onTimer(String name) {
             add(all.of("called by a timer").call(other -> other.add(1)).get());
-            Crash.once(new Gate(name), "crash");
+            var gate = new Gate(name);
+            Crash.once(gate, "crash");
+            all.of("fails once")
+                    .run(other -> {
+                        if (other.add(1) == 1) throw new IOException("a passing failure");
+                    })
+                    .get();
         }
 
         @Override
@@ -178,7 +184,7 @@ interface NestedKeysContract extends ContractBase {
     }
 
     @Test
-    default void aTimerThatFiresAgainInTheNextLifeCallsOtherKeysOnce() {
+    default void aTimerThatFiresAgainInTheNextLifeOrAfterAFailureCallsOtherKeysOnce() {
         KeyHandle<Numbers> key = numbers().of("with a timer");
         Gate gate = gate();
 

@@ -1,8 +1,9 @@
 package io.mobula.probe;
 
-import io.mobula.api.spi.HostName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,15 @@ public final class LocalProcesses {
 
     /** The name of this machine. On Linux, no name server is asked. */
     public static String hostName() {
-        return HostName.ofMachine();
+        try {
+            return Files.readString(PROC.resolve("sys/kernel/hostname")).strip();
+        } catch (IOException notLinux) {
+            try {
+                return InetAddress.getLocalHost().getHostName();
+            } catch (UnknownHostException e) {
+                return "localhost";
+            }
+        }
     }
 
     /** Whether the process has not ended. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.cli.control.ControlReport;
@@ -67,18 +68,21 @@ class MetricsTest {
     private final MetricOperations metrics = new MetricOperations(new Sources(
             Map.of(
                     "nodes",
-                            () -> nodeSamples.of(new ClusterUse(
-                                    new ClusterStatus("id", List.of(), List.of()),
-                                    nodes,
-                                    Map.of(TaskRow.State.QUEUED, 7L),
-                                    0,
-                                    List.of(),
-                                    Map.of())),
-                    "others", MetricsTest::otherSamples,
+                    () -> nodeSamples.of(new ClusterUse(
+                            new ClusterStatus("id", List.of(), List.of()),
+                            nodes,
+                            Map.of(TaskRow.State.QUEUED, 7L),
+                            0,
+                            List.of(),
+                            Map.of())),
+                    "others",
+                    MetricsTest::otherSamples,
+                    "keys",
+                    MetricsTest::keySamples,
                     "broken",
-                            () -> {
-                                throw new IllegalStateException("no answer");
-                            }),
+                    () -> {
+                        throw new IllegalStateException("no answer");
+                    }),
             new Sources.OfProjects(
                     () -> List.of(ProjectName.DEFAULT, SALES), Map.of("pipelines", MetricsTest::pipelines)),
             Duration.ofMinutes(1)));
@@ -119,6 +123,13 @@ class MetricsTest {
                 List.of(new ProcessUse("node-1.1", 42, Optional.empty(), bytes, 1, 2, 3, 4)),
                 List.of(),
                 Optional.of(new EndedTasks(finished, 0, 0)));
+    }
+
+    private static List<Sample> keySamples() {
+        var stuck = new KeyAdmin.Load("ada", Optional.of("add"), 1_500, 37, 0.5, Optional.empty());
+        return Samples.ofKeys(
+                new KeyAdmin.Name("default", "carts"),
+                new KeyAdmin.Activity(List.of(stuck), List.of(), new KeyAdmin.Totals(1, 37, 0.5, 1_500, 0), 0));
     }
 
     private static List<Sample> otherSamples() {
@@ -224,6 +235,7 @@ class MetricsTest {
     void aSourceThatFailsIsDownAndTheOthersAreShown() {
         assertScraped(
                 "mobula_source_up{source=\"broken\"} 0.0",
+                "mobula_key_running_call_seconds{key=\"ada\",name=\"carts\"} 1.5",
                 "mobula_source_up{source=\"nodes\"} 1.0",
                 "mobula_node_gpu_load_ratio{gpu=\"1\",node=\"left\"} 0.25",
                 "mobula_tasks{state=\"queued\"} 7.0",

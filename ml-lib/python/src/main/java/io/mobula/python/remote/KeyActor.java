@@ -20,8 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * The object of an awake key whose class is written in Python. If its worker has died, a call ends with a {@code
  * LostProcess}. The shard then repeats that call with a new object.
  */
-final class KeyActor extends PythonActor
-        implements MethodCall.Receiver, Restorable<byte[]>, TimerListener, ChildObject {
+sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restorable<byte[]>, TimerListener {
     /** The time for a cancelled method to end, before its worker is replaced. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
@@ -35,6 +34,25 @@ final class KeyActor extends PythonActor
         super(instance);
         this.shared = shared;
         this.instance = instance;
+    }
+
+    private static KeyActor of(KeyWorker shared, Instance instance) {
+        try {
+            return Replaceable.create(shared, instance);
+        } catch (NoClassDefFoundError nodeOfEarlierRelease) {
+            return new KeyActor(shared, instance);
+        }
+    }
+
+    /** A class of its own, because the nodes of release bab90e384 lack this interface. */
+    private static final class Replaceable extends KeyActor implements ChildObject {
+        private Replaceable(KeyWorker shared, Instance instance) {
+            super(shared, instance);
+        }
+
+        static KeyActor create(KeyWorker shared, Instance instance) {
+            return new Replaceable(shared, instance);
+        }
     }
 
     /**
@@ -66,7 +84,7 @@ final class KeyActor extends PythonActor
             Runnable undo = () -> shared.leave(key, true);
             try {
                 PythonWorker worker = shared.worker(session, program, maxBytes);
-                var actor = new KeyActor(
+                KeyActor actor = KeyActor.of(
                         shared, new Instance(worker, Optional.of(new Message.Key(key, LAST_NUMBER.incrementAndGet()))));
                 undo = actor::close;
                 actor.instance.construct(code, values);
@@ -103,13 +121,13 @@ final class KeyActor extends PythonActor
         instance.restore(state);
     }
 
-    @Override
+    /** See {@link ChildObject}. */
     public boolean beginCall() {
         isInCall = shared.beginCall();
         return isInCall;
     }
 
-    @Override
+    /** See {@link ChildObject}. */
     public boolean endCall() {
         isInCall = false;
         return shared.endCall(key());

@@ -2,9 +2,9 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ChildObject;
-import io.mobula.api.spi.MobulaProvider.MemoryUse;
-import io.mobula.api.spi.Providers;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.serve.core.Vitals;
+import io.mobula.serve.replica.ReplicaMemory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -115,7 +115,7 @@ final class KeyWorker {
     }
 
     private void watchMemory(PythonWorker started, Optional<Long> maxBytes) {
-        Optional<Long> firstBytes = Providers.get().memoryOf(started.pid()).map(MemoryUse::usedBytes);
+        Optional<Long> firstBytes = ReplicaMemory.ofProcess(started.pid()).map(Vitals.Memory::usedBytes);
         if (maxBytes.isPresent()
                 && firstBytes.filter(bytes -> bytes <= maxBytes.get()).isEmpty()) {
             started.close();
@@ -124,15 +124,16 @@ final class KeyWorker {
                             .formatted(bytes))
                     .orElse("max_memory needs Linux. Leave it out"));
         }
-        firstBytes.ifPresent(bytes -> checkMemoryLater(started, use -> use.leaks(bytes, maxBytes)));
+        firstBytes.ifPresent(bytes -> checkMemoryLater(
+                started,
+                use -> new Vitals.Memory(use.usedBytes(), bytes, use.freeBytes(), use.totalBytes()).leaks(maxBytes)));
     }
 
-    private void checkMemoryLater(PythonWorker started, Predicate<MemoryUse> leaks) {
+    private void checkMemoryLater(PythonWorker started, Predicate<Vitals.Memory> leaks) {
         CompletableFuture.delayedExecutor(MEMORY_INTERVAL.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread)
                 .execute(() -> {
                     if (started.isAlive())
-                        Providers.get()
-                                .memoryOf(started.pid())
+                        ReplicaMemory.ofProcess(started.pid())
                                 .filter(leaks)
                                 .ifPresentOrElse(
                                         use -> {

@@ -1,8 +1,8 @@
 package io.mobula.run.host;
 
-import io.mobula.api.spi.HostName;
 import io.mobula.api.spi.UserCache;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,11 +52,19 @@ public final class LastingFolder implements AutoCloseable {
     static Path root() throws IOException {
         try {
             Path cache = UserCache.folder().orElseThrow(() -> new IOException("The user has no cache folder"));
-            Path root = Files.createDirectories(cache.resolve("running").resolve(HostName.ofMachine()));
+            Path root = Files.createDirectories(cache.resolve("running").resolve(hostName()));
             return Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException | UnsupportedOperationException withoutCache) {
             return CommandFolders.ofUser().root();
         }
+    }
+
+    /** On Linux, no name server is asked. */
+    private static String hostName() throws IOException {
+        Path ofKernel = Path.of("/proc/sys/kernel/hostname");
+        return Files.exists(ofKernel)
+                ? Files.readString(ofKernel).strip()
+                : InetAddress.getLocalHost().getHostName();
     }
 
     /** Skips the folders of this process, because closing any channel of a file would release its lock. */

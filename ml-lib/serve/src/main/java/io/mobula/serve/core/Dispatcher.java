@@ -363,7 +363,9 @@ public final class Dispatcher<T> {
     private void inquire(long nowNanos) {
         Ticket<T> suspect = inquiry.next();
         SplitPools pools = suspect == null ? anyVersion : pools(suspect);
-        if (pools == null || inquiry.isOver(limits.inquiryNanos(), nowNanos)) {
+        // The reserved replica may be the only one, and a full queue would refuse healthy requests.
+        long limitNanos = waiting.count() > limits.maxQueued() / 2 ? 0 : limits.inquiryNanos();
+        if (pools == null || inquiry.isOver(limitNanos, nowNanos)) {
             for (Ticket<T> ticket : inquiry.end().reversed()) waitFirst(ticket, nowNanos);
         } else if (suspect != null) {
             Target target = inquiry.replicaAmong(pools.usual().targets(), nowNanos, effects);

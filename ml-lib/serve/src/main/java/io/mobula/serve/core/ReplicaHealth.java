@@ -1,6 +1,5 @@
 package io.mobula.serve.core;
 
-import io.mobula.api.spi.MobulaProvider.MemoryUse;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -114,13 +113,8 @@ public final class ReplicaHealth {
         if (overdue(known.calls(), timeoutNanos, limits.graceNanos()) > 0)
             return Optional.of("a request has outlived its timeout and the grace");
         return known.memory()
-                .filter(this::leaks)
+                .filter(memory -> memory.leaks(limits.maxMemoryBytes()))
                 .map(memory -> "its memory has grown from " + (memory.leastBytes() >> 20) + " to "
                         + (memory.usedBytes() >> 20) + " MiB");
-    }
-
-    private boolean leaks(Vitals.Memory memory) {
-        return new MemoryUse(memory.usedBytes(), memory.freeBytes(), memory.totalBytes())
-                .leaks(memory.leastBytes(), limits.maxMemoryBytes());
     }
 }

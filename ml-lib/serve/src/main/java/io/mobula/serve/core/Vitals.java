@@ -32,5 +32,14 @@ public record Vitals(HealthLimits limits, Calls calls, Optional<Memory> memory) 
      *
      * @param leastBytes the lowest {@code usedBytes} since the replica has loaded its model
      */
-    public record Memory(long usedBytes, long leastBytes, long freeBytes, long totalBytes) {}
+    public record Memory(long usedBytes, long leastBytes, long freeBytes, long totalBytes) {
+        /** Memory is short below this free share. A node kills processes only at a smaller share. */
+        private static final double SHORT_SHARE = 0.1;
+
+        /** Whether to replace the process. Only growth counts, because a new one would need as much as this one has begun with. */
+        public boolean leaks(Optional<Long> maxBytes) {
+            return maxBytes.map(max -> usedBytes > max && leastBytes <= max)
+                    .orElse(freeBytes < SHORT_SHARE * totalBytes && usedBytes - leastBytes > freeBytes);
+        }
+    }
 }

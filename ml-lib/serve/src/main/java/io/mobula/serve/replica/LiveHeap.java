@@ -1,6 +1,6 @@
 package io.mobula.serve.replica;
 
-import io.mobula.api.spi.MobulaProvider.MemoryUse;
+import io.mobula.serve.core.Vitals;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -36,12 +36,13 @@ final class LiveHeap {
         if (maxBytes.isPresent() && bytes > maxBytes.get()) System.gc();
     }
 
-    Optional<MemoryUse> measure() {
+    Optional<Vitals.Memory> measure() {
         return pool.map(old -> {
             collectIfAboveLimit(old.getUsage().getUsed());
             long live = old.getCollectionUsage().getUsed();
             long total = old.getUsage().getMax();
-            return new MemoryUse(outdatedBytes.equals(Optional.of(live)) ? startBytes : live, total - live, total);
+            long used = outdatedBytes.equals(Optional.of(live)) ? startBytes : live;
+            return new Vitals.Memory(used, used, total - live, total);
         });
     }
 }

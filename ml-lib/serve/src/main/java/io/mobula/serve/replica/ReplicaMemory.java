@@ -16,7 +16,7 @@ public final class ReplicaMemory {
 
     private static final long MAX_PAUSE_NANOS = 30_000_000_000L;
 
-    private final Supplier<Optional<MemoryUse>> gauge;
+    private final Supplier<Optional<Vitals.Memory>> gauge;
     private Optional<Vitals.Memory> last = Optional.empty();
     private long dueNanos = System.nanoTime();
 
@@ -27,10 +27,11 @@ public final class ReplicaMemory {
      */
     public ReplicaMemory(Object user, Optional<Long> maxBytes) {
         OptionalLong pid = user instanceof ProcessOwner owner ? owner.pid() : OptionalLong.empty();
-        gauge = pid.isPresent() ? () -> Providers.get().memoryOf(pid.getAsLong()) : new LiveHeap(maxBytes)::measure;
+        gauge = pid.isPresent() ? () -> ofProcess(pid.getAsLong()) : new LiveHeap(maxBytes)::measure;
         update();
         if (pid.isEmpty() || maxBytes.isEmpty()) return;
-        long usedBytes = last.orElseThrow(() -> new IllegalStateException("maxMemory needs Linux. Leave it out"))
+        long usedBytes = last.orElseThrow(() ->
+                        new IllegalStateException("maxMemory needs a node with Linux and this release. Leave it out"))
                 .usedBytes();
         if (usedBytes > maxBytes.get())
             throw new IllegalStateException("The replica takes " + (usedBytes >> 20)
@@ -51,5 +52,16 @@ public final class ReplicaMemory {
         last = gauge.get()
                 .map(now -> new Vitals.Memory(
                         now.usedBytes(), Math.min(leastBytes, now.usedBytes()), now.freeBytes(), now.totalBytes()));
+    }
+
+    /** One measurement of a process with its descendants. Empty if the node cannot take it. */
+    public static Optional<Vitals.Memory> ofProcess(long pid) {
+        try {
+            MemoryUse use = Providers.get().memoryOf(pid).orElse(null);
+            if (use == null) return Optional.empty();
+            return Optional.of(new Vitals.Memory(use.usedBytes(), use.usedBytes(), use.freeBytes(), use.totalBytes()));
+        } catch (NoSuchMethodError nodeOfEarlierRelease) {
+            return Optional.empty();
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.mobula.entries.Changes;
 import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMaps;
 import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -179,8 +182,27 @@ final class AwakeKey {
         synchronized (this) {
             if (maps != null) maps.close();
         }
+        if (!(object instanceof AutoCloseable closeable)) return;
+        long timeoutNanos = open.definition.callTimeoutNanos();
+        if (timeoutNanos == Long.MAX_VALUE || object instanceof ChildObject) closeHere(closeable);
+        else closeWithin(timeoutNanos, closeable);
+    }
+
+    /** The key's next call waits for this, so it has the limit of a call. */
+    private void closeWithin(long timeoutNanos, AutoCloseable closeable) {
+        var closed = new CompletableFuture<Boolean>();
+        Thread closing = Threads.virtual("mobula-key-close").start(() -> {
+            closeHere(closeable);
+            closed.complete(true);
+        });
+        if (closed.completeOnTimeout(false, timeoutNanos, TimeUnit.NANOSECONDS).join()) return;
+        closing.interrupt();
+        LOG.warn("The close() of {} has outlived its timeout. The key goes on without it", shard.describe(key));
+    }
+
+    private void closeHere(AutoCloseable closeable) {
         try {
-            if (object instanceof AutoCloseable closeable) closeable.close();
+            closeable.close();
         } catch (Throwable thrown) {
             LOG.warn("The close() of {} failed", shard.describe(key), thrown);
         }

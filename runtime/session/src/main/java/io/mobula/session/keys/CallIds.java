@@ -22,6 +22,7 @@ final class CallIds {
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     }
 
+    /** @param key the called key, and anything else that tells such calls apart */
     String next(GroupName group, String key, Body body) {
         // The lambdas of one method share their task name. The compiler's name differs, and survives most edits.
         String kind = String.join(

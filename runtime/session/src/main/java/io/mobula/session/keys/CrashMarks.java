@@ -2,13 +2,13 @@ package io.mobula.session.keys;
 
 import io.mobula.api.error.ActorUnavailableException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.spi.ShardRequest;
 import io.mobula.entries.Changes;
 import io.mobula.entries.Entry;
 import io.mobula.entries.proto.CrashMarkProto;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +39,9 @@ final class CrashMarks {
     private final long openedNanos = System.nanoTime();
     private final Map<String, CrashMarkProto> earlier = new ConcurrentHashMap<>();
 
+    /** The keys whose last call was refused. Their next call is a suspect at once, so its crash is blamed on no other. */
+    private final Set<String> crashingKeys = ConcurrentHashMap.newKeySet();
+
     /** Shared by all shards of the process. */
     private final Semaphore alone;
 
@@ -58,8 +61,9 @@ final class CrashMarks {
     @Nullable
     Mark markFor(KeyTurn turn) {
         if (turn.hosted().epoch == 1 || shard.storage().isEmbedded()) return null;
-        boolean isSentByShard = turn.request() instanceof ShardRequest.Fire || turn.isRepeatedSend();
+        boolean isSentByShard = turn.isTimer() || turn.isRepeatedSend();
         boolean mayBeRepeat = turn.wasSentBefore()
+                || crashingKeys.contains(turn.key())
                 || (isSentByShard && turn.arrivedNanos() - openedNanos < AFTER_RESTART.toNanos())
                 || (!earlier.isEmpty() && earlier.containsKey(turn.id()));
         return mayBeRepeat ? new Mark(turn) : null;
@@ -85,12 +89,15 @@ final class CrashMarks {
             CrashMarkProto last = earlier.remove(id);
             boolean hasCrashed = last != null && shard.storage().hasEnded(last.getProcess());
             if (last != null) crashes = last.getCrashes() + (hasCrashed ? 1 : 0);
-            if (hasCrashed && last.getIsAlone())
+            if (hasCrashed && last.getIsAlone()) {
+                crashingKeys.add(turn.key());
                 throw new ActorUnavailableException(
                         ErrorCode.KEY_CALL_CRASHED,
                         "This call of %s is not run again, because its JVM has died each time that it ran. `mobula logs %s` may show why"
                                 .formatted(shard.describe(turn.key()), shard.node()),
                         null);
+            }
+            if (crashingKeys.remove(turn.key())) crashes = Math.max(crashes, 1);
             if (crashes > 0) awaitBeingAlone();
             save().get();
         }

@@ -82,11 +82,11 @@ final class KeyTurn extends Turn<AwakeKey> implements RunningTask.Actor, ShardCo
         return request instanceof ShardRequest.Once once ? once.level() : Levels.TASK;
     }
 
-    /** Stays the same when the request is repeated in another life. A timer that fires again after a failure is a new request. */
+    /** Stays the same when the request is repeated, in another life or after a failure. */
     String id() {
         return switch (request()) {
             case ShardRequest.Once once -> once.id();
-            case ShardRequest.Fire timer -> open.timers.idOfAttempt(timer);
+            case ShardRequest.Fire timer -> open.timers.idOf(timer);
             default -> CallIds.of(shard.callers() + " " + call.owner + " " + call.push.task() + " " + call.push.id());
         };
     }
@@ -102,6 +102,10 @@ final class KeyTurn extends Turn<AwakeKey> implements RunningTask.Actor, ShardCo
     boolean isRepeatedSend() {
         return request instanceof ShardRequest.StoredSend
                 || (request instanceof ShardRequest.Once once && once.isSavedSend());
+    }
+
+    boolean isTimer() {
+        return request instanceof ShardRequest.Fire;
     }
 
     /** Whether the caller has already sent this call to an earlier life. */

@@ -25,6 +25,7 @@ final class OutboxCall {
     private volatile @Nullable CellRef<?> open;
     private volatile @Nullable Supplier<Throwable> failure;
     private volatile boolean wasSent;
+    private volatile boolean hasThrown;
 
     OutboxCall(OutboxCallProto fields) {
         this.fields = fields;
@@ -90,6 +91,11 @@ final class OutboxCall {
         return wasSent;
     }
 
+    boolean hasThrown() {
+        CellRef<?> ref = open; // a waiting thread may see the end first
+        return hasThrown || (ref != null && ref.cell.outcome() instanceof Outcome.Failed(Failure.Application _));
+    }
+
     void sent(CellRef<?> ref) {
         wasSent = true;
         open = ref;
@@ -99,6 +105,7 @@ final class OutboxCall {
                 failure = () -> ref.session().exception(cause, ref.cell);
                 hasAnswer = false;
             }
+            hasThrown = outcome instanceof Outcome.Failed(Failure.Application _);
             open = null;
             answered.complete(hasAnswer);
             if (hasAnswer) fields = fields.toBuilder().clearRequest().build();

@@ -18,6 +18,7 @@ import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.error.ActorNames;
 import io.mobula.session.state.StateStorage;
+import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,14 +28,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /** Asks a shard if its actor lives, and otherwise reads its entries from the journal. */
 record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
+    private static final Logger LOG = LazyLogger.of(RuntimeKeyAdmin.class);
+
     /** Longer than a shard may take to move, or to get a new version. */
     private static final Duration MAX_WAIT = ShardOpening.MAX_HANDOVER.multipliedBy(2);
 
@@ -128,7 +134,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
                 key,
                 new ShardRequest.Report(key),
                 store -> new Failures(store).report(key),
-                Activities.OF_SILENT_SHARD)));
+                () -> Activities.OF_SILENT_SHARD)));
     }
 
     @Override
@@ -136,13 +142,17 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         var states = new TreeMap<String, SavedValue>();
         Optional<Definition> definition = Definition.find(storage().journal(), group(name));
         if (definition.isEmpty() || !storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return states;
+        var isComplete = new AtomicBoolean(true);
         for (Map<String, byte[]> ofShard : survey(
-                definition.get(),
-                Optional.empty(),
-                new ShardRequest.SampleStates(),
-                StoredStates::sample,
-                Map.<String, byte[]>of()))
-            ofShard.forEach((key, state) -> states.put(key, new SavedValue(state, List.of())));
+                definition.get(), Optional.empty(), new ShardRequest.SampleStates(), StoredStates::sample, () -> {
+                    isComplete.set(false);
+                    return Map.<String, byte[]>of();
+                })) ofShard.forEach((key, state) -> states.put(key, new SavedValue(state, List.of())));
+        // No error, because the new version may be the one that repairs them.
+        if (!isComplete.get())
+            LOG.warn(
+                    "Some shards of the {} do not answer, so the new version is not tried on their states",
+                    group(name));
         return states;
     }
 
@@ -152,7 +162,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
             Optional<String> key,
             ShardRequest question,
             Function<EntryStore, R> ofStored,
-            R ofSilent) {
+            Supplier<R> ofSilent) {
         var answers = new ArrayList<CompletableFuture<R>>();
         for (int shard : shardsOf(definition, key)) {
             if (shard(definition, shard).isEmpty()) {
@@ -162,7 +172,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
                 ActorRoute route = KeyClient.of(session, definition.group()).route(shard);
                 CellRef<R> answer =
                         route.submit(Questions.call(session, Levels.QUESTIONS, question, MAX_SURVEY.toNanos()));
-                answers.add(answer.toCompletableFuture().exceptionally(_ -> ofSilent));
+                answers.add(answer.toCompletableFuture().exceptionally(_ -> ofSilent.get()));
             }
         }
         return answers.stream()

@@ -112,17 +112,9 @@ final class ShardTimers {
         }
     }
 
-    private String idOf(ShardRequest.Fire timer) {
+    String idOf(ShardRequest.Fire timer) {
         return CallIds.of(
                 shard.group().definitionStream() + " " + HexFormat.of().formatHex(KeyEntries.due(timer)));
-    }
-
-    /** It is the same in the next life, and differs after each failure. */
-    String idOfAttempt(ShardRequest.Fire timer) {
-        String id = idOf(timer);
-        return retries.find(id)
-                .map(last -> CallIds.of(id + " " + last.getFailedMillis()))
-                .orElse(id);
     }
 
     synchronized void close() {

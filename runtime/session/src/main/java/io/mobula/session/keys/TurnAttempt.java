@@ -228,7 +228,7 @@ final class TurnAttempt {
     void addFailure(Changes ofFailure) {
         if (mark != null) Objects.requireNonNull(mark).addRemoval(ofFailure);
         if (calls == null) return;
-        if (turn.isRepeatedSend()) {
+        if (turn.isRepeatedSend() || turn.isTimer()) {
             if (!task.isCancelled()) calls().forgetLastReads();
         } else if (!(turn.request() instanceof ShardRequest.Once)) calls().releaseReceipts(ofFailure);
     }

@@ -5,6 +5,7 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.core.keys.Levels;
 import io.mobula.entries.Changes;
+import io.mobula.entries.proto.OutboxCallProto;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
 import io.mobula.session.MobulaSession;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -104,8 +106,12 @@ final class TurnCalls {
         if (isUndone)
             throw new IllegalStateException(
                     "This call of " + shard.describe(turn.key()) + " was given up, so it cannot call keys");
-        return new OutboxCall(call.describe()
-                .setId(ids.next(call.group(), call.request().key(), call.named()))
+        OutboxCallProto.Builder fields = call.describe();
+        // A timer cannot be given its time or random ids, so a repeat with other values or code makes another call.
+        String values = turn.isTimer()
+                ? " " + Receipts.hash(call.request(), turn.attempt().session())
+                : "";
+        return new OutboxCall(fields.setId(ids.next(call.group(), call.request().key() + values, call.named()))
                 .setFromKey(turn.key())
                 .build());
     }
@@ -136,7 +142,7 @@ final class TurnCalls {
     }
 
     /**
-     * Lets the repeat of a failed send read other keys again, because an earlier result may be why it has failed. The reads
+     * Lets the repeat of a failed send or timer read other keys again, because an earlier result may be why it has failed. The reads
      * before a change keep their results, so that the repeat asks for an equal change (KEY-11). Blocks.
      */
     synchronized void forgetLastReads() {
@@ -151,10 +157,14 @@ final class TurnCalls {
         if (!shard.storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return false;
         ActorRoute route =
                 KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
-        var request = new ShardRequest.ForgetRead(call.fields().getId());
-        return route.<Boolean>submit(
+        String id = call.fields().getId();
+        // Otherwise one passing failure of the called key would stop a repeating timer for good.
+        boolean runsAgain = turn.isTimer() && call.hasThrown();
+        ShardRequest request = runsAgain ? new ShardRequest.Release(List.of(id)) : new ShardRequest.ForgetRead(id);
+        Object wasRead = route.submit(
                         Questions.call(shard.session(), Levels.QUESTIONS, request, MAX_FORGETTING.toNanos()))
                 .get();
+        return runsAgain || Objects.equals(wasRead, true);
     }
 
     /** For an undone turn that will not be repeated. */
