@@ -18,7 +18,9 @@ export function Activity({ name, only }: { name: Name; only?: string }) {
     <Loaded of={polled}>
       {({ busiest, failed, totals, silentShards }) => (
         <>
-          {silentShards > 0 && <Notice tone="bad">Some keys are missing, because their nodes have not answered.</Notice>}
+          {silentShards > 0 && (
+            <Notice tone="bad">Some keys are missing, because their nodes have not answered.</Notice>
+          )}
           {busiest.length > 0 && (
             <Card
               title={only === undefined ? 'Busiest keys' : 'Calls'}
@@ -58,7 +60,8 @@ function Loads({ name, loads }: { name: Name; loads: Load[] }) {
         { header: 'Key', cell: ({ key }) => <KeyText text={key} />, grow: true },
         {
           header: 'Runs',
-          cell: (load) => load.runningCall && `${printable(load.runningCall)}, for ${formatDuration(load.runningMillis)}`,
+          cell: (load) =>
+            load.runningCall && `${printable(load.runningCall)}, for ${formatDuration(load.runningMillis)}`,
         },
         { header: 'Waiting', cell: (load) => formatCount(load.waitingCalls), numeric: true },
         { header: 'Calls/s', cell: (load) => load.callsPerSecond.toFixed(1), numeric: true, wideOnly: true },

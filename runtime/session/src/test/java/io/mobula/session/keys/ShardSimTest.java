@@ -213,7 +213,7 @@ class ShardSimTest {
         @Override
         public void start(Call call) {
             Fault fault = call.request.key == FAULTY_KEY && now < HEALED - 30 * SECOND
-                    ? Fault.values()[random.nextInt(Fault.values().length)]
+                    ? List.of(Fault.values()).get(random.nextInt(Fault.values().length))
                     : Fault.NONE;
             boolean wakes = call.objectAtStart() == null;
             Account account = wakes ? wake(call.request.key) : call.objectAtStart();

@@ -1,5 +1,6 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.Restorable;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * do not show a change from {@code Set<Integer>} to {@code Set<Long>}, after which no lookup would find anything.
  */
 public final class ItemTypes {
-    /** @param restored the parameter of each method {@code restore} */
+    /** @param restored the parameter of each {@link Restorable#restore} */
     private record Declared(Type snapshot, List<Class<?>> restored) {
         boolean takes(Object state) {
             return restored.isEmpty() || restored.stream().anyMatch(type -> type.isInstance(state));
