@@ -108,6 +108,14 @@ def test_an_earlier_version_that_only_reads_keeps_the_newer_fields(version, kind
     assert read(state.snapshot(actor)) == 1
 
 
+def test_a_read_saves_the_generated_value_of_a_new_field(version):
+    saved = save(version(KINDS["dataclass"].format("points: int")).Card(70))
+    version("from uuid import *\n" + KINDS["dataclass"].format("points: int; id: UUID = field(default_factory=uuid4)"))
+    actor = Holder()
+    state.restore(actor, saved)
+    assert read(state.snapshot(actor)).id == actor.value.id
+
+
 def test_the_arguments_of_a_saved_send_keep_their_meaning(version):
     text = "Op = Enum('Op', '{}DEBIT')\nclass Pay(NamedTuple): {}"
     first = version(text.format("", "source: str; target: str"))

@@ -80,8 +80,8 @@ def snapshot(actor: Restorable) -> bytes:
 
 def restore(actor: Restorable, saved: bytes) -> None:
     try:
-        state, has_other_classes = _read(type(actor), saved, _sent)
-        if has_other_classes:
+        state, keeps_stored_form = _read(type(actor), saved, _sent)
+        if keeps_stored_form:
             _of_other_version[id(actor)] = _write(state), saved
     except Exception as error:
         raise UnfitValue(

@@ -23,8 +23,8 @@ _Find = Callable[[str, str], Any]
 
 class Read(NamedTuple):
     value: Any
-    has_other_classes: bool
-    """Whether a class differs from its stored shape."""
+    keeps_stored_form: bool
+    """A class differs from its stored shape, but no object has got a new value, such as a random id."""
 
 
 def read(saved: bytes, find_sent: _Find) -> Read:
@@ -40,7 +40,8 @@ def read(saved: bytes, find_sent: _Find) -> Read:
     with contextlib.suppress(_OtherShape):
         return Read(_Reader(saved, find_sent, unchanged).load(), False)
     try:
-        return Read(_FittingReader(saved, find_sent).load(), bool(stored))
+        reader = _FittingReader(saved, find_sent)
+        return Read(reader.load(), bool(stored) and not reader.has_added_values)
     except (AttributeError, LookupError, TypeError, ValueError) as error:
         raise ChangedClass(f"A changed class refuses its stored values with {summary(error)}") from error
 
@@ -121,6 +122,7 @@ class _FittingReader(pickle._Unpickler):
     """Only the unpickler that is written in Python lets a subclass change how objects are built."""
 
     stack: list[Any]
+    has_added_values = False
 
     def __init__(self, saved: bytes, find_sent: _Find) -> None:
         super().__init__(io.BytesIO(saved))
@@ -164,7 +166,9 @@ class _FittingReader(pickle._Unpickler):
             return state
         if isinstance(state, list) and not stored:
             return state
-        values = changed_classes.fitted(kind, stored, _attributes(state, stored))
+        earlier = _attributes(state, stored)
+        values = changed_classes.fitted(kind, stored, earlier)
+        self.has_added_values |= len(values) > len(earlier)
         if present.layout == shapes.FROZEN_SLOTS:
             return [values[name] for name in present]
         if present.layout == shapes.PYDANTIC:
