@@ -206,8 +206,12 @@ class KeptExecutorProcessIT {
         Supplier<Optional<ProcessHandle>> spare = () -> node.children()
                 .filter(child -> child.info().command().orElse("").endsWith("java"))
                 .findAny();
-        Until.holds("a spare has started", LIMIT, () -> spare.get().isPresent());
-        return spare.get().orElseThrow();
+        var found = new AtomicReference<ProcessHandle>();
+        Until.holds("a spare has started", LIMIT, () -> {
+            spare.get().ifPresent(found::set);
+            return found.get() != null;
+        });
+        return found.get();
     }
 
     private static void assertEndsUnchecked(LocalCluster own, ProcessHandle executor) throws Exception {
