@@ -77,7 +77,7 @@ function Loads({ name, loads }: { name: Name; loads: Load[] }) {
                 action={() => api.POST('/api/v1/key/interrupt', { params: { query: { ...name, key } } })}
                 done="The call is interrupted."
                 confirm={{
-                  title: 'Interrupt this call?',
+                  title: `Interrupt the call of ${printable(key)}?`,
                   body: 'It fails, and its changes are undone. A send or a timer is repeated later.',
                 }}
               />

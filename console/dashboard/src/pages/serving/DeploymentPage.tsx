@@ -236,8 +236,17 @@ function VersionCard({ details }: { details: Details }) {
         columns={[
           { header: 'Version', cell: ({ version }) => version },
           { header: 'State', cell: (row) => <StateBadge {...versionState(row, details)} /> },
-          { header: 'Model', wrap: true, cell: ({ model }) => model?.name },
-          { header: 'Hash', wideOnly: true, cell: ({ model }) => model && <code>{model.hash}</code> },
+          {
+            header: 'Model',
+            wrap: true,
+            cell: ({ model }) =>
+              model && (
+                <>
+                  <div>{model.name}</div>
+                  <code>{model.hash}</code>
+                </>
+              ),
+          },
           { header: 'Deployed', cell: ({ deployedAt }) => <Ago time={deployedAt} /> },
           { header: 'Replicas', numeric: true, cell: ({ readyReplicas }) => readyReplicas },
           { header: 'Note', grow: true, wrap: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },

@@ -19,13 +19,20 @@ _of_both_classes = refusals.of_both_classes
 _MAX_ITEM_CHARS = 80
 
 
-def pack(error: BaseException) -> tuple[str, bytes]:
-    """The summary of a worker's exception, and the pickle that `refusals` takes."""
+def pack(error: BaseException, *, names_line: bool = False) -> tuple[str, bytes]:
+    """The summary of a worker's exception, and the pickle that `refusals` takes.
+
+    With `names_line`, the summary says where the called method has failed. An operator of keys sees only that text.
+    """
     report = traceback.TracebackException.from_exception(error)
     report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDERS)]
     text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
     cause = error.cause if isinstance(error, RayTaskError) else error
-    return summary(cause), pickle.dumps((summary(cause), text, _raised.pickled(cause, by_value.dumps)))
+    place = ""
+    if names_line and report.stack:
+        frame = [each for each in report.stack if each.filename == report.stack[0].filename][-1]
+        place = f" ({os.path.basename(frame.filename)}, line {frame.lineno}, in {frame.name})"
+    return summary(cause) + place, pickle.dumps((summary(cause), text, _raised.pickled(cause, by_value.dumps)))
 
 
 def of_item(name: str, index: int, item: object, raised: bytes) -> BaseException:

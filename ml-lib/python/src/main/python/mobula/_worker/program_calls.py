@@ -218,7 +218,8 @@ class ProgramCalls:
             return self._finish(call, () if call.results == options.STREAM else None)
         if call.form is not None:
             return errors.describe(call.number, error)
-        return Raised(call.number, isinstance(error, options.retried(call.retried)), *failures.pack(error))
+        is_retried = isinstance(error, options.retried(call.retried))
+        return Raised(call.number, is_retried, *failures.pack(error, names_line=bool(call.key)))
 
     def _end(self, call: Call, end: End) -> None:
         if call.name is None:

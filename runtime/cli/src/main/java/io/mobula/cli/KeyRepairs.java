@@ -92,7 +92,7 @@ final class KeyRepairs {
                 int count = change.applyAsInt(admin, which);
                 if (count == 0)
                     throw new CommandFailed(
-                            "No such send or timer waits for its next attempt. `mobula keys failed NAME` lists them.");
+                            "No such send or timer waits for its next attempt. `mobula keys failed` lists them.");
                 say(verb + " " + KeyActivityReport.failedWork(count) + ".");
             });
             store.recordChange(changes(), operation, name().text() + ": " + which.text());

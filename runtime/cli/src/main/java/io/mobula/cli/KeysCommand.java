@@ -67,7 +67,13 @@ final class KeysCommand extends Subcommand implements Runnable {
         }
 
         void use(Consumer<KeyAdmin> action) {
-            store.connect(mobula -> action.accept(KeyAdmin.of(mobula)));
+            store.connect(mobula -> {
+                try {
+                    action.accept(KeyAdmin.of(mobula));
+                } catch (IllegalStateException refused) {
+                    throw new CommandFailed(PrintableText.of(String.valueOf(refused.getMessage())), refused);
+                }
+            });
         }
 
         void say(String line) {
@@ -192,7 +198,7 @@ final class KeysCommand extends Subcommand implements Runnable {
         @Parameters(index = "1", paramLabel = "KEY", description = "The key.")
         private String key;
 
-        @Option(names = "--force", description = "Interrupt its running call, and overtake the waiting ones.")
+        @Option(names = "--force", description = "Interrupt its running call. Waiting calls then create it anew.")
         private boolean force;
 
         @Override

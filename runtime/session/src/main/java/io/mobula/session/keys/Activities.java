@@ -23,7 +23,8 @@ final class Activities {
                     load -> TimeUnit.MILLISECONDS.toSeconds(load.runningMillis()))
             .thenComparingInt(Load::waitingCalls)
             .thenComparingDouble(Load::callsPerSecond)
-            .reversed();
+            .reversed()
+            .thenComparing(Load::key);
 
     private Activities() {}
 
