@@ -1,11 +1,8 @@
 """The results of a sweep, and their forms for pandas and Optuna."""
 
-import filecmp
 import functools
-import itertools
 import math
 import os
-import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -53,25 +50,12 @@ class TrialResult:
 
         They lie there as they did in the project. A file with other contents is first renamed to `NAME.~1~`.
         """
-        copied: set[Path] = set()
-        for slot in self._files:
-            os.makedirs(folder, exist_ok=True)
-            with tempfile.TemporaryDirectory(prefix=".mobula-", dir=os.path.abspath(folder)) as fetched:
-                current().ask("library", "trial_files", self._sweep, slot, fetched)
-                for file in list(filter(Path.is_file, Path(fetched).rglob("*"))):
-                    copied.add(_move(file, Path(folder, file.relative_to(fetched))))
-        return sorted(copied)
+        top = os.path.abspath(folder)
+        copied = current().ask("library", "trial_files", self._sweep, list(self._files), top) if self._files else []
+        return sorted(Path(folder, os.path.relpath(file, top)) for file in copied)
 
     def __repr__(self) -> str:
         return f"TrialResult({self.id!r}, {self.status}, config={self.config}, metrics={self.metrics})"
-
-
-def _move(file: Path, target: Path) -> Path:
-    target.parent.mkdir(parents=True, exist_ok=True)
-    if target.exists() and not filecmp.cmp(file, target, shallow=False):
-        backups = (Path(f"{target}.~{number}~") for number in itertools.count(1))
-        target.rename(next(itertools.filterfalse(Path.exists, backups)))
-    return file.replace(target)
 
 
 class SweepResults:

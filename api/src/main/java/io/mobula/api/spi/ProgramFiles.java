@@ -41,15 +41,6 @@ public interface ProgramFiles {
     /** Keeps the folder and the settings on this machine, for work of the job that starts after the program's end. */
     void keep() throws IOException;
 
-    /** Tells another copy of the changes in this one, after the program's end. Only the runtime reads the bytes. */
-    byte[] answerPeer(byte[] question) throws IOException;
-
-    /** The files that the work of ended programs of this folder has written on this node, with their times in milliseconds. */
-    Map<String, Long> listLeft() throws IOException;
-
-    /** Sends those files, and returns their paths. One that is older than the given time gets a further ending. */
-    List<String> collectLeft(Map<String, Long> newest);
-
     /** Fills a new folder from one of {@link FileOffer#otherFolders}. Needs the program to run. */
     void copyFolder(Path original, Path target) throws IOException;
 

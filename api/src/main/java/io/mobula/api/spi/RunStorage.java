@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import java.io.IOException;
@@ -150,8 +151,11 @@ public interface RunStorage {
         return program();
     }
 
-    /** In a program, fetches the files that work of its folder has written after the end of an earlier program. */
-    default void collectFiles() {}
+    /** In a program, fetches the files that work of its folder has written after the end of an earlier program. Returns their paths. */
+    @CanIgnoreReturnValue
+    default List<String> collectFiles() {
+        return List.of();
+    }
 
     /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */
     default Optional<String> job() {

@@ -9,7 +9,9 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
 import io.mobula.train.group.Drains;
 import io.mobula.tune.exec.CheckpointIgnored;
@@ -17,7 +19,11 @@ import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.KeepsFiles;
 import io.mobula.tune.state.FolderParts;
+import io.mobula.workflow.folder.LocalFiles;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -48,6 +54,9 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     private Optional<CheckpointIgnored> ignored = Optional.empty();
 
     private Optional<String> stopped = Optional.empty();
+
+    /** Holds the trial's folder, once its code has asked for it. */
+    private Optional<ProcessGroup> scratch = Optional.empty();
     /** The last report; empty unless the sweep has answered it. */
     private Optional<TrialMessage.Reported> answered = Optional.empty();
 
@@ -88,6 +97,12 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     private <C> void train(Trainable<C, M> trainable, C config) throws Exception {
         if (worker.isPresent()) sendNodeOfWorker();
+        try (Closeable _ = this::keepFolder) {
+            run(trainable, config);
+        }
+    }
+
+    private <C> void run(Trainable<C, M> trainable, C config) throws Exception {
         try {
             trainable.run(config, this);
             throwUnlessResultsCount(); // After a pause at the last report, the code may have exported an empty model.
@@ -197,6 +212,37 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
         requests++;
         int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
         return new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
+    }
+
+    @Override
+    public Path folder() {
+        if (scratch.isEmpty()) {
+            if (stopped.isEmpty()) {
+                var _ = request(new SweepRequest.OpenFolder());
+            }
+            try {
+                scratch = Optional.of(ProcessGroup.open());
+                Files.createDirectory(scratch.get().folder().resolve(id()));
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw stop("its task was cancelled");
+            }
+        }
+        return scratch.get().folder().resolve(id());
+    }
+
+    private void keepFolder() throws IOException {
+        if (scratch.isEmpty()) return;
+        try (var _ = scratch.get()) {
+            Map<String, Path> files = LocalFiles.list(folder());
+            if (!files.isEmpty() && ignored.isEmpty()) keepFiles(files);
+        } catch (IOException failure) {
+            // The exception of a stopped trial is not shown.
+            System.err.println(PrintableText.of("The files of " + id() + " are not kept. " + failure.getMessage()));
+            throw failure;
+        }
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.mobula.tune;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +52,16 @@ public interface Sweep<C, M> {
     @CanIgnoreReturnValue
     default String add(C config) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement add");
+    }
+
+    /**
+     * Copies the files that a trial has left in its {@linkplain Trial#folder folder}, and returns their new paths. A file with other contents is first renamed to {@code NAME.~1~}.
+     *
+     * @param trial the {@linkplain Result#id id} of the trial
+     */
+    @CanIgnoreReturnValue
+    default List<Path> copyFiles(String trial, Path folder) throws IOException {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement copyFiles");
     }
 
     /** Starts the next trial of a sweep {@linkplain Tuner#start(io.mobula.api.Mobula, String) without a trainable}. Empty if no trial is left. */

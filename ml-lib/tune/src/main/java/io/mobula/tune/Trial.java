@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import io.mobula.train.Worker;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -38,6 +39,15 @@ public interface Trial<M> {
      */
     default <V> V suggest(String name, Domain<V> domain) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement suggest");
+    }
+
+    /**
+     * A folder of this trial's own, which is empty at the start of each attempt and after a pause. When the trial's code ends, the sweep keeps its files for {@link Sweep#copyFiles}. Relative paths lead to the program's folder instead, which all trials share.
+     *
+     * <p>Failure: {@code IllegalStateException} unless the sweep is {@linkplain Tuner#resume saved}. A trial that is killed or times out loses the files.
+     */
+    default Path folder() {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement folder");
     }
 
     /** The number of the attempt, from 1. It grows after each failure, but not after a pause. */

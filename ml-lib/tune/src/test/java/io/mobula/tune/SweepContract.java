@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -14,13 +15,18 @@ import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.tune.Sweeps.Model;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests complete sweeps. Each subclass runs them on other kinds of session. */
 abstract class SweepContract {
@@ -130,6 +136,30 @@ abstract class SweepContract {
                     .scheduler(Scheduler.medianStopping(2, 3))
                     .fit(mobula, "median", Sweeps.learning(9));
             assertTrue(median.all().stream().anyMatch(result -> result.status() == TrialStatus.STOPPED));
+        });
+    }
+
+    @Test
+    void eachTrialHasAFolderWhoseFilesTheSweepKeeps(@TempDir Path copies) {
+        Trainable<Config, Epoch> writing = (_, trial) -> {
+            Path model = trial.folder().resolve("model.txt");
+            Files.writeString(model, trial.id(), StandardOpenOption.CREATE_NEW);
+            trial.complete(new Epoch(0, 1));
+        };
+        everywhere(mobula -> {
+            Sweep<Config, Epoch> sweep =
+                    Sweeps.tuner().trials(2).resume().start(mobula, "folders-" + UUID.randomUUID(), writing);
+            Path folder = copies.resolve(sweep.name());
+            for (Result<Config, Epoch> result : sweep.results().all())
+                assertEquals(
+                        List.of(folder.resolve("model.txt")),
+                        assertDoesNotThrow(() -> sweep.copyFiles(result.id(), folder)));
+            assertEquals("trial-1", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt"))));
+            assertEquals("trial-0", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt.~1~"))));
+
+            var unsaved = assertThrows(
+                    SweepException.class, () -> Sweeps.tuner().trials(1).fit(mobula, "unsaved", writing));
+            assertTrue(unsaved.getMessage().contains("Add resume()"), unsaved.getMessage());
         });
     }
 

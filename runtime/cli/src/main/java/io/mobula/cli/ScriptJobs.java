@@ -5,13 +5,13 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
-import io.mobula.api.spi.EachNode;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.JavaSettings;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShellWords;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.api.spi.ThisProgram;
@@ -185,10 +185,8 @@ record ScriptJobs(TargetOption cluster, Console console) {
     void fetchLeft(Path within) {
         try (Mobula session =
                 Providers.get().connectWithStore(cluster.connectOptions(), offer(Optional.empty(), within, within))) {
-            List<String> paths = EachNode.collectLeftFiles(session);
-            if (paths.isEmpty())
-                console.err().println("No work has left files of this project. For a submitted script, name its job");
-            report("Fetched ", paths);
+            if (RunStorage.of(session).collectFiles().isEmpty())
+                console.err().println("No work has new files for this project. For a submitted script, name its job");
         }
     }
 

@@ -193,9 +193,14 @@ public final class ClusterDriver implements AutoCloseable {
                 .setRunStorage((runtime, project) -> new ClusterRunStorage(
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
         JobRuntime.of(session.mobula()).setOutputWait(output::flush);
+        var questions = new CapacityQuestions(
+                attachment::view, attachment::home, attachment::tellWaits, target.access(), addresses::address);
         files = settings.files()
-                .map(offer -> new OfferedFiles(self, settings.host(), addresses::view, bulk)
-                        .serve(offer, links.fileVersions()));
+                .map(offer -> new OfferedFiles(self, settings.host(), addresses::view, bulk, questions)
+                        .serve(
+                                offer,
+                                links.fileVersions(),
+                                runs.filesOf(share.jobShare().project())));
         if (files.isPresent()) {
             served.setFiles(files.get());
             served.setQuestions(files.get()::answer);
@@ -213,8 +218,7 @@ public final class ClusterDriver implements AutoCloseable {
         JobRuntime.of(session.mobula())
                 .sendTraces(TraceVariables.ofDriver(TraceVariables.ofThisJvm(), attachment.traces()));
         new QueueReporter(session.process(), attachment::tellQueued).start();
-        session.watchCapacity(new CapacityQuestions(
-                attachment::view, attachment::home, attachment::tellWaits, target.access(), addresses::address));
+        session.watchCapacity(questions);
     }
 
     private static Optional<String> submittedAs() {

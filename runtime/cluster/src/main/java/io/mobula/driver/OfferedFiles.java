@@ -9,13 +9,17 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.folders.FileCache;
 import io.mobula.folders.FileFailures;
 import io.mobula.folders.FileServer;
+import io.mobula.folders.FileStorage;
 import io.mobula.folders.OfferedFolder;
 import io.mobula.link.BulkLinks;
+import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,7 +28,8 @@ import java.util.stream.Stream;
  *
  * @param host the identity of this machine
  */
-public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> view, BulkLinks bulk)
+public record OfferedFiles(
+        ProcessId self, String host, Supplier<ClusterView> view, BulkLinks bulk, NodeQuestions questions)
         implements FileServer.Executors {
     /**
      * Empty if no files travel, as for an application that connects by itself.
@@ -64,9 +69,9 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
         System.err.println("mobula: " + PrintableText.of(line));
     }
 
-    FileServer serve(FileServer.Settings settings, FileVersions versions) {
+    FileServer serve(FileServer.Settings settings, FileVersions versions, FileStorage storage) {
         boolean leavesMachine = settings.alwaysCopies() || !areAllOnThisMachine();
-        return new FileServer(leavesMachine ? settings.withConsent() : settings, self, this, versions);
+        return new FileServer(leavesMachine ? settings.withConsent() : settings, self, this, versions, storage);
     }
 
     @Override
@@ -85,6 +90,13 @@ public record OfferedFiles(ProcessId self, String host, Supplier<ClusterView> vi
     @Override
     public boolean areAllOnThisMachine() {
         return view.get().nodes().stream().allMatch(node -> node.host().equals(host));
+    }
+
+    /** A list that lacks this job is no answer. */
+    @Override
+    public Predicate<ProcessId> endedJobs() {
+        Set<ProcessId> listed = questions.jobs().notes().keySet();
+        return job -> listed.contains(self) && !listed.contains(job);
     }
 
     @Override

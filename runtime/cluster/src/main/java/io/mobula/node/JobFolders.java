@@ -1,10 +1,6 @@
 package io.mobula.node;
 
 import com.google.protobuf.ByteString;
-import io.mobula.api.Mobula;
-import io.mobula.api.error.TaskFailedException;
-import io.mobula.api.spi.EachNode;
-import io.mobula.api.spi.Providers;
 import io.mobula.code.BlobFetcher;
 import io.mobula.control.JobSpec;
 import io.mobula.core.host.CapacityMode;
@@ -15,13 +11,13 @@ import io.mobula.folders.FileFailures;
 import io.mobula.folders.JobFiles;
 import io.mobula.folders.KeptPrograms;
 import io.mobula.folders.ProgramLink;
+import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +29,6 @@ import org.slf4j.Logger;
 final class JobFolders implements AutoCloseable {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(100);
     private static final Duration LOOKUP_LIMIT = Duration.ofSeconds(2);
-    private static final ScopedValue<Mobula> SESSION = ScopedValue.newInstance();
     private static final Logger LOG = LazyLogger.of(JobFolders.class);
 
     /** Otherwise each waiting task would have the program read a folder that is too large. */
@@ -42,14 +37,16 @@ final class JobFolders implements AutoCloseable {
     private record Failure(Exception cause, long atNanos) {}
 
     private final TaskHosting.NodeParts node;
+    private final ClusterRunStorage.Services storage;
     private final Path firstFolder = Path.of("").toAbsolutePath();
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
     private final Map<ProcessId, Failure> failures = new ConcurrentHashMap<>();
     private final BorrowedSettings settings = new BorrowedSettings();
     private volatile boolean isClosed;
 
-    JobFolders(TaskHosting.NodeParts node) {
+    JobFolders(TaskHosting.NodeParts node, ClusterRunStorage.Services storage) {
         this.node = node;
+        this.storage = storage;
         node.peers()
                 .served()
                 .setFiles(sha256 -> clients.values().stream()
@@ -76,7 +73,8 @@ final class JobFolders implements AutoCloseable {
                             FileCache.ofUser(node.setup().config().node().dataDir()),
                             node.setup().cluster(),
                             this::isOver),
-                    spec.jobShare().project().text());
+                    spec.jobShare().project().text(),
+                    storage.filesOf(spec.jobShare().project()));
             clients.put(job, client);
             enter(client, job);
             return client;
@@ -171,34 +169,6 @@ final class JobFolders implements AutoCloseable {
                 throw new IOException("the wait for the program was interrupted", e);
             }
             throw new IOException("the program has ended");
-        }
-
-        @Override
-        public ProcessId self() {
-            return node.control().self();
-        }
-
-        @Override
-        public void withSession(Mobula session, Runnable work) {
-            ScopedValue.where(SESSION, session).run(work);
-        }
-
-        @Override
-        public boolean canAskCopies() {
-            return isInTask() || SESSION.isBound();
-        }
-
-        private static boolean isInTask() {
-            return Providers.get().programFiles().isPresent();
-        }
-
-        @Override
-        public List<byte[]> askCopies(byte[] question) throws IOException {
-            try {
-                return EachNode.askCopies(isInTask() ? Mobula.current() : SESSION.get(), question);
-            } catch (TaskFailedException failure) {
-                throw new IOException(failure.detail(), failure);
-            }
         }
 
         @Override

@@ -102,7 +102,7 @@ final class TaskHosting implements AutoCloseable {
                 node.peers().secrets(),
                 ClusterRunStorage.JobStarter.NONE,
                 Optional.empty());
-        folders = new JobFolders(node);
+        folders = new JobFolders(node, runs);
         var code = new JobCode(node, loaders, folders, runs, values);
 
         sessions = new NodeSessions(

@@ -5,6 +5,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.code.Blob;
@@ -18,6 +19,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
 import io.mobula.durable.PatientValues;
+import io.mobula.folders.FileStorage;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.ViewedJournal;
@@ -76,7 +78,12 @@ public final class ClusterRunStorage extends JobRunStorage {
             ClusterJournal journal,
             ProjectSecrets.Source secrets,
             JobStarter jobs,
-            Optional<Duration> driverGrace) {}
+            Optional<Duration> driverGrace) {
+        public FileStorage filesOf(ProjectName project) {
+            return new FileStorage(
+                    ProjectJournal.of(journal, project), new ProjectValues(store.durable(), journal, project));
+        }
+    }
 
     private final LocalProcess local;
     private final Services services;
@@ -179,8 +186,8 @@ public final class ClusterRunStorage extends JobRunStorage {
     }
 
     @Override
-    public void collectFiles() {
-        ofJob.files().collectFromNodes(ofJob.root());
+    public List<String> collectFiles() {
+        return ofJob.files().collect();
     }
 
     @Override

@@ -171,11 +171,8 @@ public final class CellRef<T extends @Nullable Object> extends CountedHandle
         }
     }
 
-    /** The root session cannot run tasks after the end of its program. */
     void awaitFiles() {
-        JobRuntime runtime = session.runtime();
-        if (session.equals(runtime.root())) runtime.files().awaitKnown();
-        else runtime.files().awaitKnown(session);
+        session.runtime().files().awaitKnown();
     }
 
     /** Reports to the owner that the bytes are missing, and waits for its new outcome. */

@@ -34,7 +34,7 @@ public record PatientValues(DurableValues values) implements DurableValues {
             try {
                 return action.get();
             } catch (ObjectStoreFullException | ObjectLostException failure) {
-                if (attempt == 1) LOG.warn("An actor waits for a file with its state. {}", failure.getMessage());
+                if (attempt == 1) LOG.warn("Work waits for a file of the cluster. {}", failure.getMessage());
                 if (attempt == MAX_ATTEMPTS || !pause()) throw failure;
             }
         }

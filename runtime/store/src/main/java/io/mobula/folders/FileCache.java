@@ -28,9 +28,6 @@ import java.util.stream.Stream;
  * the copies are the cache, and no file is stored twice. A lock marks a copy that is in use.
  */
 public record FileCache(Path folder) {
-    /** The folder of all {@link LeftFiles}, which are no cache. */
-    private static final String LEFT = "left";
-
     private static final String KEPT = "kept";
 
     /** The ending of a link beside a copy, which leads to a file of {@link KeptPrograms}. */
@@ -79,11 +76,6 @@ public record FileCache(Path folder) {
     /** The file in which to save the index of the folder with this description. */
     Path index(String description) throws IOException {
         return Path.of(pathOf(description) + INDEX);
-    }
-
-    LeftFiles left(String description) throws IOException {
-        Path named = pathOf(description);
-        return new LeftFiles(named.resolveSibling(LEFT).resolve(named.getFileName()));
     }
 
     Path keptPrograms() throws IOException {
@@ -144,7 +136,7 @@ public record FileCache(Path folder) {
         var used = new HashMap<Path, Long>();
         try (Stream<Path> entries = Files.list(folder.toRealPath())) {
             entries.filter(Files::isDirectory)
-                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(LEFT) && !copy.endsWith(KEPT))
+                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(KEPT))
                     .forEach(copy -> used.put(copy, copy.toFile().lastModified()));
         }
         var sizes = new HashMap<Path, Long>();

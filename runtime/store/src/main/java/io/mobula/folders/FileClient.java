@@ -1,6 +1,5 @@
 package io.mobula.folders;
 
-import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -10,7 +9,6 @@ import io.mobula.folders.proto.FileQuestion;
 import io.mobula.folders.proto.FileReply;
 import io.mobula.folders.proto.KeptProgram;
 import io.mobula.folders.proto.ListRequest;
-import io.mobula.folders.proto.PeerQuestion;
 import io.mobula.folders.proto.Welcome;
 import io.mobula.system.Threads;
 import io.mobula.wire.EncodedWork;
@@ -28,13 +26,11 @@ import java.util.concurrent.FutureTask;
 
 /** An executor's side of the files of one program. Thread safety: any thread. */
 public final class FileClient implements JobFiles, ProgramFiles, BlobSource, AutoCloseable {
-    /** The version of a task that waits for no file, even if it is repeated. */
-    private static final long NO_FILES = -1;
-
     private final ProgramLink link;
     private final FileVersions versions;
     private final FileCache cache;
     private final KeptPrograms kept;
+    private final FileStorage storage;
 
     /** Present if the program had ended before this executor began. */
     private final Optional<KeptProgram> ended;
@@ -47,7 +43,9 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     private volatile Optional<FolderCopy> copy = Optional.empty();
 
     /** @param owner keeps the copies of different teams apart */
-    public FileClient(ProgramLink link, FileVersions versions, KeptPrograms kept, String owner) throws IOException {
+    public FileClient(ProgramLink link, FileVersions versions, KeptPrograms kept, String owner, FileStorage storage)
+            throws IOException {
+        this.storage = storage;
         this.link = link;
         this.versions = versions;
         this.kept = kept;
@@ -87,14 +85,17 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     public void fetchFolder() throws IOException {
         if (isInPlace && !Files.isDirectory(workingFolder())) throw new IOException(workingFolder() + " is gone");
         if (isInPlace) return;
-        if (ended.isPresent()) openCopy();
-        else {
+        if (ended.isPresent()) {
+            openCopy();
+            copy.orElseThrow().resume();
+        } else {
             // The program reads its folder while this node reads its copy.
             FileQuestion.Builder noEntries =
                     FileQuestion.newBuilder().setList(ListRequest.newBuilder().setAfter(Long.MAX_VALUE));
             var reading = new FutureTask<>(() -> link.ask(noEntries));
             Threads.virtual("mobula-files").start(reading);
             openCopy();
+            copy.orElseThrow().survey();
             awaitAnswer(reading);
             copy.orElseThrow().fill();
         }
@@ -107,11 +108,18 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         Optional<FileCache.Slot> reserved = cache.takeAgain(key, kept.fileOf(link.program()));
         if (ended.isPresent() && reserved.isEmpty())
             throw new IOException("this node's copy was deleted, or is in use");
-        var opened =
-                new FolderCopy(link, versions, cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
+        var opened = new FolderCopy(
+                new FolderCopy.Job(
+                        link,
+                        versions,
+                        SavedChanges.ofFolder(storage, welcome.getUser(), original)
+                                .ofJob(link.program(), welcome.getStart()),
+                        welcome.getNode()),
+                cache,
+                key,
+                reserved.isPresent() ? reserved.get() : cache.take(key));
         copy = Optional.of(opened);
         served.add(opened.index);
-        if (ended.isPresent()) opened.own.addLate(List.of()); // the versions of earlier executors are lost
     }
 
     private static void awaitAnswer(Future<FileReply> answer) throws IOException {
@@ -131,7 +139,6 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public long publish() {
-        if (PeerPull.isAsking()) return NO_FILES;
         copy.ifPresent(FolderCopy::publish);
         return versions.of(link.program());
     }
@@ -150,7 +157,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
     @Override
     public void awaitCaller(Message.Push push) {
-        if (copy.isEmpty() || (push.work() instanceof EncodedWork work && work.filesVersion() == NO_FILES)) return;
+        if (copy.isEmpty()) return;
         if (push.attempt() > 1) awaitNewest();
         else if (!push.dependencies().isEmpty()) awaitKnown();
         else if (push.job().equals(link.program())) await(((EncodedWork) push.work()).filesVersion());
@@ -164,11 +171,6 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     @Override
     public void awaitKnown() {
         await(versions.of(link.program()));
-    }
-
-    @Override
-    public void awaitKnown(Mobula session) {
-        if (isBehind()) link.withSession(session, this::awaitKnown);
     }
 
     @Override
@@ -243,23 +245,6 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     @Override
-    public byte[] answerPeer(byte[] question) throws IOException {
-        return copy.isPresent()
-                ? copy.get().own.answer(PeerQuestion.parseFrom(question)).toByteArray()
-                : new byte[0];
-    }
-
-    @Override
-    public Map<String, Long> listLeft() throws IOException {
-        return copy.isPresent() ? copy.get().left.times() : Map.of();
-    }
-
-    @Override
-    public List<String> collectLeft(Map<String, Long> newest) {
-        return copy.map(own -> own.collectLeft(newest)).orElse(List.of());
-    }
-
-    @Override
     public void copyFolder(Path folder, Path target) throws IOException {
         copyOther(folder.toString(), target);
     }
@@ -274,7 +259,9 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         Path saved = cache.index(user + "\0" + name);
         served.add(index);
         FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
-        var _ = new FolderPull(link, subject, new FolderPull.Target(index, target, saved, cache)).pull(_ -> true);
+        var _ = new FolderPull(
+                        new ProgramFolder(link, subject, index), new FolderPull.Target(index, target, saved, cache))
+                .pull(_ -> true);
         index.save(saved);
     }
 

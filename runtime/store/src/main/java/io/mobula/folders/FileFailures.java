@@ -2,10 +2,12 @@ package io.mobula.folders;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
+import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.PrintableText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /** Words the failures of this package. */
@@ -19,8 +21,10 @@ public final class FileFailures {
 
     /** A plain {@code IOException} has a message for users. Other classes tell the cause only by their names. */
     static String describe(Throwable failure) {
-        if (failure instanceof ExecutionException || failure instanceof UncheckedIOException)
-            return describe(Objects.requireNonNull(failure.getCause()));
+        if (failure instanceof ExecutionException
+                || failure instanceof CompletionException
+                || failure instanceof UncheckedIOException) return describe(Objects.requireNonNull(failure.getCause()));
+        if (failure instanceof MobulaException known) return known.detail();
         return PrintableText.of(
                 failure.getClass() == IOException.class ? String.valueOf(failure.getMessage()) : failure.toString());
     }

@@ -11,6 +11,7 @@ import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.core.id.ProcessId;
+import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.Commit;
 import io.mobula.folders.proto.CommitResult;
 import io.mobula.folders.proto.FileQuestion;
@@ -19,6 +20,7 @@ import io.mobula.folders.proto.ListPage;
 import io.mobula.folders.proto.Welcome;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +34,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,6 +55,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         BlobFetcher fetcherOf(ProcessId process);
 
         boolean areAllOnThisMachine();
+
+        /** Tells the jobs that have no work left. It says no if in doubt. */
+        Predicate<ProcessId> endedJobs();
     }
 
     public record Place(String node, boolean isSameMachine) {}
@@ -87,7 +93,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final FileVersions versions;
     private final Path root;
     private final boolean hasCopies;
-    private final String probe = ".mobula-probe-" + UUID.randomUUID() + "-";
+    private final SavedChanges saved;
+    private final LateDelivery late;
+    private final String start = UUID.randomUUID().toString();
     private final Map<String, ServedFolder> others = new ConcurrentHashMap<>();
     private final Object addingOther = new Object();
     private final Map<ProcessId, LastCommit> commits = new ConcurrentHashMap<>();
@@ -102,13 +110,19 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
 
     private volatile boolean isClosed;
 
-    public FileServer(Settings settings, ProcessId self, Executors executors, FileVersions versions) {
+    public FileServer(
+            Settings settings, ProcessId self, Executors executors, FileVersions versions, FileStorage storage) {
         this.settings = settings;
         this.self = self;
         this.executors = executors;
         this.versions = versions;
         root = settings.folder.root();
         hasCopies = settings.alwaysCopies || !executors.areAllOnThisMachine();
+        saved = SavedChanges.ofFolder(storage, System.getProperty("user.name"), root);
+        late = new LateDelivery(
+                saved,
+                (node, source, changes) -> apply(new ReturnedFiles.Sender(self, node, source::fetch), changes),
+                executors::endedJobs);
         versions.follow(self);
     }
 
@@ -153,7 +167,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     /** The first round serves a program that is killed. The second brings the copies up to date. */
     @Override
     public Optional<Runnable> leaveOnNodes(Mobula session) {
-        if (hasLastingWork.getAndSet(true)) return Optional.empty();
+        if (!beginsLastingWork()) return Optional.empty();
         var keep = new EachNode.KeepProgram();
         String name = "keep the program's files";
         List<ObjectRef<Boolean>> first = hasCopies
@@ -161,23 +175,30 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 : List.of(session.task().name(name).cpus(0).<Boolean>submit(keep)); // all nodes have one cache
         return Optional.of(() -> {
             try {
-                EachNode.await(hasCopies ? EachNode.submit(session, name, keep) : first, settings.notes);
+                long version = publish();
+                if (EachNode.await(hasCopies ? EachNode.submit(session, name, keep) : first, settings.notes)
+                        && !commits.isEmpty()) late.forget(saved.ofJob(self, start), version);
             } catch (MobulaException stopped) {
                 settings.notes.accept("The nodes may lack this program's newest files. " + stopped.getMessage());
             }
         });
     }
 
+    /** True only the first time. From then on, the copies also save the changes that they return. */
+    boolean beginsLastingWork() {
+        return !hasLastingWork.getAndSet(true);
+    }
+
     @Override
-    public void collectFromNodes(Mobula session) {
+    public List<String> collect() {
         try {
-            List<String> paths = hasCopies ? EachNode.collectLeftFiles(session) : List.of();
+            List<String> paths = late.deliver();
             if (!paths.isEmpty())
                 settings.notes.accept(
                         "Fetched the files that work has written after the end of its program: " + listed(paths));
-        } catch (MobulaException failure) {
-            settings.notes.accept(
-                    "Files of earlier work may still be on the nodes. Run `mobula fetch`. " + failure.getMessage());
+            return paths;
+        } catch (IOException | UncheckedIOException failure) {
+            throw FileFailures.notSent(failure);
         }
     }
 
@@ -236,7 +257,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 ServedFolder folder = folderOf(question);
                 if (hasUnseenWriters) folder.watch.suspect("");
                 reply.setVersion(publish()); // first, so that the page has all changes of this version
-                reply.setPage(folder.page(question.getList().getAfter()).setHasOtherWriters(hasOtherWriters));
+                reply.setPage(folder.page(question.getList()).setHasOtherWriters(hasOtherWriters));
                 if (!question.hasOtherFolder()) noteWithheld(reply.getPage());
             }
             case COMMIT ->
@@ -258,7 +279,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     }
 
     private Path probeOf(ProcessId executor) {
-        return root.resolve(probe + Integer.toHexString(executor.toString().hashCode()));
+        return root.resolve(".mobula-probe-" + start + "-"
+                + Integer.toHexString(executor.toString().hashCode()));
     }
 
     private Welcome.Builder welcome(Place place) throws IOException {
@@ -268,6 +290,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 .setWorkingFolder(offer.workingFolder().toRealPath().toString())
                 .setUser(System.getProperty("user.name"))
                 .setIsSameMachine(place.isSameMachine)
+                .setNode(place.node)
+                .setStart(start)
                 .setIsJava(offer.language() == FileOffer.Language.JAVA)
                 .putAllSettings(offer.settings())
                 .setRemedy(settings.folder.remedy());
@@ -294,19 +318,21 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     }
 
     private CommitResult commit(ReturnedFiles.Sender from, Commit commit) throws Exception {
-        OwnFolder folder = ownFolder();
         var fresh = new LastCommit(commit.getNumber(), new FutureTask<>(() -> {
-            CommitResult result = folder.returned.apply(from, commit.getChangesList());
-            commit.getChangesList()
-                    .forEach(change ->
-                            folder.served.watch.suspect(change.getAfter().getPath()));
-            result.getConflictsList().forEach(settings.notes); // the task that fails need not be the writer
-            return result;
+            return apply(from, commit.getChangesList()).toBuilder()
+                    .setHasLastingWork(hasLastingWork.get())
+                    .build();
         }));
         FutureTask<CommitResult> once =
                 commits.merge(from.process(), fresh, (last, _) -> last.number < fresh.number ? fresh : last).result;
         once.run();
         return once.get();
+    }
+
+    private CommitResult apply(ReturnedFiles.Sender from, List<Change> changes) throws IOException {
+        CommitResult result = ownFolder().returned.apply(from, changes);
+        result.getConflictsList().forEach(settings.notes); // the task that fails need not be the writer
+        return result;
     }
 
     private synchronized OwnFolder ownFolder() throws IOException {

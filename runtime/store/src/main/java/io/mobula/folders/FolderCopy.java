@@ -5,25 +5,21 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.folders.proto.Change;
-import io.mobula.folders.proto.Commit;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
-import io.mobula.folders.proto.FileQuestion;
-import io.mobula.folders.proto.FileReply;
 import io.mobula.folders.proto.IndexedFile;
-import io.mobula.folders.proto.PeerQuestion;
 import io.mobula.system.FileTrees;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,9 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -50,26 +45,36 @@ import org.slf4j.Logger;
 final class FolderCopy implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
 
+    /** The shortest pause between two saves of the files that stay open after the program's end. */
+    private static final Duration OPEN_FILES_PAUSE = Duration.ofSeconds(10);
+
+    /** A large log is saved less often, so that this work takes at most one part in so many of the time. */
+    private static final int OPEN_FILES_SHARE = 100;
+
     private static final Logger LOG = LazyLogger.of(FolderCopy.class);
+
+    /**
+     * @param saved the changes of this job in the journal
+     * @param node the name of this node
+     */
+    record Job(ProgramLink link, FileVersions versions, SavedChanges saved, String node) {}
 
     final FolderIndex index;
     final FileCache.Slot slot;
-    final LeftFiles left;
-    final OwnChanges own;
     final AtomicInteger runningBodies = new AtomicInteger();
 
     private final ProgramLink link;
     private final FileVersions versions;
-    private final Path sharedIndex;
-    private final String name;
+    private final FolderPull.Target target;
     private final FolderWatch watch = FolderWatch.open();
-    private final FolderPull changes;
-    private final PeerPull peers;
-    private final Object asking = new Object();
-    private final ExecutorService worker =
-            Executors.newSingleThreadExecutor(Threads.daemon("mobula-files").factory());
-    private final Set<String> lateConflicts = new HashSet<>();
-    private long commits;
+    private final RunningProgram program;
+    private final EndedProgram successor;
+    private final ScheduledThreadPoolExecutor worker =
+            new ScheduledThreadPoolExecutor(1, Threads.daemon("mobula-files").factory());
+
+    // Confined to the worker, after the copy is filled.
+    private FolderAuthority authority;
+    private FolderPull changes;
 
     /** The paths that a process was seen to have open for appending. */
     private final Set<String> logs = new HashSet<>();
@@ -84,119 +89,82 @@ final class FolderCopy implements AutoCloseable {
     private volatile long publishedNews;
 
     private volatile boolean hasOpenFiles;
+    private volatile boolean isFilled;
 
     /** @param key names the program's folder among all that this machine may get */
-    FolderCopy(ProgramLink link, FileVersions versions, FileCache cache, String key, FileCache.Slot slot)
-            throws IOException {
-        this.link = link;
-        this.versions = versions;
-        sharedIndex = cache.index(key);
-        left = cache.left(key);
+    FolderCopy(Job job, FileCache cache, String key, FileCache.Slot slot) throws IOException {
+        link = job.link;
+        versions = job.versions;
         this.slot = slot;
         try {
             Path drafts = slot.folder().resolve("drafts");
             FileTrees.delete(drafts);
             if (!Files.exists(slot.folder())) cache.makeRoom(0);
-            Path root = Files.createDirectories(slot.folder().resolve("files"));
-            Path log = slot.folder().resolve("changes");
-            Path nameFile = slot.folder().resolve("name");
-            if (!slot.isReserved()) {
-                Files.deleteIfExists(log);
-                Files.writeString(
-                        nameFile,
-                        "left-" + System.currentTimeMillis() + "-" + link.self().number());
-            }
-            name = Files.readString(nameFile);
-            own = new OwnChanges(log, link, versions);
-            FolderIndex saved = FolderIndex.read(slot.index());
-            index = saved.root().equals(root) ? saved : new FolderIndex(root);
-            new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
-                    .differences(Set.of(""), index)
-                    .forEach(index::put);
-            peers = new PeerPull(link, index, drafts);
-            changes = new FolderPull(
-                    link, FileQuestion.getDefaultInstance(), new FolderPull.Target(index, drafts, sharedIndex, cache));
+            index = FolderIndex.read(
+                    slot.index(), Files.createDirectories(slot.folder().resolve("files")));
+            target = new FolderPull.Target(index, drafts, cache.index(key), cache);
         } catch (IOException | RuntimeException failure) {
             watch.close();
             slot.close();
             throw failure;
         }
+        successor = new EndedProgram(job.saved, index, job.node);
+        program = new RunningProgram(link, index, successor);
+        authority = program;
+        changes = new FolderPull(program, target);
+        worker.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        saveOpenFilesAfter(OPEN_FILES_PAUSE);
     }
 
-    /** Makes the copy equal to the program's folder, whatever an earlier program has left in it. */
+    /** Notes the present state of the copy, whatever an earlier program has left in it. */
+    void survey() throws IOException {
+        new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
+                .differences(Set.of(""), index)
+                .forEach(index::put);
+    }
+
+    /** Makes the surveyed copy equal to the program's folder. */
     void fill() throws IOException {
         reached(changes.pull(_ -> true));
-        if (!index.isWorthSaving() && Files.exists(slot.index())) return;
-        index.save(slot.index());
-        index.save(sharedIndex);
+        Files.deleteIfExists(target.earlier());
+        try {
+            Files.createSymbolicLink(target.earlier(), slot.index());
+        } catch (FileAlreadyExistsException ofAnotherCopy) {
+            // That one serves as well.
+        }
+        isFilled = true;
+    }
+
+    /** Continues a copy after the end of its program. It may have changes that its last executor could not save. */
+    void resume() {
+        watch.suspect("");
+        isFilled = true;
+        await(Long.MAX_VALUE);
     }
 
     private void reached(long pulled) throws IOException {
-        own.reached(pulled);
+        if (authority == program) index.setProgramVersion(pulled);
+        index.save(slot.index());
         versions.heard(link.program(), pulled);
         version = pulled;
     }
 
     List<String> withheld() {
-        return changes.withheld();
+        return program.withheld();
     }
 
     void await(long wanted) {
         if (!lacks(wanted)) return;
-        if (!link.hasEnded())
-            runUnlessEnded(() -> {
-                if (!lacks(wanted) || link.hasEnded()) return;
-                returnChanges();
-                var open = new OpenFiles(index.root());
-                reached(changes.pull(entry -> admits(entry, open)));
-            });
-        if (link.hasEnded() && lacks(wanted) && link.canAskCopies()) awaitPeers(wanted);
-    }
-
-    /** The copy's own thread does not ask, because the answering tasks may need it. */
-    private void awaitPeers(long wanted) {
-        synchronized (asking) {
-            for (int round = 1; wanted > version; round++) {
-                long known = Math.max(versions.of(link.program()), wanted == Long.MAX_VALUE ? 0 : wanted);
-                peers.list(PeerQuestion.newBuilder()
-                        .setAfterVersion(own.ofProgram())
-                        .setKnownVersion(known));
-                var missed = new ArrayList<String>();
-                run(() -> takeFromPeers().ifPresent(missed::add));
-                if (missed.isEmpty()) {
-                    version = known;
-                    return;
-                }
-                if (round == FolderPull.MAX_ROUNDS) throw FileFailures.notSent(new IOException(missed.getFirst()));
-            }
-        }
-    }
-
-    private Optional<String> takeFromPeers() throws IOException {
-        var open = new OpenFiles(index.root());
-        return peers.apply(entry -> {
-            if (!admits(entry, open)) return false;
-            left.begin(name, index);
-            if (peers.replacesUnseen(entry.getPath())) setAside(entry.getPath());
-            else left.forget(name, entry);
-            return true;
+        run(() -> {
+            if (!lacks(wanted)) return;
+            returnChanges(this::isDue);
+            var open = new OpenFiles(index.root());
+            reached(changes.pull(entry -> admits(entry, open)));
         });
     }
 
-    /** Only the first conflict of a path fails a task, because nobody is there to correct a service. */
-    private void setAside(String path) throws IOException {
-        left.setAside(name, path);
-        if (lateConflicts.add(path))
-            conflict.compareAndSet(
-                    null,
-                    PrintableText.of(
-                            "Work on two nodes has changed " + path
-                                    + " after the end of its program. `mobula fetch` gets both versions. Give each task a file of its own"));
-    }
-
     boolean lacks(long wanted) {
-        if (wanted <= version) return changes.hasOtherWriters() && !link.hasEnded();
-        return !link.hasEnded() || (!PeerPull.isAsking() && !worker.isShutdown());
+        return (wanted > version || (program.hasOtherWriters() && !link.hasEnded())) && !worker.isShutdown();
     }
 
     /** A file that is being written must stay the same file, or the later writes would be lost. */
@@ -226,12 +194,32 @@ final class FolderCopy implements AutoCloseable {
                         && status.get().modifiedNanos() == known.getEntry().getModifiedNanos());
     }
 
-    /** Returns when the program has the files that were closed so far (FILE-1). */
+    /** Returns when the files that were closed so far are safe (FILE-1). */
     void publish() {
-        if (watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0)) {
-            if (!link.hasEnded()) runUnlessEnded(this::returnChanges);
-            if (link.hasEnded() && !worker.isShutdown()) run(() -> leaveChanges(path -> !watch.isOpen(path)));
+        boolean hasNews = watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0);
+        if (hasNews && !worker.isShutdown()) run(() -> returnChanges(this::isDue));
+    }
+
+    /** An open file may be half written while a body runs. Saving a service's log for each request would take too long. */
+    private boolean isDue(String path) {
+        return !watch.isOpen(path) || (runningBodies.get() == 0 && authority == program);
+    }
+
+    private void saveOpenFilesAfter(Duration pause) {
+        var _ = worker.schedule(this::saveOpenFiles, pause.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void saveOpenFiles() {
+        long startNanos = System.nanoTime();
+        try {
+            if (isFilled && link.hasEnded())
+                withAuthority(
+                        () -> returnChanges(path -> isDue(path) || logs.contains(path) || runningBodies.get() == 0));
+        } catch (IOException | RuntimeException failure) {
+            LOG.warn("Could not save the open files of {}: {}", index.root(), FileFailures.describe(failure));
         }
+        Duration spent = Duration.ofNanos(System.nanoTime() - startNanos);
+        if (!worker.isShutdown()) saveOpenFilesAfter(OPEN_FILES_PAUSE.plus(spent.multipliedBy(OPEN_FILES_SHARE)));
     }
 
     void throwConflict() {
@@ -239,18 +227,17 @@ final class FolderCopy implements AutoCloseable {
         if (message != null) throw new JobException(ErrorCode.FILE_CONFLICT, message, null);
     }
 
-    private void returnChanges() throws IOException {
+    private void returnChanges(Predicate<String> takes) throws IOException {
         // Somebody who empties the cache must not thereby delete the user's files.
         if (!Files.exists(slot.index()))
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
         long news = watch.news();
-        boolean isIdle = runningBodies.get() == 0;
         noteLogs();
-        Set<String> suspects = watch.take(path -> isIdle || !watch.isOpen(path));
+        Set<String> suspects = watch.take(takes);
         try {
             for (int round = 1; !suspects.isEmpty(); round++) {
                 if (round > FolderPull.MAX_ROUNDS)
-                    throw new IOException(suspects.iterator().next() + " changed whenever the program fetched it");
+                    throw new IOException(suspects.iterator().next() + " changed whenever it was read");
                 suspects = commit(changesAt(suspects));
                 var _ = watch.news();
                 suspects.removeIf(watch::isOpen); // its new writer returns it
@@ -258,7 +245,8 @@ final class FolderCopy implements AutoCloseable {
         } finally {
             suspects.forEach(watch::suspect);
         }
-        hasOpenFiles = watch.hasSuspects();
+        index.save(slot.index());
+        hasOpenFiles = watch.hasSuspects() && authority == program;
         publishedNews = news;
     }
 
@@ -279,36 +267,32 @@ final class FolderCopy implements AutoCloseable {
         return changed;
     }
 
-    /** Returns the paths whose bytes the program could not read. */
+    /** Returns the paths whose bytes could not be read. */
     private Set<String> commit(Map<String, IndexedFile> changed) throws IOException {
         var unread = new HashSet<String>();
         List<FileEntry> ordered = Entries.inOrder(
                 changed.values().stream().map(IndexedFile::getEntry).toList());
         for (List<FileEntry> batch :
                 ordered.stream().gather(Gatherers.windowFixed(Drafts.MAX_FILES)).toList()) {
-            Commit.Builder commit = Commit.newBuilder().setNumber(++commits);
+            var commit = new ArrayList<Change>();
             var undo = new HashMap<String, IndexedFile>();
             for (FileEntry after : batch) {
                 String path = after.getPath();
-                commit.addChanges(Change.newBuilder()
+                commit.add(Change.newBuilder()
                         .setBefore(index.entry(path))
                         .setAfter(after)
-                        .setIsAppended(logs.contains(path)));
+                        .setIsAppended(logs.contains(path))
+                        .build());
                 if (after.getKind() != FileKind.FILE) logs.remove(path);
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
             }
             try {
-                FileReply reply = link.ask(FileQuestion.newBuilder().setCommit(commit));
-                reply.getCommitted().getConflictsList().forEach(message -> conflict.compareAndSet(null, message));
-                unread.addAll(reply.getCommitted().getUnreadList());
+                FolderAuthority.Outcome outcome = authority.commit(commit);
+                outcome.conflict().ifPresent(message -> conflict.compareAndSet(null, message));
+                unread.addAll(outcome.unread());
                 undo.keySet().retainAll(unread);
-                own.add(
-                        commit.getChangesList().stream()
-                                .filter(one -> !one.getIsAppended()
-                                        && !unread.contains(one.getAfter().getPath()))
-                                .toList(),
-                        reply.getVersion());
+                versions.heard(link.program(), outcome.version());
             } finally {
                 undo.values().forEach(index::put);
             }
@@ -321,23 +305,30 @@ final class FolderCopy implements AutoCloseable {
     }
 
     /** Work that outlives its program goes on without it. */
-    private void runUnlessEnded(Work work) {
-        try {
-            run(work);
-        } catch (JobException failure) {
-            if (!link.hasEnded()) throw failure;
+    private void withAuthority(Work work) throws IOException {
+        if (authority == program) {
+            try {
+                if (!link.hasEnded()) {
+                    work.run();
+                    return;
+                }
+            } catch (IOException | UncheckedIOException failure) {
+                if (!link.hasEnded()) throw failure;
+            }
+            authority = successor;
+            changes = new FolderPull(successor, target);
         }
+        work.run();
     }
 
     private void run(Work work) {
         try {
             worker.submit(() -> {
-                        work.run();
+                        withAuthority(work);
                         return true;
                     })
                     .get();
         } catch (ExecutionException | RejectedExecutionException failure) {
-
             throw FileFailures.notSent(failure);
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
@@ -357,50 +348,14 @@ final class FolderCopy implements AutoCloseable {
         }
     }
 
-    /** Keeps the files that could not be returned, because the next program would delete them. */
-    private void leaveChanges(Predicate<String> takes) throws IOException {
-        long news = watch.news();
-        noteLogs();
-        Set<String> suspects = watch.take(takes);
-        try {
-            Collection<IndexedFile> changed = changesAt(suspects).values();
-            if (!changed.isEmpty()) left.add(name, index, changed);
-            List<Change> told = changed.stream()
-                    .map(IndexedFile::getEntry)
-                    .filter(after -> !logs.contains(after.getPath()))
-                    .map(after -> Change.newBuilder()
-                            .setBefore(index.entry(after.getPath()))
-                            .setAfter(after)
-                            .build())
-                    .toList();
-            changed.forEach(index::put);
-            if (!told.isEmpty()) own.addLate(told);
-        } catch (IOException failure) {
-            suspects.forEach(watch::suspect);
-            throw failure;
-        }
-        hasOpenFiles = false;
-        publishedNews = news;
-    }
-
-    /** Sends the files that the work of earlier programs has left on this node, and returns their paths. */
-    List<String> collectLeft(Map<String, Long> newest) {
-        await(Long.MAX_VALUE);
-        var paths = new ArrayList<String>();
-        run(() -> paths.addAll(left.deliver(index, newest, () -> {
-            returnChanges();
-            throwConflict();
-        })));
-        return paths;
-    }
-
+    /** Saves the files that are still open, because the next program may delete them. */
     private void release() {
         try (slot;
                 watch) {
-            leaveChanges(_ -> true);
-            if (index.isWorthSaving()) index.save(slot.index());
-        } catch (IOException failure) {
-            LOG.warn("Could not close the copy {}: {}", slot.folder(), failure.toString());
+            if (isFilled) withAuthority(() -> returnChanges(_ -> true));
+            else index.save(slot.index());
+        } catch (IOException | RuntimeException failure) {
+            LOG.warn("Could not close the copy {}: {}", slot.folder(), FileFailures.describe(failure));
         }
     }
 }

@@ -2,15 +2,8 @@ package io.mobula.folders;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.code.BlobFetcher;
-import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
-import io.mobula.folders.proto.FileQuestion;
-import io.mobula.folders.proto.FileReply;
-import io.mobula.folders.proto.ListRequest;
-import io.mobula.folders.proto.LocateRequest;
-import io.mobula.folders.proto.Progress;
-import io.mobula.wire.CommonProtos;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -18,20 +11,17 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Brings the changes of one of the program's folders into a copy. One thread at a time may use it. */
+/** Brings the changes of a folder into a copy. One thread at a time may use it. */
 final class FolderPull {
     /** The most rounds for a file that changes while it is sent. */
     static final int MAX_ROUNDS = 8;
@@ -39,6 +29,7 @@ final class FolderPull {
     /** Less comes straight from the program, which saves two questions. */
     private static final long MIN_SHARED_BYTES = 1 << 20;
 
+    private static final long MIN_SEARCHED_BYTES = 64 << 10;
     private static final long BATCH_BYTES = 32 << 20;
     private static final Duration CLAIM_POLL = Duration.ofMillis(50);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -51,63 +42,36 @@ final class FolderPull {
     /** @param earlier the saved index of an older copy on this machine, which may have some of the files */
     record Target(FolderIndex index, Path drafts, Path earlier, FileCache cache) {}
 
-    private final ProgramLink link;
-    private final FileQuestion subject;
+    private final FolderSource source;
     private final Target target;
     private final FolderIndex index;
     private final FolderWriter writer;
 
-    /** The program's entries that the copy does not have yet. */
+    /** The source's entries that the copy does not have yet. */
     private final Map<String, FileEntry> pending = new HashMap<>();
 
-    /** The paths of an earlier program that this one has not named so far. */
-    private final Set<String> unlisted;
-
-    private final Map<String, String> withheld = new ConcurrentHashMap<>();
-    private final List<String> received = new ArrayList<>();
     private Optional<String> missed = Optional.empty();
     private Optional<FolderIndex> earlier = Optional.empty();
-    private long position;
-    private volatile boolean hasOtherWriters;
 
-    /** @param subject names the folder. Paths of the index that the program lacks will be deleted */
-    FolderPull(ProgramLink link, FileQuestion subject, Target target) {
-        this.link = link;
-        this.subject = subject;
+    FolderPull(FolderSource source, Target target) {
+        this.source = source;
         this.target = target;
         index = target.index;
         writer = new FolderWriter(index);
-        unlisted = new HashSet<>(index.below(""));
     }
 
     /** Returns the version that the copy then has. A path with a change of its own waits until that is returned. */
     long pull(LocalCheck check) throws IOException {
         for (int round = 1; ; round++) {
-            long version = list();
-            unlisted.forEach(path -> pending.put(path, Entries.absent(path)));
-            unlisted.clear();
+            FolderSource.Listing listing = source.list();
+            for (FileEntry entry : listing.entries()) {
+                Entries.check(entry);
+                pending.put(entry.getPath(), Entries.travels(entry) ? entry : Entries.absent(entry.getPath()));
+            }
             missed = Optional.empty();
             applyPending(check);
-            if (missed.isEmpty()) return version;
+            if (missed.isEmpty()) return listing.version();
             if (round == MAX_ROUNDS) throw new IOException(missed.get());
-        }
-    }
-
-    private long list() throws IOException {
-        while (true) {
-            FileReply reply = link.ask(
-                    subject.toBuilder().setList(ListRequest.newBuilder().setAfter(position)));
-            for (FileEntry entry : reply.getPage().getEntriesList()) {
-                String path = entry.getPath();
-                if (unlisted.remove(path) && entry.equals(index.entry(path))) continue;
-                Entries.check(entry);
-                pending.put(path, Entries.travels(entry) ? entry : Entries.absent(path));
-                if (Entries.isWithheld(entry)) withheld.put(path, Entries.shown(entry));
-                else withheld.remove(path);
-            }
-            position = reply.getPage().getPosition();
-            hasOtherWriters = reply.getPage().getHasOtherWriters();
-            if (!reply.getPage().getHasMore()) return reply.getVersion();
         }
     }
 
@@ -129,10 +93,7 @@ final class FolderPull {
                 if (due.size() == before) LockSupport.parkNanos(CLAIM_POLL.toNanos());
             }
         } finally {
-            if (isShared) {
-                var _ = locate(List.of());
-            }
-            received.clear();
+            source.finish();
         }
     }
 
@@ -153,13 +114,13 @@ final class FolderPull {
     private List<FileEntry> applyBatch(List<FileEntry> batch, boolean isShared, LocalCheck check, LongConsumer progress)
             throws IOException {
         List<FileEntry> files = batch.stream().filter(this::needsBytes).toList();
-        Map<String, ProcessId> holders = isShared ? locate(files) : Map.of();
-        Predicate<FileEntry> waits = entry -> isShared && needsBytes(entry) && !holders.containsKey(entry.getSha256());
+        Map<String, List<BlobFetcher>> places = source.locate(files, isShared);
+        Predicate<FileEntry> waits = entry -> needsBytes(entry) && !places.containsKey(entry.getSha256());
         List<FileEntry> later = files.stream().filter(waits).toList();
         try (var drafts = new Drafts(target.drafts, progress)) {
             drafts.fetch(
                     files.stream().filter(waits.negate()).toList(),
-                    file -> sources(file, holders.getOrDefault(file.getSha256(), link.program())));
+                    file -> withNear(file, places.getOrDefault(file.getSha256(), List.of())));
             for (FileEntry entry : batch) if (!waits.test(entry)) apply(entry, drafts, check);
         }
         return later;
@@ -173,29 +134,17 @@ final class FolderPull {
         else if (!writer.isBehindLink(path) && check.admits(entry)) {
             index.put(writer.write(entry, drafts.of(entry)));
             pending.remove(path);
-            if (entry.getKind() == FileKind.FILE) received.add(entry.getSha256());
+            if (entry.getKind() == FileKind.FILE) source.received(entry);
         }
     }
 
-    private Map<String, ProcessId> locate(List<FileEntry> files) throws IOException {
-        LocateRequest.Builder request = LocateRequest.newBuilder().addAllReceived(received);
-        received.clear();
-        files.forEach(file -> request.addWanted(file.getSha256()));
-        var holders = new HashMap<String, ProcessId>();
-        link.ask(subject.toBuilder().setLocate(request))
-                .getLocations()
-                .getHoldersMap()
-                .forEach((sha256, holder) -> holders.put(sha256, CommonProtos.process(holder)));
-        return holders;
-    }
-
-    private List<BlobFetcher> sources(FileEntry file, ProcessId holder) {
-        return Stream.concat(
-                        Stream.concat(Stream.of(index), earlier.stream())
-                                .filter(near -> near.find(file.getSha256()).isPresent())
-                                .map(Drafts::from),
-                        Stream.of(holder, link.program()).distinct().map(link::fetcherOf))
-                .toList();
+    /** Puts the files of this machine first. Looking there does not pay for a small file. */
+    private List<BlobFetcher> withNear(FileEntry file, List<BlobFetcher> far) {
+        if (file.getSizeBytes() < MIN_SEARCHED_BYTES && earlier.isEmpty()) return far;
+        Stream<BlobFetcher> near = Stream.concat(Stream.of(index), earlier.stream())
+                .filter(one -> one.find(file.getSha256()).isPresent())
+                .map(Drafts::from);
+        return Stream.concat(near, far.stream()).toList();
     }
 
     private LongConsumer reporter(long totalBytes) {
@@ -207,19 +156,10 @@ final class FolderPull {
             if (System.nanoTime() - last < PROGRESS_INTERVAL.toNanos()
                     || !reportedNanos.compareAndSet(last, System.nanoTime())) return;
             try {
-                var _ = link.ask(subject.toBuilder()
-                        .setProgress(Progress.newBuilder().setReceivedBytes(sum).setTotalBytes(totalBytes)));
+                source.reportProgress(sum, totalBytes);
             } catch (IOException programEnded) {
                 throw new UncheckedIOException(programEnded);
             }
         };
-    }
-
-    boolean hasOtherWriters() {
-        return hasOtherWriters;
-    }
-
-    List<String> withheld() {
-        return withheld.values().stream().sorted().toList();
     }
 }

@@ -3,6 +3,7 @@ package io.mobula.folders;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.core.message.Message;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,8 +30,10 @@ public interface JobFiles {
         return Optional.empty();
     }
 
-    /** In a program, fetches the files that the work of earlier programs has left in copies. */
-    default void collectFromNodes(Mobula session) {}
+    /** In a program, fetches the files that work has written after the end of an earlier one. Returns their paths. */
+    default List<String> collect() {
+        return List.of();
+    }
 
     /** Whether {@link #awaitKnown} would block now. */
     default boolean isBehind() {
@@ -42,9 +45,6 @@ public interface JobFiles {
 
     /** Returns when this process has the newest version of which it has heard. */
     default void awaitKnown() {}
-
-    /** The same for any thread that reads a result of this session of a task or an actor. */
-    default void awaitKnown(Mobula session) {}
 
     /** Like {@link #awaitKnown}, but asks the program for its newest version. */
     default void awaitNewest() {}

@@ -95,8 +95,11 @@ final class ReturnedFiles {
                 Optional<String> obstacle = removesOpenFile && open.isWritten(after.getPath())
                         ? Optional.of("the program has it open for writing. Close it before the call")
                         : tryOne(sender, change, draft);
-                if (obstacle.isPresent()) result.addConflicts(conflict(sender, after.getPath(), draft, obstacle.get()));
-            }
+                if (obstacle.isPresent())
+                    result.addRefused(after.getPath())
+                            .addConflicts(conflict(sender, after.getPath(), draft, obstacle.get()));
+                folder.watch.suspect(after.getPath());
+            } else result.addSkipped(after.getPath());
         }
     }
 

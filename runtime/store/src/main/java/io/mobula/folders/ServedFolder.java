@@ -1,14 +1,18 @@
 package io.mobula.folders;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.folders.proto.Comparison;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
 import io.mobula.folders.proto.ListPage;
+import io.mobula.folders.proto.ListRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +39,11 @@ final class ServedFolder {
     private final List<String> log = new ArrayList<>();
 
     private final Map<String, Integer> positions = new HashMap<>();
+    private final Set<String> withheld = new HashSet<>();
+
+    /** Empty until an executor asks, and after each change. */
+    private List<Long> digests = List.of();
+
     private boolean isRead;
 
     ServedFolder(Source source, FolderWatch watch, ProcessId program) {
@@ -53,7 +62,7 @@ final class ServedFolder {
     synchronized void refresh() throws IOException {
         Set<String> suspects = watch.take(_ -> true);
         if (suspects.isEmpty()) return;
-        FolderIndex hashes = isRead ? index : FolderIndex.read(source.savedIndex);
+        FolderIndex hashes = isRead ? index : FolderIndex.read(source.savedIndex, source.root);
         try {
             for (IndexedFile file : scan().differences(suspects, hashes)) {
                 record(file);
@@ -63,13 +72,19 @@ final class ServedFolder {
             suspects.forEach(watch::suspect);
             throw failure;
         }
-        if (!isRead && hashes.isWorthSaving()) index.save(source.savedIndex);
+        if (isRead) return;
         isRead = true;
+        for (String path : hashes.below(""))
+            if (index.kind(path) == FileKind.ABSENT) hashes.put(FolderIndex.plain(Entries.absent(path)));
+        hashes.save(source.savedIndex);
     }
 
     synchronized void record(IndexedFile file) {
         FileEntry before = index.entry(file.getEntry().getPath());
         index.put(file);
+        digests = List.of();
+        if (Entries.isWithheld(file.getEntry())) withheld.add(before.getPath());
+        else withheld.remove(before.getPath());
         if (before.getKind() == FileKind.FILE && index.find(before.getSha256()).isEmpty())
             holders.forget(before.getSha256());
         if (!before.equals(file.getEntry())) announce(before.getPath());
@@ -82,17 +97,34 @@ final class ServedFolder {
         log.add(path);
     }
 
-    synchronized ListPage.Builder page(long after) throws IOException {
+    synchronized ListPage.Builder page(ListRequest request) throws IOException {
         refresh();
-        ListPage.Builder page = ListPage.newBuilder().setPosition(after);
+        ListPage.Builder page = ListPage.newBuilder().setPosition(log.size());
+        Comparison comparison = request.getComparison();
+        if (request.getDigestsCount() > 0) {
+            comparison = Comparison.newBuilder()
+                    .setPosition(log.size())
+                    .addAllEqualParts(FolderDigests.equal(request.getDigestsList(), digests()))
+                    .build();
+            page.setComparison(comparison);
+        }
+        var equalParts = new BitSet();
+        comparison.getEqualPartsList().forEach(equalParts::set);
         int bytes = 0;
-        for (int at = Math.clamp(after, 0, log.size()); at < log.size(); at++) {
-            if (log.get(at).isEmpty()) continue;
-            if (bytes > MAX_PAGE_BYTES) return page.setHasMore(true);
-            FileEntry entry = index.entry(log.get(at));
-            page.addEntries(entry).setPosition(at + 1L);
+        for (int at = Math.clamp(request.getAfter(), 0, log.size()); at < log.size(); at++) {
+            String path = log.get(at);
+            boolean isKnown = at < comparison.getPosition() && equalParts.get(FolderDigests.partOf(path));
+            if (path.isEmpty() || (isKnown && !withheld.contains(path))) continue;
+            if (bytes > MAX_PAGE_BYTES) return page.setPosition(at).setHasMore(true);
+            FileEntry entry = index.entry(path);
+            page.addEntries(entry);
             bytes += entry.getSerializedSize();
         }
         return page;
+    }
+
+    private List<Long> digests() {
+        if (digests.isEmpty()) digests = FolderDigests.of(index.entries());
+        return digests;
     }
 }

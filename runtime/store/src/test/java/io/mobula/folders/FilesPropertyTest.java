@@ -62,6 +62,7 @@ class FilesPropertyTest {
         Path plain = Files.createDirectory(base.resolve("plain"));
         try (var cluster = new SmallCluster(base)) {
             long version = 0;
+            cluster.startLastingWork();
             for (int start = 0; start < 2; start++) {
                 List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2), cluster.node(3));
                 for (FileClient node : nodes) node.keep();
@@ -75,6 +76,10 @@ class FilesPropertyTest {
                     version = Math.max(version, node.publish());
                 }
                 cluster.endExecutors();
+                try (var later = new SmallCluster(base)) {
+                    var _ = later.server.collect();
+                    assertEquals(SmallCluster.contents(plain), SmallCluster.contents(base.resolve("project")));
+                }
             }
         }
     }

@@ -7,11 +7,12 @@ import io.mobula.api.spi.FileOffer;
 import io.mobula.code.BlobFetcher;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.FileReply;
+import io.mobula.journal.FolderJournal;
+import io.mobula.system.FileTrees;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A program's {@link FileServer} and its clients, joined by calls. Each question arrives twice. */
@@ -31,6 +33,9 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     private final ProcessId program = ProcessId.driver(STARTS.incrementAndGet());
 
     final FileServer server;
+    final FolderJournal journal;
+    final FolderValues values;
+    private final FileStorage storage;
     final AtomicLong bytesFromProgram = new AtomicLong();
     final AtomicLong questions = new AtomicLong();
     final List<String> notes = new CopyOnWriteArrayList<>();
@@ -62,7 +67,16 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
                 base.resolve("kept/" + UUID.randomUUID()),
                 false,
                 notes::add);
-        server = new FileServer(settings, program, this, new FileVersions());
+        journal = FolderJournal.open(base.resolve("journal"));
+        values = new FolderValues(Files.createDirectories(base.resolve("values")));
+        storage = new FileStorage(journal, values);
+        server = new FileServer(settings, program, this, new FileVersions(), storage);
+    }
+
+    /** Ends an executor as kill -9 does, and deletes the disk of its node. */
+    void loseNode(int number) throws IOException {
+        FileTrees.delete(base.resolve("node-" + number));
+        clients.remove(new Link(this, number, false).self()).close();
     }
 
     void endExecutors() {
@@ -79,33 +93,26 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
         return join(new Link(this, number, true));
     }
 
+    /** The program starts work that will outlast it. */
+    void startLastingWork() {
+        var _ = server.beginsLastingWork();
+    }
+
     private FileClient join(Link link) throws IOException {
         var client = new FileClient(
                 link,
                 new FileVersions(),
                 new KeptPrograms(
                         new FileCache(base.resolve("node-" + link.number)), new UUID(0, 0), _ -> areOthersOver),
-                "team");
+                "team",
+                storage);
         clients.put(link.self(), client);
         client.fetchFolder();
         return client;
     }
 
     record Link(SmallCluster cluster, int number, boolean sharesDisk) implements ProgramLink {
-        @Override
-        public boolean canAskCopies() {
-            return true;
-        }
-
-        @Override
-        public List<byte[]> askCopies(byte[] question) throws IOException {
-            var answers = new ArrayList<byte[]>();
-            for (FileClient client : cluster.clients.values()) answers.add(client.answerPeer(question));
-            return answers;
-        }
-
-        @Override
-        public ProcessId self() {
+        ProcessId self() {
             return new ProcessId(ProcessId.Kind.NODE, number, 1, 1);
         }
 
@@ -116,6 +123,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
 
         @Override
         public ByteString exchange(ByteString question) throws IOException {
+            if (cluster.hasEnded) throw new IOException("the program has ended");
             cluster.questions.incrementAndGet();
             var _ = cluster.server.answer(self(), question);
             FileReply.Builder reply = FileReply.parseFrom(cluster.server.answer(self(), question)).toBuilder();
@@ -140,6 +148,11 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     }
 
     @Override
+    public Predicate<ProcessId> endedJobs() {
+        return job -> areOthersOver && !job.equals(program);
+    }
+
+    @Override
     public Optional<FileServer.Place> placeOf(ProcessId process) {
         return Optional.of(new FileServer.Place("node-" + process.number(), false));
     }
@@ -149,6 +162,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
         return (blob, into) -> {
             assertDoesNotThrow(beforeFetch::call);
             if (process.equals(program)) bytesFromProgram.addAndGet(blob.sizeBytes());
+            if (process.equals(program) && hasEnded) throw new IOException("the program has ended");
             Drafts.from(process.equals(program) ? server : clients.get(process)).fetch(blob, into);
         };
     }
@@ -172,5 +186,6 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     public void close() {
         endExecutors();
         server.close();
+        journal.close();
     }
 }

@@ -23,7 +23,6 @@ import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -283,81 +282,6 @@ class TravellingFilesTest {
         FileTrees.delete(base.resolve("node-1"));
         assertFails(ErrorCode.FILES_NOT_SENT, "was deleted", node);
         assertEquals(Map.of("b", "2"), contents(project));
-    }
-
-    @Test
-    void filesWrittenAfterTheProgramsEndStayOnTheNodeAndOutOfTheNextProgram() throws IOException {
-        FileClient node = cluster.node(1);
-        cluster.hasEnded = true;
-        write(node.workingFolder(), "late", "1");
-        var _ = node.publish();
-        write(node.workingFolder(), "both", "2");
-        start();
-        FileClient later = cluster.node(1);
-        assertEquals(Map.of(), contents(later.workingFolder()));
-        write(base.resolve("project"), "both", "mine");
-        String beside = later.collectLeft(Map.of()).getFirst();
-        assertEquals(Map.of("late", "1", "both", "mine", beside, "2"), contents(base.resolve("project")));
-        assertEquals(List.of(), later.collectLeft(Map.of()));
-    }
-
-    @Test
-    void workThatStartsAfterItsProgramHasItsOwnCopyAndSettingsUntilItsJobIsOver() throws IOException {
-        write(project, Consent.FILE, "send = variables");
-        write(project, "a", "old");
-        start();
-        SmallCluster first = cluster;
-        first.node(1).keep();
-        first.hasEnded = true;
-        start();
-        write(project, "a", "new");
-        FileClient ofLaterProgram = cluster.node(1);
-
-        FileClient late = first.node(1);
-        assertEquals(Map.of("PASSWORD", "hunter2"), late.variables());
-        Files.copy(late.workingFolder().resolve("a"), late.workingFolder().resolve("b"));
-        late.publishResult();
-        first.endExecutors();
-        assertEquals(List.of("b"), ofLaterProgram.collectLeft(Map.of()));
-        assertEquals("old", Files.readString(project.resolve("b")));
-
-        start();
-        cluster.areOthersOver = true;
-        assertEquals(late.workingFolder(), cluster.node(1).workingFolder());
-        assertFalse(contents(new FileCache(base.resolve("node-1")).keptPrograms())
-                .toString()
-                .contains("hunter2"));
-    }
-
-    @Test
-    void twoLateWritersOfOnePathGetAConflictAndBothVersionsComeHome() throws IOException {
-        List<FileClient> nodes = List.of(cluster.node(1), cluster.node(2));
-        cluster.hasEnded = true;
-        Files.setLastModifiedTime(write(nodes.getFirst().workingFolder(), "a", "1"), FileTime.fromMillis(1));
-        write(nodes.getLast().workingFolder(), "a", "2");
-        nodes.getFirst().publishResult();
-        nodes.getFirst().awaitKnown();
-        nodes.getLast().publishResult();
-        nodes.getFirst().awaitNewest();
-        assertFails(ErrorCode.FILE_CONFLICT, "two nodes has changed a", nodes.getFirst());
-
-        start();
-        FileClient later = cluster.node(2);
-        String beside = cluster.node(1).collectLeft(later.listLeft()).getFirst();
-        assertEquals(List.of("a"), later.collectLeft(later.listLeft()));
-        assertEquals(Map.of("a", "2", beside, "1"), contents(project));
-    }
-
-    @Test
-    void aLeftFileStaysOnItsNodeWhileARuleKeepsItFromTravelling() throws IOException {
-        write(cluster.node(1).workingFolder(), "late", "1");
-        start();
-        Path rule = write(project, ".mobulaignore", "late");
-        assertEquals(List.of(), cluster.node(1).collectLeft(Map.of()));
-
-        Files.delete(rule);
-        start();
-        assertEquals(List.of("late"), cluster.node(1).collectLeft(Map.of()));
     }
 
     @Test

@@ -29,11 +29,13 @@ public record LibraryQuestions(Mobula session) implements Asks {
             case "sweep" -> new ProgramSweep(session, entry(name, arguments)).run(new Fields(arguments.get(1)));
             case "trial_files" -> {
                 var sweep = new RunData(RunStorage.of(session), arguments.get(0).as(String.class));
-                TrialFiles.copy(
-                        sweep,
-                        arguments.get(1).as(String.class),
-                        Path.of(arguments.get(2).as(String.class)));
-                yield null;
+                yield TrialFiles.copy(
+                                sweep,
+                                List.of(arguments.get(1).as(String[].class)),
+                                Path.of(arguments.get(2).as(String.class)))
+                        .stream()
+                        .map(Path::toString)
+                        .toList();
             }
             case "train" -> {
                 FlowEntry entry = entry(name, arguments);

@@ -1,5 +1,6 @@
 package io.mobula.tune.exec;
 
+import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.tune.Result;
@@ -43,6 +44,11 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
         this.found = found;
         this.history = history;
         this.options = options;
+    }
+
+    @Override
+    public Optional<RunData> saved() {
+        return Optional.of(found.data());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.mobula.api.spi.Providers;
 import io.mobula.run.RunLease;
 import io.mobula.run.RunRecorder;
 import io.mobula.run.host.StepRelay;
+import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
@@ -127,6 +128,11 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
                         best.id(),
                         best.reports().size(),
                         iteration));
+    }
+
+    @Override
+    public Optional<RunData> saved() {
+        return lease.map(RunLease::data);
     }
 
     @Override

@@ -128,6 +128,11 @@ final class RequestHandler<C, M> {
         var task = new TaskId(trial, records.state().trials().get(trial).run());
         return switch (action) {
             case SweepRequest.Read() -> accepted(trial);
+            case SweepRequest.OpenFolder() ->
+                journal != null
+                        ? accepted(trial)
+                        : new SweepAnswer.Conflict("Sweep " + sweep
+                                + " is not saved, so it cannot keep the files of a trial. Add resume() to its tuner");
             case SweepRequest.KeepFiles _ -> new Invalid("Only a task of sweep " + sweep + " can bring files");
             case SweepRequest.Suggest(String name, Domain<?> domain) -> suggest(trial, name, domain);
             case SweepRequest.Tell tell -> tell(task, tell);

@@ -32,6 +32,9 @@ public sealed interface SweepRequest {
     /** @param files empty before the task begins to save them. The sweep then waits for it, even after a stop */
     record KeepFiles(Optional<SavedFolder> files) implements Action {}
 
+    /** Asks whether the sweep can keep files. */
+    record OpenFolder() implements Action {}
+
     record Prune() implements Action {}
 
     record Fail(String cause) implements Action {}

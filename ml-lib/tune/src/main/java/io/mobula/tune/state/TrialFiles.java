@@ -4,8 +4,11 @@ import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.tune.SavedFolder;
+import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +17,7 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -71,8 +75,33 @@ public final class TrialFiles {
                 .toList();
     }
 
-    /** Writes the files of a slot into a new or empty folder. */
-    public static void copy(RunData sweep, String slot, Path folder) throws IOException {
+    /** Writes the files of the slots into a folder, and returns their paths. Of two versions, the later gets the name. */
+    public static List<Path> copy(RunData sweep, List<String> slots, Path folder) throws IOException {
+        var copied = new TreeSet<Path>();
+        for (String slot : slots) {
+            Path fetched = Files.createTempDirectory(Files.createDirectories(folder), ".mobula-");
+            try {
+                fetch(sweep, slot, fetched);
+                for (Map.Entry<String, Path> file : LocalFiles.list(fetched).entrySet())
+                    copied.add(moveKeepingOther(file.getValue(), folder.resolve(file.getKey())));
+            } finally {
+                LocalFiles.delete(fetched);
+            }
+        }
+        return List.copyOf(copied);
+    }
+
+    private static Path moveKeepingOther(Path file, Path target) throws IOException {
+        Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
+        if (Files.exists(target) && (Files.isDirectory(target) || Files.mismatch(file, target) >= 0)) {
+            int number = 1;
+            while (Files.exists(Path.of(target + ".~" + number + "~"))) number++;
+            Files.move(target, Path.of(target + ".~" + number + "~"));
+        }
+        return Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static void fetch(RunData sweep, String slot, Path folder) throws IOException {
         Value saved = sweep.get(PREFIX + slot, RunData.OneValue.class)
                 .orElseThrow(() -> new NoSuchElementException("Sweep " + sweep.id()
                         + " no longer has these files. It has expired, was deleted, or has run again"))

@@ -1,0 +1,137 @@
+package io.mobula.folders;
+
+import io.mobula.api.spi.PrintableText;
+import io.mobula.code.BlobFetcher;
+import io.mobula.folders.proto.Change;
+import io.mobula.folders.proto.FileEntry;
+import io.mobula.folders.proto.SavedChange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The authority of a folder after the end of its program: the changes that the job's copies have saved (FILE-6). */
+final class EndedProgram implements FolderAuthority {
+    /** A version is this number plus that of a transaction. So it is above all versions of the program. */
+    static final long FIRST_VERSION = 1L << 62;
+
+    private final SavedChanges shared;
+
+    /** The logs of this copy and its refused changes, which only the program's folder gets. */
+    private final SavedChanges own;
+
+    private final FolderIndex index;
+    private final String node;
+    private final Set<String> reportedConflicts = new HashSet<>();
+    private long listedTransaction;
+
+    EndedProgram(SavedChanges ofJob, FolderIndex index, String node) {
+        shared = ofJob;
+        own = ofJob.ofCopy(node + "\0" + index.root());
+        this.index = index;
+        this.node = node;
+    }
+
+    @Override
+    public Listing list() throws IOException {
+        SavedChanges.News news = shared.since(listedTransaction);
+        listedTransaction = news.lastTransaction();
+        List<FileEntry> entries = news.changes().stream()
+                .map(SavedChanges.Saved::header)
+                .filter(saved -> !isOutdated(saved))
+                .map(saved -> saved.getChange().getAfter())
+                .toList();
+        return new Listing(entries, FIRST_VERSION + listedTransaction);
+    }
+
+    /** Whether the copy has got this change, or a later one, from the program. */
+    private boolean isOutdated(SavedChange saved) {
+        return saved.hasProgramVersion() && saved.getProgramVersion() <= index.programVersion();
+    }
+
+    @Override
+    public Map<String, List<BlobFetcher>> locate(List<FileEntry> files, boolean isLarge) {
+        var places = new HashMap<String, List<BlobFetcher>>();
+        files.forEach(file -> places.put(file.getSha256(), List.of(shared::fetch)));
+        return places;
+    }
+
+    @Override
+    public Outcome commit(List<Change> changes) throws IOException {
+        Map<Boolean, List<Change>> byIsLog = changes.stream().collect(Collectors.partitioningBy(Change::getIsAppended));
+        SavedChanges.Result first = shared.save(
+                byIsLog.get(false),
+                index.root(),
+                (change, present) ->
+                        present.map(other -> replaces(change, other)).orElse(true)
+                                ? Optional.of(following(change, present))
+                                : Optional.empty());
+        List<Change> conflicts = first.refused().stream()
+                .filter(one -> !Entries.haveSameContent(one.getBefore(), one.getAfter()))
+                .toList();
+        var aside = new ArrayList<>(byIsLog.get(true));
+        aside.addAll(conflicts);
+        SavedChanges.Result second =
+                own.save(aside, index.root(), (change, present) -> Optional.of(following(change, present)));
+        var unread = new HashSet<>(first.unread());
+        unread.addAll(second.unread());
+        return new Outcome(
+                FIRST_VERSION + Math.max(first.transaction(), second.transaction()), unread, firstNew(conflicts));
+    }
+
+    /** Two nodes that have made a file longer by equal bytes may each have appended them. */
+    private boolean replaces(Change change, SavedChange present) {
+        FileEntry other = present.getChange().getAfter();
+        long beforeBytes = change.getBefore().getSizeBytes();
+        boolean mayAppend = beforeBytes > 0 && change.getAfter().getSizeBytes() > beforeBytes;
+        return isOutdated(present)
+                || Entries.haveSameContent(other, change.getBefore())
+                || (Entries.haveSameContent(other, change.getAfter()) && !mayAppend);
+    }
+
+    /** Joins a change with an earlier one that the program's folder still lacks. */
+    private SavedChange following(Change change, Optional<SavedChange> present) {
+        FileEntry before = present.filter(earlier -> !earlier.getIsDelivered())
+                .map(SavedChange::getChange)
+                .orElse(change)
+                .getBefore();
+        return SavedChange.newBuilder()
+                .setChange(change.toBuilder().setBefore(before))
+                .setNode(node)
+                .build();
+    }
+
+    /** Only the first conflict of a path fails a task, because nobody is there to correct a service. */
+    private Optional<String> firstNew(List<Change> conflicts) {
+        List<String> paths = conflicts.stream()
+                .map(one -> one.getAfter().getPath())
+                .filter(reportedConflicts::add)
+                .toList();
+        Function<String, String> message = path -> "Work on two nodes has changed " + path
+                + " after the end of its program. `mobula fetch` gets both versions. Give each task a file of its own";
+        return paths.stream().findFirst().map(message).map(PrintableText::of);
+    }
+
+    /** Saves changes that the running program has taken with this version. Returns their version after its end. */
+    long saveDelivered(List<Change> changes, long programVersion) throws IOException {
+        SavedChanges.Result result = shared.save(
+                changes,
+                index.root(),
+                (change, present) -> present.filter(other ->
+                                        !other.hasProgramVersion() || other.getProgramVersion() > programVersion)
+                                .isPresent()
+                        ? Optional.empty()
+                        : Optional.of(SavedChange.newBuilder()
+                                .setChange(change)
+                                .setIsDelivered(true)
+                                .setProgramVersion(programVersion)
+                                .build()));
+        return FIRST_VERSION + result.transaction();
+    }
+}
