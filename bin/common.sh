@@ -216,6 +216,7 @@ exec_cli() {
 # Sets `program_flags`, which DriverCommand has for submitted jobs. The class CompilerFlags explains them.
 set_program_flags() {
   program_flags=("${short_flags[@]}" -XX:Tier2InvokeNotifyFreqLog=17 -XX:Tier2BackedgeNotifyFreqLog=20)
+  program_flags+=(-XX:CompileCommand=quiet '-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.01')
   [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") != *JAVA_VERSION=\"25* ]] || program_flags+=(-XX:Tier0ProfileDelayFactor=1)
 }
 

@@ -13,10 +13,15 @@ public final class CompilerFlags {
 
     /**
      * For methods that the AOT cache knows, which are those of Mobula and the JDK. They run as code of the C1 compiler until
-     * they have been called 131,072 times, and only then go to the optimising compiler.
+     * they have been called 131,072 times, and only then go to the optimising compiler. The cipher of TLS goes
+     * there early, because only optimised code uses the processor's instructions for it, which are ten times as fast.
      */
-    private static final List<String> FOR_CACHED_CODE =
-            List.of("-XX:+UnlockDiagnosticVMOptions", OPTIMISED_LATE, "-XX:Tier2BackedgeNotifyFreqLog=20");
+    private static final List<String> FOR_CACHED_CODE = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            OPTIMISED_LATE,
+            "-XX:Tier2BackedgeNotifyFreqLog=20",
+            "-XX:CompileCommand=quiet",
+            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.01");
 
     /** Without this, Java 25 interprets a method a hundred times as long if the cache's training run called it rarely. Later versions may refuse the flag. */
     public static final String FOR_JAVA_25 = "-XX:Tier0ProfileDelayFactor=1";
@@ -24,13 +29,9 @@ public final class CompilerFlags {
     /**
      * For executors, whose libraries are not in the AOT cache's training data. A method is optimised after ten times as many
      * calls as usual. A method with a long loop, as users' computations have, is optimised as early as in any JVM.
-     * The cipher of TLS comes even earlier, because only optimised code uses the processor's instructions for it, which are ten times as fast.
      */
-    public static final List<String> FOR_EXECUTORS = List.of(
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4CompileThreshold=75000",
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.G*::*,0.01");
+    public static final List<String> FOR_EXECUTORS =
+            List.of("-XX:Tier4InvocationThreshold=50000", "-XX:Tier4CompileThreshold=75000");
 
     /**
      * For the control API, and a node that runs no tasks itself. Most of their methods are called a few times for each request, and so never leave

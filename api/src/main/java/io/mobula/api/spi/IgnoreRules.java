@@ -52,9 +52,11 @@ public final class IgnoreRules {
     }
 
     private final List<Rule> rules;
+    private final boolean hasExceptions;
 
     private IgnoreRules(List<Rule> rules) {
         this.rules = rules;
+        hasExceptions = rules.stream().anyMatch(Rule::includes);
     }
 
     /** The defaults, and the rules of the folders between a project and the top of its Git repository. */
@@ -104,6 +106,11 @@ public final class IgnoreRules {
     public boolean isIgnoredOnlyByGit(Path path) {
         boolean isFolder = Files.isDirectory(path);
         return ignores(path, isFolder) && !withoutGit().ignores(path, isFolder);
+    }
+
+    /** Whether a rule begins with {@code !}. Otherwise fewer rules never ignore more. */
+    public boolean hasExceptions() {
+        return hasExceptions;
     }
 
     public IgnoreRules withoutGit() {

@@ -154,8 +154,8 @@ abstract class SweepContract {
                 assertEquals(
                         List.of(folder.resolve("model.txt")),
                         assertDoesNotThrow(() -> sweep.copyFiles(result.id(), folder)));
-            assertEquals("trial-1", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt"))));
-            assertEquals("trial-0", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt.~1~"))));
+            assertEquals("trial-01", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt"))));
+            assertEquals("trial-00", assertDoesNotThrow(() -> Files.readString(folder.resolve("model.txt.~1~"))));
 
             var unsaved = assertThrows(
                     SweepException.class, () -> Sweeps.tuner().trials(1).fit(mobula, "unsaved", writing));

@@ -3,16 +3,14 @@ package io.mobula.folders;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.code.Manifest;
-import io.mobula.code.Sha256;
 import io.mobula.folders.proto.FileEntry;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,16 +86,19 @@ final class Drafts implements AutoCloseable {
     }
 
     /** Its own failures are unchecked, which tells them from those of the source. */
-    private final class CheckedOutput extends DigestOutputStream {
+    private final class CheckedOutput extends FilterOutputStream {
+        private final FileChecksum checksum = new FileChecksum();
+        private long sizeBytes;
+
         CheckedOutput(OutputStream file) {
-            super(file, Sha256.algorithm());
+            super(file);
         }
 
         boolean fill(BlobFetcher source, FileEntry file) {
             try {
                 if (file.getSizeBytes() > 0)
                     source.fetch(new Manifest.Entry(file.getPath(), file.getSha256(), file.getSizeBytes()), this);
-                if (HexFormat.of().formatHex(digest.digest()).equals(file.getSha256())) return true;
+                if (sizeBytes == file.getSizeBytes() && checksum.value() == file.getChecksum()) return true;
                 lastMiss = "it has changed meanwhile";
             } catch (IOException missed) {
                 lastMiss = String.valueOf(missed.getMessage());
@@ -108,7 +109,9 @@ final class Drafts implements AutoCloseable {
         @Override
         public void write(byte[] bytes, int offset, int length) {
             try {
-                super.write(bytes, offset, length);
+                out.write(bytes, offset, length);
+                checksum.update(bytes, offset, length);
+                sizeBytes += length;
                 progress.accept(length);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);

@@ -37,6 +37,7 @@ public record FileCache(Path folder) {
     private static final long MAX_UNUSED_BYTES = 50L << 30;
     private static final int KEY_CHARS = 16;
     private static final String INDEX = ".index";
+    private static final String SEAL = "sealed";
 
     /** Closing any channel of a file ends this process's lock on it, so no second one may be opened. */
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
@@ -55,6 +56,23 @@ public record FileCache(Path folder) {
 
         boolean isReserved() throws IOException {
             return ownerOf(folder).isPresent();
+        }
+
+        /** Notes that the index describes the whole copy, so that the next program need not look at each file. */
+        void seal() throws IOException {
+            Files.write(folder.resolve(SEAL), new byte[0]);
+        }
+
+        /** Removes that note. It counts only if no folder has changed since, as it does when a tool cleans the cache. */
+        boolean takeSeal(FolderIndex index) throws IOException {
+            Optional<FileStatus> seal = FileStatus.of(folder.resolve(SEAL));
+            if (!Files.deleteIfExists(folder.resolve(SEAL)) || !index.isSaved()) return false;
+            for (String path : index.folders())
+                if (FileStatus.of(index.root().resolve(path))
+                        .filter(status ->
+                                status.changedNanos() <= seal.orElseThrow().modifiedNanos())
+                        .isEmpty()) return false;
+            return true;
         }
 
         void reserveFor(Path program) throws IOException {

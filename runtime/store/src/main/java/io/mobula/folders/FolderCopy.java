@@ -76,6 +76,9 @@ final class FolderCopy implements AutoCloseable {
     private FolderAuthority authority;
     private FolderPull changes;
 
+    /** The paths that may have changed since the survey. The index lacks those that do not travel. */
+    private final Set<String> touched = new HashSet<>();
+
     /** The paths that a process was seen to have open for appending. */
     private final Set<String> logs = new HashSet<>();
 
@@ -118,8 +121,14 @@ final class FolderCopy implements AutoCloseable {
 
     /** Notes the present state of the copy, whatever an earlier program has left in it. */
     void survey() throws IOException {
+        if (slot.takeSeal(index))
+            index.folders().forEach(path -> watch.add(path, index.root().resolve(path)));
+        else survey(Set.of(""));
+    }
+
+    private void survey(Set<String> paths) throws IOException {
         new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
-                .differences(Set.of(""), index)
+                .differences(paths, index)
                 .forEach(index::put);
     }
 
@@ -234,6 +243,8 @@ final class FolderCopy implements AutoCloseable {
         long news = watch.news();
         noteLogs();
         Set<String> suspects = watch.take(takes);
+        if (touched.size() < FolderScan.MAX_FILES) touched.addAll(suspects);
+        else touched.add("");
         try {
             for (int round = 1; !suspects.isEmpty(); round++) {
                 if (round > FolderPull.MAX_ROUNDS)
@@ -353,7 +364,10 @@ final class FolderCopy implements AutoCloseable {
         try (slot;
                 watch) {
             if (isFilled) withAuthority(() -> returnChanges(_ -> true));
-            else index.save(slot.index());
+            boolean isFree = isFilled && !slot.isReserved();
+            if (isFree) survey(touched);
+            index.save(slot.index());
+            if (isFree) slot.seal();
         } catch (IOException | RuntimeException failure) {
             LOG.warn("Could not close the copy {}: {}", slot.folder(), FileFailures.describe(failure));
         }

@@ -87,10 +87,14 @@ final class FolderPull {
         if (totalBytes >= BATCH_BYTES) target.cache.makeRoom(totalBytes);
         LongConsumer progress = reporter(totalBytes);
         try {
-            while (!due.isEmpty()) {
-                int before = due.size();
-                due.addAll(applyBatch(takeBatch(due), isShared, check, progress));
-                if (due.size() == before) LockSupport.parkNanos(CLAIM_POLL.toNanos());
+            // The files that other nodes were fetching come beside the next ones, so that both links work at once.
+            for (var waiting = new ArrayDeque<FileEntry>(); !due.isEmpty() || !waiting.isEmpty(); ) {
+                var batch = new ArrayList<FileEntry>();
+                while (!waiting.isEmpty() && batch.size() < Drafts.MAX_FILES) batch.add(waiting.remove());
+                batch.addAll(takeBatch(due));
+                List<FileEntry> later = applyBatch(batch, isShared, check, progress);
+                waiting.addAll(later);
+                if (later.size() == batch.size()) LockSupport.parkNanos(CLAIM_POLL.toNanos());
             }
         } finally {
             source.finish();

@@ -3,22 +3,24 @@ package io.mobula.folders;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
-import io.mobula.code.Blob;
 import io.mobula.code.Sha256;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +33,8 @@ import java.util.stream.Stream;
 /** One comparison of some paths of a folder with its index. */
 final class FolderScan {
     static final int MAX_FILES = 250_000;
+
+    private static final int PIECE_BYTES = 64 << 10;
 
     /** The handling of symbolic links. */
     enum Links {
@@ -48,11 +52,13 @@ final class FolderScan {
     private final Map<String, IndexedFile> found = new HashMap<>();
     private final Map<String, FileStatus> files = new HashMap<>();
     private final Set<Path> openFolders = new HashSet<>();
+    private FolderIndex hashes;
 
     FolderScan(FolderIndex index, Selection top, Links links, FolderWatch watch) {
         this.index = index;
         this.watch = watch;
         this.links = links;
+        hashes = index;
         selections.put("", top);
     }
 
@@ -60,15 +66,16 @@ final class FolderScan {
      * Returns the present state of the paths that differ from the index, which it does not change. A folder stands for
      * all that is in it.
      *
-     * @param hashes an index whose hashes hold for the files that have not changed since
+     * @param earlier an index whose hashes hold for the files that have not changed since
      */
-    List<IndexedFile> differences(Set<String> suspects, FolderIndex hashes) throws IOException {
+    List<IndexedFile> differences(Set<String> suspects, FolderIndex earlier) throws IOException {
+        hashes = earlier;
         if (!Files.isDirectory(index.root())) throw new IOException("the folder " + index.root() + " is gone");
         Set<String> tops = suspects.stream().map(this::withKnownParent).collect(Collectors.toSet());
         for (String top : tops) {
             if (Entries.hasAncestorIn(tops, top)) continue;
             if (top.isEmpty()) visitFolder(top);
-            else visit(top);
+            else visit(top, index.root().resolve(top));
             for (String path : index.below(top)) if (!found.containsKey(path)) add(Entries.absent(path));
         }
         try {
@@ -92,10 +99,14 @@ final class FolderScan {
 
     /** The choice for a path and all folders above it. */
     Selection.Choice choose(String path, FileKind kind) throws IOException {
+        return choose(path, index.root().resolve(path), kind);
+    }
+
+    private Selection.Choice choose(String path, Path place, FileKind kind) throws IOException {
         String parent = Entries.parent(path);
         if (!selections.containsKey(parent) && choose(parent, FileKind.FOLDER) == Selection.Choice.SKIP)
             return Selection.Choice.SKIP;
-        return selectionIn(parent).choose(index.root().resolve(path), kind);
+        return selectionIn(parent).choose(place, kind);
     }
 
     private Selection selectionIn(String folder) throws IOException {
@@ -106,26 +117,31 @@ final class FolderScan {
         return selections.get(folder);
     }
 
-    private void visit(String path) throws IOException {
-        Path place = index.root().resolve(path);
+    private void visit(String path, Path place) throws IOException {
         Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
         boolean leadsOut = status.isPresent() && status.get().kind() == FileKind.LINK && !staysLink(path);
         if (leadsOut) status = links == Links.SKIP_OUTWARD ? Optional.empty() : FileStatus.of(place);
-        FileKind kind = kindThatTravels(path, status.map(FileStatus::kind).orElse(FileKind.ABSENT));
-        add(kind == FileKind.LINK ? linkAt(path) : Entries.of(path, kind));
+        FileKind kind = kindThatTravels(
+                path, place, status.isEmpty() ? FileKind.ABSENT : status.get().kind());
+        if (kind == FileKind.FILE) addFile(path, status.orElseThrow());
+        else add(kind == FileKind.LINK ? linkAt(path) : Entries.of(path, kind));
         if (found.size() > MAX_FILES) throw tooMany();
         if (kind == FileKind.FOLDER) visitFolder(path);
-        if (kind != FileKind.FILE) return;
-        if (leadsOut) watch.add(path, place);
-        files.put(path, status.orElseThrow());
+        if (kind == FileKind.FILE && leadsOut) watch.add(path, place);
+    }
+
+    /** A changed file has its old entry until it is hashed. */
+    private void addFile(String path, FileStatus status) {
+        IndexedFile known = hashes.get(path);
+        found.put(path, known);
+        if (!status.isAsIn(known)) files.put(path, status);
     }
 
     /** A path that has travelled goes on doing so, or a new rule would look like its deletion. */
-    private FileKind kindThatTravels(String path, FileKind kind) throws IOException {
+    private FileKind kindThatTravels(String path, Path place, FileKind kind) throws IOException {
         FileKind known = index.kind(path);
         if (kind == FileKind.ABSENT || (known != FileKind.ABSENT && !Entries.isWithheld(known))) return kind;
-        Path place = index.root().resolve(path);
-        Selection.Choice choice = choose(path, kind);
+        Selection.Choice choice = choose(path, place, kind);
         if (choice == Selection.Choice.SKIP) return FileKind.ABSENT;
         if (Entries.isWithheld(known)) choice = Selection.Choice.WITHHOLD; // work may have deleted the rule
         if (kind != FileKind.FOLDER) return choice == Selection.Choice.SEND ? kind : FileKind.WITHHELD_FILE;
@@ -174,7 +190,7 @@ final class FolderScan {
                     "the link " + path + " leads to a folder that contains it. Name it in " + IgnoreRules.OWN_FILE);
         for (Path entry : entries) {
             String name = String.valueOf(entry.getFileName());
-            if (name.indexOf('\uFFFD') < 0) visit(Entries.child(path, name));
+            if (name.indexOf('\uFFFD') < 0) visit(Entries.child(path, name), entry);
             else if (selectionIn(path).choose(entry, FileKind.FILE) == Selection.Choice.SEND)
                 throw new IOException("the name of " + entry + " is not valid UTF-8. Rename it");
         }
@@ -186,14 +202,11 @@ final class FolderScan {
     }
 
     private IndexedFile hashed(String path, FileStatus status, IndexedFile known) {
-        if (status.isAsIn(known)) return known;
         boolean isSameFile = known.getEntry().getKind() == FileKind.FILE && known.getInode() == status.inode();
         IndexedFile.Builder file = IndexedFile.newBuilder().setInode(status.inode());
         if (status.isSettled()) file.setChangedNanos(status.changedNanos());
         try {
-            return file.setEntry(Entries.of(path, FileKind.FILE).toBuilder()
-                            .setSha256(Sha256.of(new Blob.InFile(index.root().resolve(path), status.sizeBytes())))
-                            .setSizeBytes(status.sizeBytes())
+            return file.setEntry(withContents(path, status.sizeBytes())
                             .setPermissions(status.mode() & FileStatus.PERMISSIONS)
                             .setModifiedNanos(status.modifiedNanos())
                             .setIdentity(
@@ -209,6 +222,24 @@ final class FolderScan {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    private FileEntry.Builder withContents(String path, long sizeBytes) throws IOException {
+        MessageDigest hash = Sha256.algorithm();
+        var checksum = new FileChecksum();
+        byte[] piece = new byte[(int) Math.min(PIECE_BYTES, sizeBytes)];
+        try (InputStream in = Files.newInputStream(index.root().resolve(path))) {
+            for (long left = sizeBytes; left > 0; left -= piece.length) {
+                int length = (int) Math.min(piece.length, left);
+                if (in.readNBytes(piece, 0, length) < length) throw new EOFException(path);
+                hash.update(piece, 0, length);
+                checksum.update(piece, 0, length);
+            }
+        }
+        return Entries.of(path, FileKind.FILE).toBuilder()
+                .setSha256(HexFormat.of().formatHex(hash.digest()))
+                .setChecksum(checksum.value())
+                .setSizeBytes(sizeBytes);
     }
 
     private IOException tooMany() {

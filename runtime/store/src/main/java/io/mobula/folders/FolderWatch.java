@@ -21,7 +21,8 @@ final class FolderWatch implements AutoCloseable {
     private static final int MAX_PATHS = 100_000;
     private static final Logger LOG = LazyLogger.of(FolderWatch.class);
 
-    private Optional<Inotify> kernel;
+    private volatile Optional<Inotify> kernel;
+    private volatile boolean isDraining;
     private final Map<Integer, Set<String>> watched = new HashMap<>();
     private final Set<String> suspects = new HashSet<>();
 
@@ -31,7 +32,7 @@ final class FolderWatch implements AutoCloseable {
     /** The files that were created or first written since {@link #takeOpened}, and not closed. */
     private final Set<String> opened = new HashSet<>();
 
-    private long news;
+    private volatile long news;
 
     private FolderWatch(Optional<Inotify> kernel) {
         this.kernel = kernel;
@@ -58,9 +59,20 @@ final class FolderWatch implements AutoCloseable {
     }
 
     /** A number that has grown if anything may have changed. */
-    synchronized long news() {
-        if (kernel.isPresent()) kernel.get().drain(this::note);
-        else suspect("");
+    long news() {
+        // In this order: a thread that has emptied the queue may not have counted its events yet.
+        Optional<Inotify> queue = kernel;
+        if (queue.isPresent() && queue.get().isEmpty() && !isDraining) return news;
+        return drain();
+    }
+
+    private synchronized long drain() {
+        isDraining = true;
+        try {
+            kernel.ifPresentOrElse(queue -> queue.drain(this::note), () -> suspect(""));
+        } finally {
+            isDraining = false;
+        }
         return news;
     }
 
@@ -92,7 +104,7 @@ final class FolderWatch implements AutoCloseable {
     }
 
     synchronized void suspect(String path) {
-        news++;
+        news = news + 1;
         suspects.add(suspects.size() < MAX_PATHS ? path : "");
     }
 

@@ -2,12 +2,14 @@ package io.mobula.folders;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -31,6 +33,7 @@ final class Inotify implements AutoCloseable {
 
     private static final int DELETED = 0x200;
     private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
+    private static final short READABLE = 1;
     private static final int HEAD_BYTES = 16;
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -40,6 +43,9 @@ final class Inotify implements AutoCloseable {
             function("inotify_add_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT));
     private static final MethodHandle READ =
             function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG));
+
+    private static final MethodHandle POLL = function(
+            "poll", FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT), Linker.Option.critical(false));
 
     /** @param name empty if the event is about the watched path itself */
     record Event(int watch, int mask, String name) {
@@ -51,13 +57,18 @@ final class Inotify implements AutoCloseable {
     private final int descriptor;
     private final MemorySegment buffer = Arena.ofAuto().allocate(BUFFER_BYTES, HEAD_BYTES);
 
+    /** A {@code pollfd}. Nobody reads the answer in it, so all threads share it. */
+    private final MemorySegment request = Arena.ofAuto().allocate(JAVA_LONG);
+
     private Inotify(int descriptor) {
         this.descriptor = descriptor;
+        request.set(JAVA_INT, 0, descriptor);
+        request.set(JAVA_SHORT, Integer.BYTES, READABLE);
     }
 
-    private static MethodHandle function(String name, FunctionDescriptor type) {
+    private static MethodHandle function(String name, FunctionDescriptor type, Linker.Option... options) {
         Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
+        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type, options);
     }
 
     /** Empty if the user has too many queues. */
@@ -79,6 +90,17 @@ final class Inotify implements AutoCloseable {
             return watch < 0 ? OptionalInt.empty() : OptionalInt.of(watch);
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** Any thread may call this method, also beside the others. */
+    boolean isEmpty() {
+        try {
+            return (int) POLL.invokeExact(request.address(), 1L, 0) == 0;
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        } finally {
+            Reference.reachabilityFence(request);
         }
     }
 

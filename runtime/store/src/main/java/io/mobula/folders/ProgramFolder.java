@@ -44,14 +44,15 @@ class ProgramFolder implements FolderSource {
     public Listing list() throws IOException {
         var entries = new HashMap<String, FileEntry>();
         ListRequest.Builder request = ListRequest.newBuilder().setAfter(position.orElse(0));
-        if (position.isEmpty()) request.addAllDigests(FolderDigests.of(copy.entries()));
+        if (position.isEmpty()) request.addAllDigests(copy.digests());
         while (true) {
             FileReply reply = link.ask(subject.toBuilder().setList(request));
             ListPage page = reply.getPage();
             if (request.getDigestsCount() > 0) {
                 Set<Integer> equal = Set.copyOf(page.getComparison().getEqualPartsList());
-                for (String path : copy.below(""))
-                    if (!equal.contains(FolderDigests.partOf(path))) entries.put(path, Entries.absent(path));
+                for (int part = 0; part < IndexPart.COUNT; part++)
+                    if (!equal.contains(part))
+                        copy.pathsOfPart(part).forEach(path -> entries.put(path, Entries.absent(path)));
                 request.clearDigests().setComparison(page.getComparison());
             }
             for (FileEntry entry : page.getEntriesList()) {

@@ -104,7 +104,7 @@ record SavedChanges(FileStorage storage, String prefix) {
         }
     }
 
-    /** Copies the newest bytes of a path, so the caller must check their hash. */
+    /** Copies the newest bytes of a path, so the caller must check them. */
     void fetch(Manifest.Entry file, OutputStream into) throws IOException {
         for (byte[] record : storage.journal().read(prefix + nameOf(file.name()), 0))
             new SavedContents(storage.values()).copy(SavedBytes.parseFrom(record), into);

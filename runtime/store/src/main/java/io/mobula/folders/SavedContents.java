@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.code.Blob;
-import io.mobula.code.Sha256;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
 import io.mobula.durable.PatientValues;
@@ -19,9 +18,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,29 +35,30 @@ record SavedContents(DurableValues values) {
     Optional<SavedBytes> save(Path root, FileEntry entry) {
         SavedBytes.Builder saved = SavedBytes.newBuilder();
         if (entry.getKind() != FileKind.FILE) return Optional.of(saved.build());
-        MessageDigest hash = Sha256.algorithm();
+        var checksum = new FileChecksum();
         try (InputStream in = Files.newInputStream(root.resolve(entry.getPath()))) {
             if (entry.getSizeBytes() <= SavedValue.MOST_INLINE_BYTES) {
-                saved.setSmall(ByteString.copyFrom(in.readNBytes((int) entry.getSizeBytes())));
-                hash.update(saved.getSmall().asReadOnlyByteBuffer());
+                byte[] bytes = in.readNBytes((int) entry.getSizeBytes());
+                checksum.update(bytes, 0, bytes.length);
+                saved.setSmall(ByteString.copyFrom(bytes));
             } else
                 for (long left = entry.getSizeBytes(); left > 0; left -= PIECE_BYTES)
-                    saved.addPieces(savePiece(in, (int) Math.min(left, PIECE_BYTES), hash));
+                    saved.addPieces(savePiece(in, (int) Math.min(left, PIECE_BYTES), checksum));
         } catch (NoSuchFileException deleted) {
             return Optional.empty();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        if (HexFormat.of().formatHex(hash.digest()).equals(entry.getSha256())) return Optional.of(saved.build());
+        if (checksum.value() == entry.getChecksum()) return Optional.of(saved.build());
         var _ = release(saved.build());
         return Optional.empty();
     }
 
-    private SavedBytes.Piece.Builder savePiece(InputStream in, int length, MessageDigest hash) throws IOException {
+    private SavedBytes.Piece.Builder savePiece(InputStream in, int length, FileChecksum checksum) throws IOException {
         byte[] random = new byte[RANDOM_BYTES];
         ThreadLocalRandom.current().nextBytes(random);
         byte[] piece = Arrays.copyOf(random, RANDOM_BYTES + length);
-        hash.update(piece, RANDOM_BYTES, in.readNBytes(piece, RANDOM_BYTES, length));
+        checksum.update(piece, RANDOM_BYTES, in.readNBytes(piece, RANDOM_BYTES, length));
         DurableValue value = new PatientValues(values).save(new Blob.InSegment(MemorySegment.ofArray(piece)));
         return SavedBytes.Piece.newBuilder().setSha256(value.sha256()).setSizeBytes(value.sizeBytes());
     }

@@ -44,9 +44,10 @@ sealed interface Selection {
     record ByRules(IgnoreRules all, IgnoreRules withoutGit, Choice forIgnored, boolean isIgnored) implements Selection {
         @Override
         public Choice choose(Path entry, FileKind kind) {
-            if (ignores(withoutGit, entry, kind) || (kind == FileKind.FOLDER && IgnoreRules.neverTravels(entry)))
-                return Choice.SKIP;
-            return forIgnored != Choice.SEND && (isIgnored || ignores(all, entry, kind)) ? forIgnored : Choice.SEND;
+            boolean isNamed = ignores(all, entry, kind);
+            if ((isNamed || all.hasExceptions()) && ignores(withoutGit, entry, kind)) return Choice.SKIP;
+            if (kind == FileKind.FOLDER && IgnoreRules.neverTravels(entry)) return Choice.SKIP;
+            return isIgnored || isNamed ? forIgnored : Choice.SEND;
         }
 
         private static boolean ignores(IgnoreRules rules, Path entry, FileKind kind) {

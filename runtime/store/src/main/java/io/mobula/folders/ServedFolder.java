@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** A folder of the program, with the order of its changes. It is first read when an executor asks. Thread safety: any thread. */
 final class ServedFolder {
@@ -40,10 +41,6 @@ final class ServedFolder {
 
     private final Map<String, Integer> positions = new HashMap<>();
     private final Set<String> withheld = new HashSet<>();
-
-    /** Empty until an executor asks, and after each change. */
-    private List<Long> digests = List.of();
-
     private boolean isRead;
 
     ServedFolder(Source source, FolderWatch watch, ProcessId program) {
@@ -62,29 +59,42 @@ final class ServedFolder {
     synchronized void refresh() throws IOException {
         Set<String> suspects = watch.take(_ -> true);
         if (suspects.isEmpty()) return;
-        FolderIndex hashes = isRead ? index : FolderIndex.read(source.savedIndex, source.root);
         try {
-            for (IndexedFile file : scan().differences(suspects, hashes)) {
-                record(file);
-                if (!isRead) hashes.put(file);
-            }
+            if (isRead) scan().differences(suspects, index).forEach(this::record);
+            else readFirst();
         } catch (IOException | RuntimeException failure) {
             suspects.forEach(watch::suspect);
             throw failure;
         }
-        if (isRead) return;
+    }
+
+    /** Hashes only the files that have changed since the last program. */
+    private void readFirst() throws IOException {
+        FolderIndex earlier = FolderIndex.read(source.savedIndex, source.root);
+        for (IndexedFile file : scan().differences(Set.of(""), earlier)) {
+            index.put(file);
+            noteEntry(file.getEntry());
+            announce(file.getEntry().getPath());
+            if (!earlier.has(file)) earlier.put(file);
+        }
         isRead = true;
-        for (String path : hashes.below(""))
-            if (index.kind(path) == FileKind.ABSENT) hashes.put(FolderIndex.plain(Entries.absent(path)));
-        hashes.save(source.savedIndex);
+        List<Long> before = earlier.digests();
+        List<Long> now = index.digests();
+        for (int part = 0; part < IndexPart.COUNT; part++)
+            if (!before.get(part).equals(now.get(part)))
+                earlier.pathsOfPart(part).forEach(path -> earlier.put(index.get(path)));
+        earlier.save(source.savedIndex);
+    }
+
+    private void noteEntry(FileEntry entry) {
+        if (Entries.isWithheld(entry)) withheld.add(entry.getPath());
+        else if (!withheld.isEmpty()) withheld.remove(entry.getPath());
     }
 
     synchronized void record(IndexedFile file) {
         FileEntry before = index.entry(file.getEntry().getPath());
         index.put(file);
-        digests = List.of();
-        if (Entries.isWithheld(file.getEntry())) withheld.add(before.getPath());
-        else withheld.remove(before.getPath());
+        noteEntry(file.getEntry());
         if (before.getKind() == FileKind.FILE && index.find(before.getSha256()).isEmpty())
             holders.forget(before.getSha256());
         if (!before.equals(file.getEntry())) announce(before.getPath());
@@ -104,7 +114,7 @@ final class ServedFolder {
         if (request.getDigestsCount() > 0) {
             comparison = Comparison.newBuilder()
                     .setPosition(log.size())
-                    .addAllEqualParts(FolderDigests.equal(request.getDigestsList(), digests()))
+                    .addAllEqualParts(equalParts(request.getDigestsList()))
                     .build();
             page.setComparison(comparison);
         }
@@ -113,7 +123,7 @@ final class ServedFolder {
         int bytes = 0;
         for (int at = Math.clamp(request.getAfter(), 0, log.size()); at < log.size(); at++) {
             String path = log.get(at);
-            boolean isKnown = at < comparison.getPosition() && equalParts.get(FolderDigests.partOf(path));
+            boolean isKnown = at < comparison.getPosition() && equalParts.get(IndexPart.numberOf(path));
             if (path.isEmpty() || (isKnown && !withheld.contains(path))) continue;
             if (bytes > MAX_PAGE_BYTES) return page.setPosition(at).setHasMore(true);
             FileEntry entry = index.entry(path);
@@ -123,8 +133,11 @@ final class ServedFolder {
         return page;
     }
 
-    private List<Long> digests() {
-        if (digests.isEmpty()) digests = FolderDigests.of(index.entries());
-        return digests;
+    private List<Integer> equalParts(List<Long> ofCopy) {
+        List<Long> own = index.digests();
+        return IntStream.range(0, Math.min(own.size(), ofCopy.size()))
+                .filter(part -> own.get(part).equals(ofCopy.get(part)))
+                .boxed()
+                .toList();
     }
 }

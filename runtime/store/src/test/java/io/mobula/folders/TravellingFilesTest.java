@@ -23,6 +23,7 @@ import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,6 +92,21 @@ class TravellingFilesTest {
         Files.move(project.resolve("data/1"), project.resolve("renamed"));
         assertEquals(contents(project), contents(cluster.node(1).workingFolder()));
         assertEquals(3, cluster.bytesFromProgram.get());
+    }
+
+    @Test
+    void theNextProgramFindsNoScratchFileInTheCopyAndNoGap() throws IOException {
+        write(project, ".mobulaignore", "scratch/");
+        write(project, "data/a", "1");
+        Path copy = cluster.node(1).workingFolder();
+        write(copy, "scratch/b", "2");
+        start();
+        assertEquals(contents(project), contents(cluster.node(1).workingFolder()));
+
+        start();
+        Files.setLastModifiedTime(copy.resolveSibling("sealed"), FileTime.fromMillis(0));
+        Files.delete(copy.resolve("data/a"));
+        assertEquals(contents(project), contents(cluster.node(1).workingFolder()));
     }
 
     @Test

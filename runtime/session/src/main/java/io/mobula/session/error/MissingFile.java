@@ -30,6 +30,7 @@ final class MissingFile {
                     ? "A relative path begins in the folder of the process on " + node
                             + ". `mobula run` sends the program's folder there, but files that Git ignores need the line '"
                             + Consent.LINE + "' in " + Consent.FILE
+                            + ". For a file in the node's own folder, set MOBULA_FILES=off"
                     : "The file is not on " + node;
             return ". " + where + (relative ? ". Or read" : ". Read")
                     + " the file in the program and capture its contents, or name a path that every node has";
