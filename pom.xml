@@ -3,17 +3,13 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.mobula</groupId>
   <artifactId>mobula</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Mobula</name>
   <description>A distributed compute framework for the JVM: tasks, actors, objects, workflows, and the ML libraries on top.</description>
 
   <modules>
     <module>build/bom</module>
-    <module>build/relocated/api.xml</module>
-    <module>build/relocated/cluster-config.xml</module>
-    <module>build/relocated/ml-lib.xml</module>
-    <module>build/relocated/runtime.xml</module>
     <module>api</module>
     <module>cluster-config</module>
     <module>runtime</module>
@@ -28,6 +24,9 @@
 
   <!-- All versions are set here, or in build/bom/pom.xml if users' programs need them too. -->
   <properties>
+    <!-- Mobula's version. Change it with `bin/tool version`, which also renews its copies. -->
+    <revision>0.5.0-SNAPSHOT</revision>
+
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-25T00:00:00Z</project.build.outputTimestamp>
@@ -527,6 +526,26 @@
             <goals>
               <goal>jar</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Maven 3 would install the POMs with the name of the property `revision` in place of its value. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <executions>
+          <execution>
+            <id>version</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
           </execution>
         </executions>
       </plugin>

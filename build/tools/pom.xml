@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.mobula</groupId>
     <artifactId>mobula</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>mobula-build-tools</artifactId>
@@ -28,6 +28,23 @@
           <!-- The tests of the delivery and of other clients take minutes, and print their progress. -->
           <redirectTestOutputToFile>false</redirectTestOutputToFile>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>earlier-coordinates</id>
+            <phase>install</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${jdk.tools}java</executable>
+              <commandlineArgs>${build.tool} earlier-coordinates "${settings.localRepository}"</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

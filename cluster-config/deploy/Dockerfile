@@ -1,5 +1,5 @@
 # An image that runs one node. Build it in a clone, and add `--target python` for the variant with Python and uv:
-#   ./mobula package /tmp/image && docker build -t mobula -f cluster-config/deploy/Dockerfile /tmp/image
+#   ./mobula package /tmp/image && docker build -t mobula:0.5.0-SNAPSHOT -f cluster-config/deploy/Dockerfile /tmp/image
 
 # Debian or Ubuntu, with a JDK 25 on the PATH.
 ARG BASE=docker.io/library/eclipse-temurin:25-jdk-noble
@@ -19,10 +19,12 @@ RUN apt-get update \
     && useradd --no-log-init --uid 10001 --gid 10001 --create-home --home-dir /var/lib/mobula mobula
 COPY --from=kubectl /bin/kubectl /usr/local/bin/kubectl
 
+ARG VERSION=0.5.0-SNAPSHOT
+LABEL org.opencontainers.image.version=$VERSION
 # The AOT caches fit only this JDK, so they are made here.
 RUN --mount=type=bind,target=/context \
     mkdir /opt/mobula \
-    && tar -xzf /context/mobula-*.tar.gz -C /opt/mobula --strip-components 1 --no-same-owner \
+    && tar -xzf "/context/mobula-$VERSION.tar.gz" -C /opt/mobula --strip-components 1 --no-same-owner \
     && /opt/mobula/bin/make-aot
 
 # Mount the node's settings, token and certificates at /etc/mobula.

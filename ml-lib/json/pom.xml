@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.mobula</groupId>
     <artifactId>mobula-ml-modules</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>mobula-json</artifactId>
   <name>Mobula JSON</name>

@@ -2,5 +2,6 @@ apiVersion: v2
 name: mobula
 description: A Mobula cluster with control nodes and workers
 type: application
-version: 0.2.0
+version: 0.5.0-SNAPSHOT
+appVersion: 0.5.0-SNAPSHOT
 kubeVersion: ">=1.27.0-0"

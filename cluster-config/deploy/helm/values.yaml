@@ -1,5 +1,5 @@
-# The image from ../Dockerfile, in a registry that the cluster can reach.
-image: mobula:0.1.0-SNAPSHOT
+# The image from ../Dockerfile, in a registry that the cluster can reach. The default is mobula, tagged with the chart's version.
+image: ""
 imagePullSecrets: []
 
 # The Secret with the cluster's id, token and CA. It is made if it does not exist, and stays after `helm uninstall`.

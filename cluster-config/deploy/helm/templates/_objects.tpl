@@ -43,7 +43,7 @@ kind: ServiceAccount
 
 {{/* The fields that all containers share. */}}
 {{- define "mobula.container" -}}
-image: {{ .Values.image | quote }}
+image: {{ .Values.image | default (print "mobula:" .Chart.AppVersion) | quote }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

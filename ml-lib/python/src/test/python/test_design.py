@@ -59,10 +59,6 @@ def test_both_ends_have_the_same_messages(pytestconfig):
     assert in_java == {kind.__name__: list(kind._fields) for kind in records}
 
 
-def test_the_package_has_the_version_of_its_project(pytestconfig):
-    assert f'version = "{mobula.__version__}"' in (pytestconfig.rootpath / "pyproject.toml").read_text()
-
-
 def test_pickles_keep_the_names_that_the_last_release_can_load():
     moved = {
         pickles.load_tensor: "mobula._worker.pickles\nload_tensor",

@@ -7,7 +7,7 @@ from mobula._settings import changes as _changes  # noqa: F401 - it must see the
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker
 
-__version__ = "0.1.0.dev0"
+__version__ = "0.5.0.dev0"
 
 if TYPE_CHECKING:
     from mobula import actor as actor

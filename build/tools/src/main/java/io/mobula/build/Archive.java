@@ -70,7 +70,7 @@ final class Archive {
         if (Jars.lackDashboard(checkout))
             throw new Failure("The archive needs the dashboard, which could not be built.");
 
-        String version = Xml.text(checkout.resolve("pom.xml"), "/project/version");
+        String version = Version.of(checkout).name();
         Path top = Files.createDirectory(Cleanup.temporaryFolder("package").resolve("mobula-" + version));
         Licences.write(checkout, top.resolve("LICENCES.txt"), modules); // It builds the modules, too.
         for (String path : CONTENTS) Folders.copy(checkout.resolve(path), top.resolve(path));

@@ -38,7 +38,7 @@ final class Installation {
         Path log = checkout.resolve("target/install.log");
         new Maven(checkout).build(log, Dashboard::repeatIfMissing, "-Dmaven.test.skip=true", words, "install");
         System.err.println("Installed in " + time + ".");
-        String version = Xml.text(checkout.resolve("pom.xml"), "/project/version");
+        String version = Version.of(checkout).name();
         for (String artifact : ARTIFACTS) IO.println("io.mobula:mobula-" + artifact + ":" + version);
     }
 }

@@ -33,11 +33,14 @@ final class Main {
             case "site" -> Site.build(checkout, words);
             case "test" -> ModuleTests.run(checkout, words);
             case "verify" -> Verify.run(checkout, words);
+            // A developer calls this through bin/tool.
+            case "version" -> Version.set(checkout, words);
             // The scripts, the POMs and the build of the wheel call these.
             case "jars" -> Jars.build(checkout, words);
             case "module" -> ModuleJars.buildOptional(checkout, words.getFirst());
             case "example" -> ModuleJars.buildExample(checkout, words.getFirst());
             case "licences" -> Licences.write(checkout, Path.of(words.getFirst()), List.of());
+            case "earlier-coordinates" -> EarlierCoordinates.install(checkout, Path.of(words.getFirst()));
             case "dashboard" -> new Dashboard(checkout).run(words);
             case "python-environment" -> PythonEnvironment.run(checkout, words);
             case "conda-programs" -> IO.println(CondaPrograms.install(words));

@@ -17,8 +17,8 @@ final class ModuleJars {
     static void buildOptional(Checkout checkout, String name) throws IOException {
         Path fresh = Jars.newFolder(checkout.dist());
         Path module = build(checkout, "the module " + name, "ml-lib/" + name);
-        for (Path jar : Folders.list(module.resolve("target"), "mobula-" + name + "-*[0-9T].jar"))
-            Files.copy(jar, fresh.resolve(jar.getFileName()));
+        String own = "mobula-" + name + "-" + Version.of(checkout).name() + ".jar";
+        Files.copy(module.resolve("target", own), fresh.resolve(own));
         for (String entry : Files.readString(module.resolve(LIBRARIES)).strip().split(File.pathSeparator, -1)) {
             Path jar = Path.of(entry);
             if (!entry.isEmpty() && !Files.exists(checkout.dist().resolve("lib").resolve(jar.getFileName())))
