@@ -23,8 +23,8 @@ def java() -> list[str]:
 def launcher() -> list[str]:
     """The `mobula` script: that of the wheel, of the clone that holds this package, or else the one on PATH."""
     package = Path(__file__).resolve().parent
-    if (package / "_dist").is_dir():
-        return _with_uv(["bash", str(_aot.prepared(package / "_dist") / "mobula")])
+    if (dist := _joined_parts(package) or package / "_dist").is_dir():
+        return _with_uv(["bash", str(_aot.prepared(dist) / "mobula")])
     for root in package.parents[5:6]:
         if (root / "bin" / "common.sh").is_file():
             return ["bash", str(root / "mobula")]
@@ -35,6 +35,21 @@ def launcher() -> list[str]:
             "This package has no `mobula` command. Install the wheel, or give connect() the URL of the control API",
         )
     return [on_path]
+
+
+def _joined_parts(package: Path) -> Path | None:
+    """The folder that the wheels of a split build share, in place of `_dist`. Each part leaves a file with its name."""
+    listed = package / "_parts.txt"
+    if not listed.exists():
+        return None
+    parts = [package.parent / path for path in listed.read_text().split()]
+    if missing := ", ".join(part.name for part in parts if not part.exists()):
+        raise MobulaError(
+            "NO_CLUSTER",
+            f"These parts of Mobula in {package.parent} are missing or from another build: {missing}."
+            " Install all wheels of one build there, with `pip install --force-reinstall`",
+        )
+    return parts[0].parent
 
 
 def _with_uv(command: list[str]) -> list[str]:

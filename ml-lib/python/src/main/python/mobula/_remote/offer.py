@@ -20,7 +20,7 @@ for folder in sys.path:
 """
 """Prints the version, the package folders and the packages of a node's own interpreter."""
 _OF_INTERPRETER = ("PYTHONHASHSEED", "PYTHONOPTIMIZE", "PYTHONUTF8", "PYTHONWARNINGS", "PYTHONINTMAXSTRDIGITS")
-_TOOLS = {"mobula", "uv", "pip", "cloudpickle"}
+_TOOLS = ("mobula-", "mobula_part_", "uv-", "pip-", "cloudpickle-")
 """A node does not need these packages in the program's versions."""
 
 
@@ -34,7 +34,7 @@ def setup() -> dict[str, str]:
         "interpreter": sys.executable,
         "collect": str(Path(module_path.__file__).with_name("installation.py")),
         "package folders": _list(folders),
-        "packages": _list([PYTHON, *(one.name for one in packages if one.name.partition("-")[0] not in _TOOLS)]),
+        "packages": _list([PYTHON, *(one.name for one in packages if not one.name.startswith(_TOOLS))]),
         "describe": _DESCRIBE,
         "path": _list(map(os.path.abspath, sys.path)),
         "own": _list(folder for folder in own if folder.is_dir()),

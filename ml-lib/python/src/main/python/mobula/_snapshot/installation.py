@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 _NOT_OF_LIBRARY = re.compile(r"(site|dist)-packages|test|idlelib|ensurepip|config-\d.*|sitecustomize\.py")
-_NOT_FOR_WORKERS = re.compile(r"mobula(-.*\.dist-info)?")
+_NOT_FOR_WORKERS = re.compile(r"mobula(\.parts|(-|_part_).*\.dist-info)?")
 _OF_NODE = re.compile(r"lib(c|m|mvec|dl|rt|pthread|util|resolv|cuda|nvidia-.*)\.so.*|ld-.*")
 """The C library must fit the node's loader, and a GPU's library its driver."""
 _FILES_PER_COMMAND = 200
@@ -71,7 +71,12 @@ def _native_libraries(folders: list[Path]) -> Iterable[Path]:
         return base.glob("lib/*.dylib")
     if (base / "node-packages.txt").exists():  # a copy, as a submitted script has
         return base.glob("lib/*.so*")
-    modules = [one for folder in folders for one in folder.rglob("*.so") if not one.is_relative_to(folder / "mobula")]
+    modules = [
+        one
+        for folder in folders
+        for one in folder.rglob("*.so")
+        if not _NOT_FOR_WORKERS.fullmatch(one.relative_to(folder).parts[0])
+    ]
     users = [_BINARY, *map(str, modules)]
     names: set[str] = set()
     for start in range(0, len(users), _FILES_PER_COMMAND):

@@ -45,7 +45,7 @@ final class Verify {
                                         those classes of the other parts that have the tag drill
               --drills     The parts upgrade, drills, pipeline-drills and console.
               --network    Faulty networks: partitions, firewalls, delay and replaced hosts. It needs Linux.
-              --delivery   What users receive: the archive, the wheel, and the Maven artifacts in a project of its own.
+              --delivery   What users receive: the archive, the wheels, and the Maven artifacts in a project of its own.
               --clients [NAME ...]
                            The control API, the exports of sweeps and the lineage events, with clients that others have written.
                            It needs PyPI. The names are fuzz, python, ray, traces, exports, lineage, prometheus and alerts.

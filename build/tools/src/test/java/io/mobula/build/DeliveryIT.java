@@ -19,8 +19,10 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests Mobula as users receive it: as an archive, as a wheel, and as artifacts in a Maven repository. */
+/** Tests Mobula as users receive it: as an archive, as wheels, and as artifacts in a Maven repository. */
 @EnabledIfSystemProperty(named = "tests.delivery", matches = "true", disabledReason = "run: mobula verify --delivery")
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
 class DeliveryIT {
@@ -73,8 +75,15 @@ class DeliveryIT {
     }
 
     @Test
-    void theWheelForLinuxNeedsNeitherJavaNorUv() throws IOException {
-        var wheel = InstalledWheel.build(outside, "");
+    void theWheelsForLinuxFitPyPiAndNeedNeitherJavaNorUv() throws IOException {
+        var wheel = InstalledWheel.inParts(outside);
+        List<Path> files = Folders.list(outside.folder(), "*.whl");
+        assertEquals(4, files.size());
+        for (Path file : files) assertTrue(Files.size(file) <= 100_000_000, file::toString);
+        Version version = Version.of(CHECKOUT);
+        assertTrue(wheel.name().startsWith("mobula-" + version.inPython() + "-"), wheel.name());
+        String said = String.join("\n", Outside.run(wheel.mobula("version")));
+        assertTrue(said.startsWith("mobula " + version.name() + ", "), said);
         assertTrue(wheel.name().matches(".*-py3-none-(manylinux_2_\\d+|linux)_\\w+\\.whl"), wheel.name());
         assertTrue(wheel.licences().startsWith(licencesOfArchive() + "\nThe Java runtime"));
         assertTrue(Files.readString(wheel.dist().resolve("java/legal/java.base/LICENSE"))
@@ -99,7 +108,7 @@ class DeliveryIT {
 
     @Test
     void theWheelForAnySystemUsesTheInstalledJdk() throws IOException {
-        var wheel = InstalledWheel.build(outside, "any");
+        var wheel = InstalledWheel.wholeWithoutJava(outside);
         assertTrue(wheel.name().endsWith("-py3-none-any.whl"), wheel.name());
         assertEquals(licencesOfArchive(), wheel.licences());
         assertEquals(List.of(wheel.dist().resolve("lib")), Folders.list(wheel.dist(), "*"));
@@ -147,10 +156,27 @@ class DeliveryIT {
         assertTrue(submitted.stream().anyMatch(line -> line.contains(expected)), submitted::toString);
     }
 
+    /** The first release had other names for its artifacts, and no BOM. */
+    @ParameterizedTest
+    @ValueSource(strings = {"the BOM", "mobula-ml", "ml-lib"})
+    void aProjectThatNamesTheEarlierVersionGetsThisOne(String named) throws IOException {
+        String version = Version.of(CHECKOUT).name();
+        String direct = "<artifactId>" + named + "</artifactId><version>" + version + "</version>";
+        String pom = named.equals("the BOM")
+                ? pom()
+                : pom().replaceAll("(?s)<dependencyManagement>.*</dependencyManagement>", "")
+                        .replace("<artifactId>mobula-ml</artifactId>", direct)
+                        .replace("<scope>runtime</scope>", "<version>" + version + "</version>");
+        write("pom.xml", pom.replace(version, EarlierCoordinates.VERSION));
+        String jars = resolveClassPath();
+        for (String artifact : List.of("api", "tune", "runtime"))
+            assertTrue(jars.contains("mobula-" + artifact + "-" + version + ".jar"), jars);
+        assertFalse(jars.contains(EarlierCoordinates.VERSION), jars);
+    }
+
     @Test
     void checkpointsWorkWithoutTheRuntime() throws IOException {
         write("pom.xml", pom().replace("mobula-runtime", "mobula-api"));
-        maven("org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath", "-Dmdep.outputFile=jars");
         write("Reader.java", """
                 record Weights(float[] values) {}
 
@@ -159,8 +185,7 @@ class DeliveryIT {
                     IO.println(format.read(Weights.class, format.write(new Weights(new float[] {42}))).values()[0]);
                 }
                 """);
-        String jars = Files.readString(outside.folder().resolve("jars"));
-        List<String> said = outside.run(Checkout.JAVA, "-cp", jars, "Reader.java");
+        List<String> said = outside.run(Checkout.JAVA, "-cp", resolveClassPath(), "Reader.java");
         assertTrue(said.contains("42.0"), said::toString);
     }
 
@@ -205,6 +230,11 @@ class DeliveryIT {
                 .results()
                 .map(block -> block.group(1))
                 .toList();
+    }
+
+    private String resolveClassPath() throws IOException {
+        maven("org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath", "-Dmdep.outputFile=jars");
+        return Files.readString(outside.folder().resolve("jars"));
     }
 
     private void maven(String... goal) {

@@ -8,29 +8,40 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A wheel in a new virtual environment, which is not activated. Its programs find no Java, Python or uv on their PATH.
+ * Mobula in a new virtual environment, which is not activated. Its programs find no Java, Python or uv on their PATH.
  *
- * @param name the name of the wheel's file
+ * @param name the file name of the wheel {@code mobula}
  * @param dist the installed folder with the jars
  */
 record InstalledWheel(Outside outside, String name, Path dist) {
     /** The space shows whether the scripts quote their paths. */
     private static final String ENVIRONMENT = "my venv";
 
-    /** @param kind the value of {@code MOBULA_WHEEL} */
-    static InstalledWheel build(Outside outside, String kind) throws IOException {
-        Path folder = outside.folder().toRealPath();
+    /** The wheels of {@code mobula package --wheels}. pip is given only the first, and finds its parts. */
+    static InstalledWheel inParts(Outside outside) throws IOException {
+        Outside.run(CHECKOUT.mobula("package", "--wheels", outside.folder()).withoutVariable("MOBULA_WHEEL"));
+        return install(outside);
+    }
+
+    static InstalledWheel wholeWithoutJava(Outside outside) throws IOException {
         Path pip = PythonEnvironment.programs(CHECKOUT, List.of("tools")).resolve("pip");
         Outside.run(outside.command(pip, "wheel", "--quiet", "--no-deps", CHECKOUT.root())
-                .variable("MOBULA_WHEEL", kind));
+                .variable("MOBULA_WHEEL", "any"));
+        return install(outside);
+    }
+
+    private static InstalledWheel install(Outside outside) throws IOException {
+        Path folder = outside.folder().toRealPath();
         Path wheel = Folders.list(folder, "mobula-*.whl").getFirst();
         Path environment = folder.resolve(ENVIRONMENT);
         outside.run("python3", "-m", "venv", environment);
-        Outside.run(PythonEnvironment.pipInstall(environment, wheel));
+        Outside.run(PythonEnvironment.pipInstall(environment, "--find-links", folder, wheel));
         linkOtherPrograms(Files.createDirectory(folder.resolve("path")));
         Path library = Folders.list(environment.resolve("lib"), "python3*").getFirst();
-        return new InstalledWheel(
-                outside, wheel.getFileName().toString(), library.resolve("site-packages/mobula/_dist/dist"));
+        Path root = Folders.list(library.resolve("site-packages/mobula.parts"), "*").stream()
+                .findFirst()
+                .orElse(library.resolve("site-packages/mobula/_dist"));
+        return new InstalledWheel(outside, wheel.getFileName().toString(), root.resolve("dist"));
     }
 
     private static void linkOtherPrograms(Path folder) throws IOException {

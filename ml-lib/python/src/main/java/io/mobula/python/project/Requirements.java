@@ -202,7 +202,8 @@ record Requirements(String name) {
                 });
         if (isLocked(files)) {
             words.add("--locked");
-            if (OwnPackage.isIn(text(files, lockFile()))) words.addAll(List.of("--no-emit-package", "mobula"));
+            for (String own : OwnPackage.namesIn(text(files, lockFile())))
+                words.addAll(List.of("--no-emit-package", own));
         }
         words.addAll(List.of("--python", python, "--no-header", "--format", "pylock.toml", "-o", Environment.LOCK));
         return words.toArray(String[]::new);

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -178,6 +179,7 @@ class PrivateIndexTest extends ProjectFolders {
             delimiter = '|',
             value = {
                 "requirements.txt | mobula // shop",
+                "requirements.txt | mobula==1 // mobula-part-java==1 // mobula_part_caches==1 // shop",
                 "requirements.txt | Mobula[all] >= 1 # ours // mobula==1 \\ //   --hash=sha256:00 // shop",
                 "pyproject.toml | [project] // name = 'ml' // version = '1' // dependencies = ['mobula>=1', 'shop']",
                 "job.py | # /// script // # dependencies = [ // #   \"shop\", // #   \"mobula\", // # ] // # ///"
@@ -188,6 +190,14 @@ class PrivateIndexTest extends ProjectFolders {
 
         assertTrue(pack().lock().orElseThrow().contains("name = \"shop\""));
         assertFalse(requests.toString().contains("mobula"), requests.toString());
+    }
+
+    @Test
+    void thePartsOfMobulaAreFoundInALock() {
+        String lock = Stream.of("mobula", "mobula-extras", "mobula-part-java")
+                .map("[[package]]\nname = \"%s\"\nversion = \"1\"\nsource = { registry = \"wheels\" }\n"::formatted)
+                .collect(Collectors.joining());
+        assertEquals(List.of("mobula", "mobula-part-java"), OwnPackage.namesIn(lock));
     }
 
     @Test
