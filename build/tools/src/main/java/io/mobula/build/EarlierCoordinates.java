@@ -19,41 +19,42 @@ final class EarlierCoordinates {
             "ml-lib", "mobula-ml",
             "runtime", "mobula-runtime");
 
-    private static final String POM = """
-            <project xmlns="http://maven.apache.org/POM/4.0.0">
-              <modelVersion>4.0.0</modelVersion>
-              <groupId>io.mobula</groupId><artifactId>%s</artifactId><version>%s</version>
-              <packaging>pom</packaging>
-              %s
-            </project>
-            """;
-    private static final String RELOCATION = """
-            <distributionManagement><relocation>
-              <groupId>io.mobula</groupId><artifactId>%s</artifactId><version>%s</version>
-            </relocation></distributionManagement>""";
-
-    /** Maven does not follow the relocation of a BOM. */
-    private static final String IMPORT = """
-            <dependencyManagement><dependencies><dependency>
-              <groupId>io.mobula</groupId><artifactId>mobula-bom</artifactId><version>%s</version>
-              <type>pom</type><scope>import</scope>
-            </dependency></dependencies></dependencyManagement>""";
-
     private EarlierCoordinates() {}
 
     /** Writes a POM for each earlier artifact into a local Maven repository. */
     static void install(Checkout checkout, Path repository) throws IOException {
         String version = Version.of(checkout).name();
-        write(repository, "mobula-bom", IMPORT.formatted(version));
+        // Maven does not follow the relocation of a BOM.
+        write(repository, "mobula-bom", """
+                <dependencyManagement><dependencies><dependency>
+                  %s<type>pom</type><scope>import</scope>
+                </dependency></dependencies></dependencyManagement>""".formatted(coordinates("mobula-bom", version)));
         Path bom = checkout.resolve("build/bom/pom.xml");
         for (String artifact : Xml.texts(bom, "//dependency[groupId='io.mobula']/artifactId"))
-            write(repository, artifact, RELOCATION.formatted(artifact, version));
+            write(repository, artifact, relocation(artifact, version));
         for (var renamed : RENAMED.entrySet())
-            write(repository, renamed.getKey(), RELOCATION.formatted(renamed.getValue(), version));
+            write(repository, renamed.getKey(), relocation(renamed.getValue(), version));
+    }
+
+    private static String relocation(String artifact, String version) {
+        return "<distributionManagement><relocation>%s</relocation></distributionManagement>"
+                .formatted(coordinates(artifact, version));
+    }
+
+    private static String coordinates(String artifact, String version) {
+        return "<groupId>io.mobula</groupId><artifactId>%s</artifactId><version>%s</version>"
+                .formatted(artifact, version);
     }
 
     private static void write(Path repository, String artifact, String body) throws IOException {
         Path folder = Files.createDirectories(repository.resolve("io/mobula", artifact, VERSION));
-        Files.writeString(folder.resolve(artifact + "-" + VERSION + ".pom"), POM.formatted(artifact, VERSION, body));
+        Files.writeString(
+                folder.resolve(artifact + "-" + VERSION + ".pom"), """
+                <project xmlns="http://maven.apache.org/POM/4.0.0">
+                  <modelVersion>4.0.0</modelVersion>
+                  %s<packaging>pom</packaging>
+                  %s
+                </project>
+                """.formatted(coordinates(artifact, VERSION), body));
     }
 }
