@@ -34,14 +34,14 @@ export class Cluster {
     return readFileSync(join(this.dir, 'token'), 'utf8').trim();
   }
 
-  /** Compiles Workload.java, and returns the path of its jar. */
-  buildWorkload(): string {
+  /** Compiles a program of this folder, and returns the path of its jar. */
+  buildJar(main: string): string {
     const tool = (name: string, ...words: string[]) =>
       execFileSync(join(process.env.JAVA_HOME ?? '', 'bin', name), words);
     const classes = join(this.folder, 'classes');
     const jar = join(this.folder, 'workload.jar');
-    tool('javac', '-proc:none', '-cp', join(root, 'dist/lib/*'), '-d', classes, 'browser/Workload.java');
-    tool('jar', '--create', '--file', jar, '--main-class', 'Workload', '-C', classes, '.');
+    tool('javac', '-proc:none', '-cp', join(root, 'dist/lib/*'), '-d', classes, `browser/${main}.java`);
+    tool('jar', '--create', '--file', jar, '--main-class', main, '-C', classes, '.');
     return jar;
   }
 

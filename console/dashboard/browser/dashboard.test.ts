@@ -55,9 +55,10 @@ describe('the dashboard in Chromium', () => {
     await page.goto('/jobs');
     await logIn(cluster.token);
     await button('Submit a job').click();
-    await page.getByLabel('Jar').setInputFiles(cluster.buildWorkload());
+    await page.getByLabel('Jar').setInputFiles(cluster.buildJar('Workload'));
     await page.getByLabel('Name', { exact: true }).fill('workload');
     await confirm('Submit a job');
+    await page.getByRole('tab', { name: 'Log', exact: true }).click();
     await shows(/^tick 2$/);
     assert.ok((await page.locator('.log > div > div').count()) < 100, 'only the visible lines are rendered');
     await page.keyboard.press('/');
@@ -71,7 +72,7 @@ describe('the dashboard in Chromium', () => {
       '/tasks',
       '/actors',
       '/groups',
-      '/jobs/workload?find=img',
+      '/jobs/workload?tab=log&find=img',
       '/jobs/workload?tab=output',
       `/${encodeURIComponent(MARKUP)}`,
     ]) {

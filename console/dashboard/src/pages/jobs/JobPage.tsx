@@ -7,8 +7,9 @@ import { isDriverId, nodeLink } from '../cluster/links';
 import { JobLog, TaskLog } from '../logs/logs';
 import { ActorTable } from './ActorTable';
 import { GroupTable } from './GroupTable';
+import { JobProgress } from './JobProgress';
 import { ObjectTable } from './ObjectTable';
-import { TaskCounts, TaskTable } from './TaskTable';
+import { TaskTable } from './TaskTable';
 
 type Job = Schemas['Job'];
 
@@ -20,7 +21,16 @@ export function JobPage({ id }: { id: string }) {
     <Page
       title={job.data?.name ?? id}
       parents={[{ label: 'Jobs', to: '/jobs' }]}
-      badge={job.data && <StateBadge state={job.data.state} />}
+      badge={
+        job.data && (
+          <>
+            <StateBadge state={job.data.state} />
+            <span className="muted">
+              <Elapsed from={job.data.started} to={job.data.ended} />
+            </span>
+          </>
+        )
+      }
       actions={job.data?.state === 'RUNNING' && <Actions job={job.data} />}
     >
       <Loaded of={job}>{(data) => <Details job={data} />}</Loaded>
@@ -41,6 +51,7 @@ function UnlistedProgram({ driver }: { driver: string }) {
       </Notice>
       <Tabs
         tabs={[
+          { id: 'progress', label: 'Progress', content: <JobProgress key={driver} id={driver} /> },
           { id: 'output', label: 'Task output', content: <TaskLog id={driver} /> },
           { id: 'tasks', label: 'Tasks', content: <TaskTable scope={scope} /> },
           { id: 'actors', label: 'Actors', content: <ActorTable scope={scope} /> },
@@ -79,10 +90,10 @@ function Details({ job }: { job: Job }) {
   const cluster = useGet('/api/v1/cluster', {}, { enabled: job.state === 'RUNNING' });
   const waits = cluster.data?.waits.filter((wait) => wait.job === job.driver) ?? [];
   const scope = { job: job.id };
-  const tasks = (
+  const progress = (
     <>
-      <TaskCounts job={job.id} />
-      <TaskTable scope={scope} />
+      <JobProgress key={job.id} id={job.id} />
+      <About job={job} />
     </>
   );
   return (
@@ -97,22 +108,11 @@ function Details({ job }: { job: Job }) {
           <span className="wrap">{wait.text}</span>
         </Notice>
       ))}
-      <Card>
-        <Facts
-          facts={{
-            Started: formatDateTime(job.started),
-            Duration: <Elapsed from={job.started} to={job.ended} />,
-            [job.kind === 'SUBMITTED' ? 'Node' : 'Connected through']: nodeLink(job.node),
-            'Exit code': job.exitCode,
-            Id: job.id,
-          }}
-        />
-        {job.command && <Code text={job.command} maxHeight={120} />}
-      </Card>
       <Tabs
         tabs={[
+          { id: 'progress', label: 'Progress', content: progress },
           job.kind === 'SUBMITTED' && { id: 'log', label: 'Log', content: <JobLog id={job.id} /> },
-          { id: 'tasks', label: 'Tasks', content: tasks },
+          { id: 'tasks', label: 'Tasks', content: <TaskTable scope={scope} /> },
           { id: 'output', label: 'Task output', content: <TaskLog id={job.id} /> },
           { id: 'actors', label: 'Actors', content: <ActorTable scope={scope} /> },
           { id: 'objects', label: 'Objects', content: <ObjectTable scope={scope} /> },
@@ -120,5 +120,21 @@ function Details({ job }: { job: Job }) {
         ]}
       />
     </>
+  );
+}
+
+function About({ job }: { job: Job }) {
+  return (
+    <Card>
+      <Facts
+        facts={{
+          Started: formatDateTime(job.started),
+          [job.kind === 'SUBMITTED' ? 'Node' : 'Connected through']: nodeLink(job.node),
+          'Exit code': job.exitCode,
+          Id: job.id,
+        }}
+      />
+      {job.command && <Code text={job.command} maxHeight={120} />}
+    </Card>
   );
 }

@@ -25,7 +25,9 @@ const STATES = Object.keys(MEANINGS) as State[];
 const WAITING_STATES: State[] = ['FETCHING', 'WAITING', 'QUEUED', 'BLOCKED', 'DELAYED'];
 const MAX_NAMES = 200;
 /** The Java class that carries a Python exception. Its name would fill the line. */
-const PYTHON_WRAPPER = /^io\.mobula\.python\.[\w.]+: /;
+const PYTHON_WRAPPER = /^io\.mobula\.python\.[\w.$]+: /;
+
+export const shortError = (error: string) => error.replace(PYTHON_WRAPPER, '');
 
 export function TaskTable({ scope }: { scope: Scope }) {
   const [internal, setInternal] = useQueryParam('task-internal');
@@ -88,7 +90,7 @@ function nameAndError({ name, error }: Schemas['Task']) {
     <>
       {formatStep(name)}
       <div className="muted truncate" title={error}>
-        {error.replace(PYTHON_WRAPPER, '')}
+        {shortError(error)}
       </div>
     </>
   );
@@ -101,12 +103,12 @@ function detailsLink({ state, node, job }: Schemas['Task']) {
 }
 
 /** Counts by task name and state. A click on a name filters the `TaskTable` of the page. */
-export function TaskCounts({ job }: { job?: string }) {
+export function TaskCounts() {
   const [chosenJob] = useQueryParam('task-job');
   const [chosenName] = useQueryParam('task-name');
   const [internal] = useQueryParam('task-internal');
   const groups = useGet('/api/v1/task-counts', {
-    query: { job: job ?? (chosenJob || undefined), includeInternal: !!internal, limit: MAX_NAMES },
+    query: { job: chosenJob || undefined, includeInternal: !!internal, limit: MAX_NAMES },
   }).data;
   if (!groups?.items.length) return null;
 
@@ -134,7 +136,7 @@ export function TaskCounts({ job }: { job?: string }) {
         isSelected={({ name }) => name === chosenName}
         columns={[
           { header: 'Name', grow: true, sortBy: (group) => group.name, cell: (group) => formatStep(group.name) },
-          !job && { header: 'Job', wideOnly: true, cell: (group) => group.job && <JobLink id={group.job} /> },
+          { header: 'Job', wideOnly: true, cell: (group) => group.job && <JobLink id={group.job} /> },
           {
             header: 'Progress',
             cell: ({ counts }) => (

@@ -118,5 +118,25 @@ def days_job():
     assert "Run prepare-1: succeeded" in html and "<b>12 of 12 trials</b>" in html, html
 
 
+def progress():
+    shown = []
+
+    class Watching(nbclient.NotebookClient):
+        def process_message(self, message, cell, index):
+            if message["msg_type"] == "update_display_data":
+                shown.append(message["content"]["data"]["text/html"])
+            return super().process_message(message, cell, index)
+
+    cells = (
+        'import mobula, time\nmobula.init("local", num_cpus=2)\ndef nap(n): time.sleep(n)',
+        "mobula.map([0, 4], nap)",
+        "mobula.get([mobula.remote(nap).remote(n) for n in (0, 0, 4)])",
+    )
+    Watching(new_notebook(cells=list(map(new_code_cell, cells))), timeout=600).execute()
+    assert any(re.search("map of nap.*<progress .*of 2 items", html) for html in shown), shown
+    assert any('max="3"' in html and "of 3 tasks" in html for html in shown), shown
+    assert shown[-1] == ""
+
+
 if __name__ == "__main__":
     globals()[sys.argv[1]]()

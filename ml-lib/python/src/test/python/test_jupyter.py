@@ -3,7 +3,7 @@
 import xml.etree.ElementTree as ElementTree
 
 import mobula
-from mobula._client import jupyter
+from mobula import _jupyter
 
 MARKUP = '<b title="a">bold</b> & $x$'
 
@@ -28,7 +28,7 @@ def test_trials_are_a_table_in_which_texts_stay_texts(server):
 
 def test_a_watched_run_has_bars_and_a_link_without_the_token(server, monkeypatch, capsys):
     shown = []
-    monkeypatch.setattr(jupyter, "new_output", lambda: lambda html, _: shown.append(html))
+    monkeypatch.setattr(_jupyter, "new_output", lambda: lambda html, _: shown.append(html))
     monkeypatch.setattr(mobula.Run, "result", lambda _: 7)
     server.answers |= {
         "/runs/a": {"run": {"state": "running"}},

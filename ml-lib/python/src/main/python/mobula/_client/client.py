@@ -9,7 +9,8 @@ from os.path import normpath
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, TypeVar
 
-from mobula._client import cluster, jupyter, own_file
+from mobula import _jupyter
+from mobula._client import cluster, own_file
 from mobula._client.api import Api, path_of
 from mobula._client.deployment import Deployment
 from mobula._client.program import Program
@@ -87,7 +88,7 @@ class Client:
         """The address of the control API and the dashboard."""
 
     def _repr_html_(self) -> str:
-        return jupyter.card(f"Mobula at {self.url}", self.url + "/")
+        return _jupyter.card(f"Mobula at {self.url}", self.url + "/")
 
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
         """Uploads the code and starts a new run. Returns when the run is on disk."""

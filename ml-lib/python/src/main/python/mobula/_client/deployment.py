@@ -5,7 +5,7 @@ import functools
 import io
 from typing import Any
 
-from mobula._client import jupyter
+from mobula import _jupyter
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
 from mobula._libraries import preview
@@ -28,7 +28,7 @@ class Deployment:
         return f"Deployment({self.name!r})"
 
     def _repr_html_(self) -> str:
-        return jupyter.card(f"Deployment {self.name}", self._api.url + path_of("serving", self.name))
+        return _jupyter.card(f"Deployment {self.name}", self._api.url + path_of("serving", self.name))
 
     def url(self) -> str:
         """The address of the newest listener. Add the path of a route."""

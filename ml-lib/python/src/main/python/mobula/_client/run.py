@@ -8,7 +8,8 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any, Generic, Literal, NamedTuple, TypeVar
 
-from mobula._client import jupyter, own_file
+from mobula import _jupyter
+from mobula._client import own_file
 from mobula._client.api import SERVER_IS_AWAY, WAIT_MILLIS, Api, path_of
 from mobula._client.sweeps import SweepCalls
 from mobula._client.values import read_result, read_trial
@@ -140,7 +141,7 @@ class Run(SweepCalls, Generic[R]):
 
         After a retry, it leaves out the earlier output. `logs` has all of it.
         """
-        output = jupyter.new_output()
+        output = _jupyter.new_output()
         shown: set[str] = set()
         shown_at = 0.0
         last_failure = None
@@ -180,7 +181,7 @@ class Run(SweepCalls, Generic[R]):
     def trials(self) -> list[dict[str, Any]]:
         """The trials of the run's newest sweep, the best first, each with `config`, `metrics` and `status`."""
         sweep = self._newest("sweeps")
-        return jupyter.Trials(map(read_trial, self._api.pages(f"{sweep}/trials", limit=1000)), self._api.url + sweep)
+        return _jupyter.Trials(map(read_trial, self._api.pages(f"{sweep}/trials", limit=1000)), self._api.url + sweep)
 
     def curves(self) -> dict[str, dict[int, float]]:
         """For each metric of the newest training run, its mean over the ranks by step; at most 2,000 points."""
@@ -214,23 +215,25 @@ class Run(SweepCalls, Generic[R]):
             print(*changed, sep="\n", file=sys.stderr, flush=True)
         return set(lines)
 
-    def _progress(self) -> list[jupyter.Progress]:
+    def _progress(self) -> list[_jupyter.Progress]:
         parts = []
         for step in self._api.get(f"{self._path}/progress")["names"]:
             counts = step["states"]
             text = ", ".join(f"{count} {state}" for state, count in counts.items())
             done = sum(counts.get(state, 0) for state in _DONE)
-            parts.append(jupyter.Progress(f"{self.id} {step['name']}", text, done, sum(counts.values())))
+            parts.append(_jupyter.Progress(f"{self.id} {step['name']}", text, done, sum(counts.values())))
         for kind in ("sweeps", "training"):
             for child in self._api.get(path_of(kind), parent=self.id)["items"]:
                 done, total = child.get("done", 0), child.get("size") if kind == "sweeps" else None
                 text = f"{done} of {total or '?'} trials" if kind == "sweeps" else f"step {done}"
                 text += f", {json.dumps(child['metrics'])}" if child["metrics"] else ""
-                parts.append(jupyter.Progress(self._reworded(child["run"]["id"]), text, done, total))
+                parts.append(_jupyter.Progress(self._reworded(child["run"]["id"]), text, done, total))
         return parts
 
-    def _html(self, parts: list[jupyter.Progress]) -> str:
-        return jupyter.card(f"Run {self.id}: {self.state()}", self._api.url + self._path, jupyter.progress_table(parts))
+    def _html(self, parts: list[_jupyter.Progress]) -> str:
+        return _jupyter.card(
+            f"Run {self.id}: {self.state()}", self._api.url + self._path, _jupyter.progress_table(parts)
+        )
 
     def _failure(self, details: dict[str, Any]) -> RunFailed:
         failure = details.get("failure", {})

@@ -126,6 +126,8 @@ class Waits(NamedTuple):
 class Returned(NamedTuple):
     call: int
     values: list[Value]
+    own_nanos: int = 0
+    """The time in the user's code, without the pickling. 0 if it was not measured."""
 
 
 class Raised(NamedTuple):

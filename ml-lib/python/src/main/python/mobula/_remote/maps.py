@@ -1,7 +1,8 @@
 """`map` and `map_lazily`."""
 
+import contextlib
 import inspect
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Sized
 from typing import Any, TypeVar
 
 from mobula._remote import calls, options
@@ -25,7 +26,7 @@ def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list
     The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
     """
     task = _task_for_batches(function, given)
-    return list(ParallelMap(Source(items), task).results())
+    return list(ParallelMap(Source(items), task, _size(items)).results())
 
 
 def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> Generator[R, None, None]:
@@ -35,7 +36,13 @@ def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) 
     the generator cancels the rest. Another thread reads the items, so results arrive also while the input blocks.
     """
     task = _task_for_batches(function, given)
-    return ParallelMap(ThreadSource(items), task).results()
+    return ParallelMap(ThreadSource(items), task, _size(items)).results()
+
+
+def _size(items: Iterable[Any]) -> int | None:
+    with contextlib.suppress(TypeError, OverflowError, NotImplementedError):
+        return len(items) if isinstance(items, Sized) else None
+    return None
 
 
 def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:

@@ -2,6 +2,7 @@
 
 import contextlib
 import math
+import os
 import threading
 import time
 from collections.abc import Generator
@@ -9,7 +10,7 @@ from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
 from mobula._protocol import connection
-from mobula._remote import context, failures, options, waiting
+from mobula._remote import context, failures, options, progress, waiting
 from mobula._remote.batches import Answer, BatchSize
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.items import Items, Limit, Source, thaw
@@ -45,7 +46,7 @@ _Part = _Unsent | _Sent | Answer | BaseException
 
 
 class ParallelMap:
-    def __init__(self, source: Source, task: RemoteFunction) -> None:
+    def __init__(self, source: Source, task: RemoteFunction, total: int | None) -> None:
         self._source = source
         self._task = task
         self._connection = current()
@@ -54,6 +55,10 @@ class ParallelMap:
         self._size = BatchSize()
         self._held_bytes = self._max_tasks = 0
         self._counted_at = -math.inf
+        self._id = int(os.urandom(7).hex(), 16)
+        self._total = total
+        self._done = 0
+        self._failure: str | None = None
 
     def results(self) -> Generator[Any, None, None]:
         # In a worker, an answer would otherwise set the attributes of the watched classes again.
@@ -62,12 +67,16 @@ class ParallelMap:
                 yield from map(thaw, answer.results)
 
     def _answers(self) -> Generator[Answer, None, None]:
+        is_shown = progress.is_wanted(self._connection)
+        shown = progress.Progress(self._task.__name__, "items", self._total)
         try:
             while self._parts or not self._source.is_exhausted():
                 self._news.clear()
-                self._count_slots()
+                self._exchange_news()
                 self._collect_answers()
                 lacks_items = self._start_tasks()
+                if is_shown:
+                    shown.show(self._done)
                 first = self._parts[0] if self._parts else None
                 if isinstance(first, BaseException):
                     raise first
@@ -79,14 +88,23 @@ class ParallelMap:
                     with self._connection.waiting():
                         self._news.wait(min(due, _MAX_WAIT_SECONDS))
         finally:
+            shown.close()
             self._source.stop()
             if connection.active is self._connection:  # after shutdown(), cancel() would call init()
                 with contextlib.suppress(MobulaError):
                     self._drop_from(0)
+                    self._report(has_ended=True)
 
-    def _count_slots(self) -> None:
+    def _report(self, *, has_ended: bool) -> None:
+        """Tells the dashboard how far the map is."""
+        name = self._task.__name__
+        self._connection.tell("map", self._id, name, self._done, self._total, has_ended, self._failure)
+
+    def _exchange_news(self) -> None:
+        """Reports the progress, and counts the slots of the nodes."""
         if time.monotonic() - self._counted_at < _MAX_WAIT_SECONDS:
             return
+        self._report(has_ended=False)
         needed = {"cpu": 1.0} | options.resources(self._task._given)
         each = [(options.RAY_NAMES.get(name, name), amount) for name, amount in needed.items() if amount]
         slots = sum(
@@ -113,10 +131,12 @@ class ParallelMap:
             return [of_whole_task]
         self._size = self._size.after(answer, self._max_batch_bytes())
         items, done = sent.items, len(answer.results)
+        self._done += done
         outcome: list[_Part] = [answer] if done else []
         if answer.failure:
             item = thaw(items.frozen[done])
             outcome.append(failures.of_item(self._task.__name__, items.first + done, item, answer.failure))
+            self._failure = type(getattr(outcome[-1], "cause", outcome[-1])).__name__
         elif left := len(items.frozen) - done:  # the rest may be slow too, whatever other batches measure
             outcome.append(_Unsent(items, done, math.ceil(left / self._max_tasks)))
         return outcome

@@ -11,6 +11,7 @@ from mobula._protocol import caller, packing
 from mobula._protocol.connection import Connection, Reply
 from mobula._protocol.messages import Get, Held, Question, Refusal
 from mobula._protocol.packing import Inside
+from mobula._remote import progress
 from mobula._remote.code import Constant
 from mobula._remote.program import current
 from mobula._remote.values import pack
@@ -145,7 +146,8 @@ def _reply(connection: Connection, refs: list[Held], limit: int | None) -> Reply
         if not (isinstance(reply, Refusal) and reply.code == "GET_TIMED_OUT"):
             return reply
     with connection.waiting():
-        return connection.reply_to(Get(connection.next_number(), caller.key_turn(), limit, refs))
+        question = Get(connection.next_number(), caller.key_turn(), limit, refs)
+        return progress.reply_to(connection, question, refs, len(refs))
 
 
 def nanoseconds(timeout: float | None) -> int | None:

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from mobula._protocol.connection import Connection
 from mobula._protocol.messages import Ask
 from mobula._protocol.packing import Objects
+from mobula._remote import progress
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, nanoseconds
@@ -71,9 +72,9 @@ def _question(connection: Connection, refs: list[Any], count: int, timeout: floa
 
 def _ask(connection: Connection, refs: list[Any], count: int, timeout: float | None, fetches: bool) -> list[int]:
     """The positions of all refs that have ended. Later waits need not ask for those again."""
-    positions: list[int] = connection.answer_in(
-        connection.reply_to(_question(connection, refs, count, timeout, fetches))
-    )
+    question = _question(connection, refs, count, timeout, fetches)
+    held = list(map(_HELD, refs)) if count > 1 and timeout != 0 else []
+    positions: list[int] = connection.answer_in(progress.reply_to(connection, question, held, min(count, len(held))))
     for at in positions:
         refs[at]._held.has_ended = True
     return positions

@@ -27,6 +27,8 @@ class Call:
         self.code: Callable[[], Any] = _no_code
         self.retried: Any = None
         """The option `retry_exceptions`."""
+        self.begin_nanos = 0
+        """The start of the user's code, moved forward by the time in which its arguments were loaded."""
         self._watch = sigterm.Watch()
         open_calls[self.number] = self
 

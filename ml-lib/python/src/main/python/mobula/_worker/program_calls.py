@@ -6,6 +6,7 @@ import inspect
 import os
 import sys
 import threading
+import time
 import types
 from collections.abc import AsyncIterable, Callable
 from typing import Any
@@ -135,14 +136,17 @@ class ProgramCalls:
             raise KeyboardInterrupt
         if call.name is None:
             targets.restore_folder()
+        begin = time.monotonic_ns()
         function = call.code() if call.name is None else self._method(call, call.name)
         if call.form is not None:
             return call.with_java_arguments(function)
+        import_nanos = time.monotonic_ns() - begin
         positional, named, call.retried, given, puts_each = calls.Arguments.load(call.values)
         if call.name is None:
             options.enter(given)
         context.running.set((call.number, call.name or name_of(function)))
         call.values = []
+        call.begin_nanos = time.monotonic_ns() - import_nanos
         result = function(*positional, **named)
         if puts_each and isinstance(result, AsyncIterable):
             return _put_each(result)
@@ -192,7 +196,8 @@ class ProgramCalls:
             return call.result_for_java(result)
         if call.results == 1:  # only the thread of a function waits for certain until its result is written
             result_of = call.number if call.name is None else None
-            return Returned(call.number, [pack(result, "The result").value(call.connection, result_of)])
+            own_nanos = time.monotonic_ns() - call.begin_nanos
+            return Returned(call.number, [pack(result, "The result").value(call.connection, result_of)], own_nanos)
         sent: list[Value] = []
         for value in result if call.results else ():
             if len(sent) == call.results:

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -216,6 +217,22 @@ public interface MobulaProvider {
 
     /** Returns when this program has shown the lines that its tasks have printed so far, or after a few seconds. */
     default void awaitOutput(Mobula session) {}
+
+    /** Tells the cluster how far a map of another language is. Call it at least every few seconds. */
+    default void reportMap(Mobula session, MapProgress map) {}
+
+    /** Shows the task on this thread as waiting in the timeline, until the returned action runs. It keeps its CPUs. */
+    default Runnable countAsWaiting() {
+        return () -> {};
+    }
+
+    /**
+     * For a task that only passes a call on to another process. The returned action takes the nanoseconds of the user's
+     * code there. The timeline then shows the task's other time as moving data.
+     */
+    default LongConsumer countPassedCall() {
+        return _ -> {};
+    }
 
     /** Why the session takes no more work: it was closed, or its cluster has given it up. Empty while it works. */
     default Optional<String> endReason(Mobula session) {

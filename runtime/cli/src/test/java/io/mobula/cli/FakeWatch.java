@@ -91,8 +91,13 @@ final class FakeWatch implements WatchSource {
     }
 
     @Override
+    public JobTrace job(Target target, String driver, int bars) {
+        throw new AssertionError("no command shows the progress of a job");
+    }
+
+    @Override
     public Trace trace(Target target) {
-        var span = new Span(Span.Kind.TASK, Span.Ending.FINISHED, 0, 250_500, 31, "fit", "aa", 7, 1, 0);
+        var span = new Span(Span.Kind.TASK, Span.Ending.FINISHED, 0, 250_500, 31, "fit", "aa", 7, 1, 0, 0, 0);
         return new Trace(
                 List.of(new NodeSpans("left", 12, 1_000, List.of(span), Map.of(31L, "reader-1"), 5)), List.of());
     }

@@ -32,7 +32,7 @@ final class NodeTrace {
                 spans.total() - spans.spans().size());
     }
 
-    private static long skewMicros(WatchClient client) {
+    static long skewMicros(WatchClient client) {
         long quickest = Long.MAX_VALUE;
         long skew = 0;
         for (int i = 0; i < ROUNDS; i++) {

@@ -13,6 +13,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.KeyService;
 import io.mobula.api.spi.MapBatch;
+import io.mobula.api.spi.MapProgress;
 import io.mobula.api.spi.MobulaProvider;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.Outlet;
@@ -28,6 +29,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.driver.ConnectTarget;
 import io.mobula.driver.OfferedFiles;
+import io.mobula.executor.BodyTimes;
 import io.mobula.node.MachineMemory;
 import io.mobula.session.ActorRef;
 import io.mobula.session.BlockingWaits;
@@ -51,6 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -218,6 +221,24 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public void awaitOutput(Mobula session) {
         JobRuntime.of(session).awaitOutput();
+    }
+
+    @Override
+    public void reportMap(Mobula session, MapProgress map) {
+        JobRuntime runtime = JobRuntime.of(session);
+        runtime.process().submitWatch().mapped(runtime.root().job(), map);
+    }
+
+    @Override
+    public Runnable countAsWaiting() {
+        BodyTimes times = RunningTask.times();
+        times.beginWait();
+        return times::endWait;
+    }
+
+    @Override
+    public LongConsumer countPassedCall() {
+        return RunningTask.times().passCallOn();
     }
 
     @Override

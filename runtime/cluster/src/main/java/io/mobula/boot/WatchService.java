@@ -225,6 +225,11 @@ public final class WatchService implements WatchSource {
         return new Trace(answers.given().stream().map(EachNode.Answer::value).toList(), answers.silent());
     }
 
+    @Override
+    public JobTrace job(Target target, String driver, int bars) {
+        return JobTraces.read(EachNode.of(target), driver, bars);
+    }
+
     /** Opens a connection; the caller closes it. */
     private static WatchClient open(ClusterView.Node node, Access access) throws ConnectionException {
         return WatchClient.open(ConnectTarget.parse(node.address()), access, TIMEOUT);

@@ -17,6 +17,7 @@ import io.mobula.attach.client.RelayListener;
 import io.mobula.attach.message.DriverNeed;
 import io.mobula.attach.message.JobRequest;
 import io.mobula.attach.message.Listening;
+import io.mobula.attach.message.ToNode;
 import io.mobula.call.CallBackListener;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
@@ -32,6 +33,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.message.Share;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.ProcessValues;
+import io.mobula.executor.BodyWatch;
 import io.mobula.folders.FileServer;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.link.BulkLinks;
@@ -54,6 +56,7 @@ import io.mobula.store.TransferLimits;
 import io.mobula.store.Transfers;
 import io.mobula.system.LazyLogger;
 import io.mobula.trace.TraceVariables;
+import io.mobula.watch.JobReporter;
 import io.mobula.watch.PendingRows;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
@@ -123,6 +126,7 @@ public final class ClusterDriver implements AutoCloseable {
     private final ClusterOutput output;
     private final DriverSession session;
     private final Optional<FileServer> files;
+    private volatile Optional<JobReporter> reporter = Optional.empty();
 
     private ClusterDriver(ConnectTarget target, Settings settings, ShippedCode code, ClassLoader loader, String name) {
         Identity.Host host = Identity.Host.here(settings.host());
@@ -142,7 +146,7 @@ public final class ClusterDriver implements AutoCloseable {
                         hasOwnToken(),
                         settings.files().isPresent()),
                 settings.connectTimeout()));
-        atExit = ShutdownTask.register("mobula-exit", EXIT_LIMIT, attachment::tellExit);
+        atExit = ShutdownTask.register("mobula-exit", EXIT_LIMIT, this::tellExit);
         ProcessId self = attachment.driver();
         var identity = new Identity(
                 attachment.cluster(), target.access().token(), Optional.of(self), attachment.capability(), host);
@@ -180,6 +184,9 @@ public final class ClusterDriver implements AutoCloseable {
                 DirectoryClient.of(attachment::ask, attachment::follow, attachment::operate));
         var share = new Share(self, attachment.jobShare());
         session = new DriverSession(core, share, links, stored, loader, settings.limits(), connection, this::close);
+        reporter = Optional.of(new JobReporter(
+                session.process(), BodyWatch.NONE, report -> attachment.tell(new ToNode.Report(report))));
+        reporter.get().start();
         if (attachment.isReadOnly()) session.refuseWork();
         var runs = new ClusterRunStorage.Services(
                 stored,
@@ -194,7 +201,7 @@ public final class ClusterDriver implements AutoCloseable {
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
         JobRuntime.of(session.mobula()).setOutputWait(output::flush);
         var questions = new CapacityQuestions(
-                attachment::view, attachment::home, attachment::tellWaits, target.access(), addresses::address);
+                attachment::view, attachment::home, texts -> attachment.tell(new ToNode.Waits(texts)), target.access(), addresses::address);
         files = settings.files()
                 .map(offer -> new OfferedFiles(self, settings.host(), addresses::view, bulk, questions)
                         .serve(
@@ -217,8 +224,13 @@ public final class ClusterDriver implements AutoCloseable {
         attachment.onLost(this::lost);
         JobRuntime.of(session.mobula())
                 .sendTraces(TraceVariables.ofDriver(TraceVariables.ofThisJvm(), attachment.traces()));
-        new QueueReporter(session.process(), attachment::tellQueued).start();
+        new QueueReporter(session.process(), tasks -> attachment.tell(new ToNode.Queued(tasks))).start();
         session.watchCapacity(questions);
+    }
+
+    private void tellExit() {
+        attachment.tellExit();
+        reporter.ifPresent(JobReporter::report);
     }
 
     private static Optional<String> submittedAs() {
@@ -354,6 +366,7 @@ public final class ClusterDriver implements AutoCloseable {
     @Override
     public void close() {
         atExit.close();
+        reporter.ifPresent(JobReporter::close);
         journal.close();
         output.close();
         links.close();

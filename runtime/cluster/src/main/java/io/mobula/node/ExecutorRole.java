@@ -14,6 +14,7 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
+import io.mobula.report.JobReport;
 import io.mobula.reuse.JvmState;
 import io.mobula.session.host.OverdueBody;
 import io.mobula.system.LazyLogger;
@@ -165,6 +166,11 @@ final class ExecutorRole implements ProcessRole {
         ExecutorControl node = Objects.requireNonNull(control, "the executor has not registered");
         process.setLender(node.lender(ExecutorLoans.notifierOf(process)));
         node.obeyAllowances(process);
+    }
+
+    @Override
+    public Consumer<JobReport> reportsTo(Consumer<JobReport> ownHistories) {
+        return Objects.requireNonNull(control, "the executor has not registered")::report;
     }
 
     @Override

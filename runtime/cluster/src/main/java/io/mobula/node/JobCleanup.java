@@ -11,6 +11,7 @@ record JobCleanup(TaskHosting tasks, NodeRecords records, Optional<JobExecutors>
         tasks.sessions().endJob(job);
         records.outputs().ended(job.toString());
         records.jobs().ended(job);
+        records.endJob(job);
         executors.ifPresent(jobs -> jobs.endJob(job));
     }
 

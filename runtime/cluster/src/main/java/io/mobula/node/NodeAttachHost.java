@@ -22,6 +22,7 @@ import io.mobula.process.LocalProcess;
 import io.mobula.project.ProjectWatch;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.GpuUse;
+import io.mobula.report.JobReport;
 import io.mobula.store.ObjectStore;
 import io.mobula.store.StoreStats;
 import io.mobula.submit.SubmitAnswer;
@@ -74,6 +75,7 @@ final class NodeAttachHost implements AttachHost {
                 node.setup().name(),
                 node.records().events(),
                 node.records().spans(),
+                node.records().histories(),
                 node.process(),
                 node.store(),
                 new ProcessMeter(
@@ -158,6 +160,11 @@ final class NodeAttachHost implements AttachHost {
     @Override
     public WatchAnswer watch(WatchAsk ask) {
         return watch.answer(ask);
+    }
+
+    @Override
+    public void keep(JobReport report) {
+        node.records().keep(report);
     }
 
     @Override

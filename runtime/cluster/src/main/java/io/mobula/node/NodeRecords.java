@@ -11,16 +11,21 @@ import io.mobula.output.ProcessStreams;
 import io.mobula.output.TaskOutputs;
 import io.mobula.project.JobProjects;
 import io.mobula.report.Job;
+import io.mobula.report.JobReport;
 import io.mobula.report.Span;
+import io.mobula.session.RunningTask;
 import io.mobula.session.host.Sessions;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.session.stored.StoreWatch;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.submit.SubmitAnswer;
 import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
 import io.mobula.tls.Credentials;
 import io.mobula.watch.ClusterNews;
 import io.mobula.watch.EventLog;
+import io.mobula.watch.JobHistories;
+import io.mobula.watch.JobReporter;
 import io.mobula.watch.NodeEvent;
 import io.mobula.watch.Severity;
 import io.mobula.watch.SpanRing;
@@ -31,7 +36,7 @@ import org.slf4j.Logger;
 
 /** The records of a node or an executor: the output of tasks, its events, and the tasks that ended with their times. */
 final class NodeRecords implements AutoCloseable {
-    /** The number of ended tasks and fetches to remember. They need 4 MiB. */
+    /** The number of ended tasks and fetches to remember. They need 6 MiB. */
     private static final int SPANS = 1 << 14;
 
     /** Limits the lines queued for a driver that reads more slowly than its tasks print. */
@@ -44,6 +49,8 @@ final class NodeRecords implements AutoCloseable {
     private final TaskOutputs outputs;
     private final EventLog events;
     private final SpanRing spans;
+    private final JobHistories histories;
+    private volatile Optional<JobReporter> reporter = Optional.empty();
     private final JobProjects jobs;
     private final ProcessRole role;
     private volatile Optional<ProcessId> ownJob = Optional.empty();
@@ -53,12 +60,14 @@ final class NodeRecords implements AutoCloseable {
 
     private Optional<ProcessStreams.Routing> routing = Optional.empty();
 
-    private NodeRecords(TaskOutputs outputs, EventLog events, SpanRing spans, JobProjects jobs, ProcessRole role) {
+    private NodeRecords(TaskOutputs outputs, EventLog events, SpanRing spans, Path folder, ProcessRole role)
+            throws IOException {
+        this.jobs = new JobProjects(folder.resolve("job-projects"));
+        this.histories = new JobHistories(() -> ProcessMeter.machine(folder));
         this.outputs = outputs;
         this.news = new ClusterNews(job -> jobs.of(job).orElse(ProjectName.DEFAULT));
         this.events = events;
         this.spans = spans;
-        this.jobs = jobs;
         this.role = role;
     }
 
@@ -72,7 +81,7 @@ final class NodeRecords implements AutoCloseable {
                 TaskOutputs.open(output, role.outputNumber(), limits),
                 EventLog.open(folder.resolve("events"), config.node().name()),
                 role.isNode() ? SpanRing.inMemory(SPANS) : spansForNode(folder),
-                new JobProjects(folder.resolve("job-projects")),
+                folder,
                 role);
     }
 
@@ -107,10 +116,26 @@ final class NodeRecords implements AutoCloseable {
         return spans;
     }
 
+    JobHistories histories() {
+        return histories;
+    }
+
+    /** Does not block. */
+    void keep(JobReport report) {
+        long nowMillis = System.currentTimeMillis();
+        histories.add(report, nowMillis);
+        if (!report.isLast()) Threads.virtual("job-load").start(() -> histories.measure(report.job(), nowMillis));
+    }
+
+    void endJob(ProcessId job) {
+        reporter.ifPresent(reports -> reports.endJob(job));
+    }
+
     /** Starts recording the output of bodies, ended tasks and fetches. */
     void observe(NodeSessions sessions, StoredValues stored) {
         sessions.setOutputs(outputs);
-        sessions.process().watchedBy(spans);
+        reporter = Optional.of(new JobReporter(sessions.process(), spans, role.reportsTo(this::keep)));
+        reporter.get().start();
         stored.watchedBy(new Store());
         routing = Optional.of(ProcessStreams.route(Sessions::taskOutput));
     }
@@ -120,12 +145,19 @@ final class NodeRecords implements AutoCloseable {
         public void fetched(String object, long bytes, long startNanos, Arrival arrival) {
             boolean came = arrival == Arrival.CAME;
             Span.Ending ending = came ? Span.Ending.FINISHED : Span.Ending.FAILED;
-            spans.fetched(object, bytes, startNanos, System.nanoTime(), ending);
+            long endNanos = System.nanoTime();
+            spans.fetched(object, bytes, startNanos, endNanos, ending);
+            if (ownJob.isPresent()) reporter.orElseThrow().fetched(ownJob.get(), endNanos - startNanos);
             if (!came)
                 events.addSeldom(
                         Severity.WARNING,
                         STORE,
                         "object %s (%,d bytes) could not be fetched from another process".formatted(object, bytes));
+        }
+
+        @Override
+        public void copied(long waitedNanos, long copyNanos) {
+            RunningTask.times().addCopy(waitedNanos, copyNanos);
         }
 
         @Override
@@ -135,6 +167,8 @@ final class NodeRecords implements AutoCloseable {
     }
 
     void heard(ControlEvent event) {
+        if (event instanceof ControlEvent.Died died)
+            histories.died(died.process().toString());
         for (ClusterNews.Notice each : news.heard(event))
             events.add(each.severity(), each.subject(), each.text(), each.key());
     }
@@ -143,6 +177,7 @@ final class NodeRecords implements AutoCloseable {
     void isProcess(ProcessId self) {
         news.isProcess(self);
         if (!role.isNode()) ownJob = Optional.of(role.job(self));
+        ownJob.ifPresent(spans::setJobOfFetches);
     }
 
     /** Called on the thread of control events after the last event of a batch. */
@@ -206,6 +241,7 @@ final class NodeRecords implements AutoCloseable {
 
     @Override
     public void close() {
+        reporter.ifPresent(JobReporter::close);
         routing.ifPresent(ProcessStreams.Routing::close);
         outputs.close();
         events.close();

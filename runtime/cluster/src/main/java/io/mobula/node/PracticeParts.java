@@ -9,6 +9,7 @@ import io.mobula.output.PendingLines;
 import io.mobula.output.TaskOutputs;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.warmup.ExecutorParts;
+import io.mobula.watch.JobReporter;
 import io.mobula.watch.SpanRing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,7 @@ final class PracticeParts implements ExecutorParts {
     @Override
     public void observe(NodeSessions sessions) {
         sessions.setOutputs(outputs);
-        sessions.process().watchedBy(spans);
+        new JobReporter(sessions.process(), spans, _ -> {}).start();
     }
 
     @Override

@@ -32,17 +32,20 @@ record ProcessMeter(ProcessId self, Path dataDir) implements NodeWatch.Meter {
 
     @Override
     public Optional<MachineUse> machine() {
-        if (self.isExecutor()) return Optional.empty();
+        return self.isExecutor() ? Optional.empty() : Optional.of(machine(dataDir));
+    }
+
+    static MachineUse machine(Path dataDir) {
         double load =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
         Optional<MachineMemory.State> memory = MEMORY.read();
         File disk = dataDir.toFile();
         Optional<Long> diskBytes = Optional.of(disk.getTotalSpace()).filter(bytes -> bytes > 0);
-        return Optional.of(new MachineUse(
+        return new MachineUse(
                 Optional.of(load).filter(share -> share >= 0),
                 memory.map(state -> state.totalBytes() - state.availableBytes()),
                 memory.map(MachineMemory.State::totalBytes),
                 diskBytes.map(total -> total - disk.getUsableSpace()),
-                diskBytes));
+                diskBytes);
     }
 }

@@ -8,6 +8,7 @@ import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.executor.BodyInvoker;
 import io.mobula.process.LocalProcess;
+import io.mobula.report.JobReport;
 import io.mobula.session.host.OverdueBody;
 import io.mobula.watch.EventLog;
 import java.io.IOException;
@@ -54,6 +55,11 @@ interface ProcessRole {
 
     /** Called before the first task. An executor starts borrowing resources from its node here. */
     void prepare(LocalProcess process);
+
+    /** The receiver of this process's reports on its jobs. */
+    default Consumer<JobReport> reportsTo(Consumer<JobReport> ownHistories) {
+        return ownHistories;
+    }
 
     /** Distinguishes this process's task output from that of the node's other processes; 0 for the node itself. */
     int outputNumber();

@@ -1,5 +1,6 @@
 package io.mobula.watch;
 
+import io.mobula.core.id.ProcessId;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.CommandChange;
 import io.mobula.report.MachineUse;
@@ -13,7 +14,13 @@ import java.util.Optional;
 
 /** Answers questions about the tasks, objects and events of this node. Thread safety: any thread. */
 public record NodeWatch(
-        String node, EventLog events, SpanRing spans, LocalProcess process, ObjectStore store, Meter meter) {
+        String node,
+        EventLog events,
+        SpanRing spans,
+        JobHistories jobs,
+        LocalProcess process,
+        ObjectStore store,
+        Meter meter) {
     /** Measures this process and its machine. */
     public interface Meter {
         ProcessUse process();
@@ -39,6 +46,12 @@ public record NodeWatch(
                 yield new WatchAnswer.Events(List.of(), events.last());
             }
             case WatchAsk.Spans(int most) -> spans(most);
+            case WatchAsk.Job(String job, int most) ->
+                new WatchAnswer.Job(
+                        jobs.of(job),
+                        ProcessId.parseDriver(job)
+                                .map(id -> TaskBars.latest(id, Math.clamp(most, 0, WatchAsk.MOST), process, spans))
+                                .orElse(List.of()));
             case WatchAsk.ResourceUsers _ ->
                 new WatchAnswer.ResourceUsers(process.reports().resourceUsers());
             case WatchAsk.Clock _ -> new WatchAnswer.Clock(TaskRows.micros());

@@ -3,7 +3,6 @@ package io.mobula.watch;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
-import io.mobula.core.message.Failure;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.owner.InternalCalls;
@@ -13,7 +12,6 @@ import io.mobula.report.Span;
 import io.mobula.report.Span.Ending;
 import io.mobula.report.Span.Kind;
 import io.mobula.report.TaskPosition;
-import io.mobula.wire.EncodedWork;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -67,12 +65,14 @@ public final class SpanRing implements BodyWatch {
     /** Attempt, kind and ending, packed into one number. */
     private static final int WHAT = 52;
 
-    private static final int THREAD_NAME = 56;
-    private static final int NAME = 88;
+    private static final int WAIT = 56;
+    private static final int MOVE = 64;
+    private static final int THREAD_NAME = 72;
+    private static final int NAME = 104;
     private static final int NAME_BYTES = 168;
 
     /** The error of a failed task follows the zero that ends its name, and takes the rest of the entry. */
-    private static final int BYTES = 384;
+    private static final int BYTES = 400;
 
     // The offsets of the counters that follow the spans. Finished tasks, which are the most, need no counter.
     private static final int FAILED_COUNT = 0;
@@ -104,6 +104,8 @@ public final class SpanRing implements BodyWatch {
     private final AtomicLong endedThreads = new AtomicLong(FIRST_ENDED_THREAD);
     /** The number of spans that ended processes had already overwritten. */
     private final AtomicLong lost = new AtomicLong();
+
+    private volatile int jobOfFetches = NOBODY;
 
     private SpanRing(MemorySegment memory) {
         this.memory = memory;
@@ -157,71 +159,60 @@ public final class SpanRing implements BodyWatch {
 
     private void body(Kind kind, HostedTask task, Outcome outcome, long startNanos, long endNanos) {
         Message.Push push = task.push;
-        ProcessId job = push.job();
-        TaskId id = push.id();
-        String name = push.work() instanceof EncodedWork work ? work.name() : "";
-        Ending ending = ending(outcome);
+        String name = TaskRows.name(task);
+        Ending ending = Endings.of(outcome);
         if (kind != Kind.TASK && InternalCalls.contains(name)) {
             if (!isWorthKeeping(outcome)) return;
             count(OTHER_COUNT, 1);
         } else if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
-        String error = ending == Ending.FAILED ? error(((Outcome.Failed) outcome).failure()) : "";
+        String error = ending == Ending.FAILED ? Endings.error(((Outcome.Failed) outcome).failure()) : "";
         int what = push.attempt() << WHAT_BITS | kind.code() << ENDING_BITS | ending.code();
-        add(
-                startNanos,
-                endNanos - startNanos,
-                id.high(),
-                id.low(),
-                job.isNode() ? NOBODY : job.number(),
-                what,
-                name,
-                error);
+        long number = begin(startNanos, endNanos, what, name);
+        if (number < 0) return;
+        int at = at(number);
+        fields.putLong(at + ID_HIGH, push.id().high())
+                .putLong(at + ID_LOW, push.id().low());
+        fields.putInt(at + JOB, push.job().isNode() ? NOBODY : push.job().number());
+        fields.putLong(at + WAIT, TaskBars.waitNanos(task, endNanos)).putLong(at + MOVE, TaskBars.moveNanos(task));
+        if (ending == Ending.FAILED) writeError(error, at);
+        STAMPS.setRelease(memory, (long) at + STAMP, number + 1);
     }
 
     /** Mobula's own calls are kept only if they fail, because regular polls would overwrite the program's tasks. */
     private static boolean isWorthKeeping(Outcome outcome) {
-        return ending(outcome) == Ending.FAILED
+        return Endings.of(outcome) == Ending.FAILED
                 && !((Outcome.Failed) outcome).failure().type().equals(CancellationException.class.getName());
     }
 
-    private static Ending ending(Outcome outcome) {
-        if (!(outcome instanceof Outcome.Failed(Failure failure))) return Ending.FINISHED;
-        return failure instanceof Failure.Cancelled || failure instanceof Failure.DeadlinePassed
-                ? Ending.CANCELLED
-                : Ending.FAILED;
-    }
-
-    private static String error(Failure failure) {
-        return failure instanceof Failure.Application thrown
-                        && !thrown.summary().isEmpty()
-                ? thrown.summary()
-                : failure.type();
+    /** Counts all later fetches as those of this job. */
+    public void setJobOfFetches(ProcessId job) {
+        jobOfFetches = job.number();
     }
 
     /** Adds the fetch of an object from another process. */
     public void fetched(String object, long bytes, long startNanos, long endNanos, Ending ending) {
         count(OTHER_COUNT, 1);
-        int what = Kind.FETCH.code() << ENDING_BITS | ending.code();
-        add(startNanos, endNanos - startNanos, bytes, 0, NOBODY, what, object, "");
+        long number = begin(startNanos, endNanos, Kind.FETCH.code() << ENDING_BITS | ending.code(), object);
+        if (number < 0) return;
+        int at = at(number);
+        fields.putLong(at + ID_HIGH, bytes).putLong(at + ID_LOW, 0).putInt(at + JOB, jobOfFetches);
+        fields.putLong(at + WAIT, 0).putLong(at + MOVE, 0);
+        STAMPS.setRelease(memory, (long) at + STAMP, number + 1);
     }
 
-    @SuppressWarnings("TooManyParameters") // the fields go straight into memory: a record would need an allocation
-    private void add(long start, long took, long idHigh, long idLow, int job, int what, String name, String error) {
+    /** Writes the fields that all spans have. Returns the span's number, or -1 if it is dropped. */
+    private long begin(long startNanos, long endNanos, int what, String name) {
         Thread thread = Thread.currentThread();
         long number = next.getAndIncrement();
-        if (!beginWrite(number)) return;
+        if (!beginWrite(number)) return -1;
         int at = at(number);
-        fields.putLong(at + START, start);
-        fields.putLong(at + NANOS, took);
+        fields.putLong(at + START, startNanos);
+        fields.putLong(at + NANOS, endNanos - startNanos);
         fields.putLong(at + THREAD, thread.threadId());
-        fields.putLong(at + ID_HIGH, idHigh);
-        fields.putLong(at + ID_LOW, idLow);
-        fields.putInt(at + JOB, job);
         fields.putInt(at + WHAT, what);
         write(thread.getName(), at + THREAD_NAME, NAME - THREAD_NAME);
         write(name, at + NAME, NAME_BYTES);
-        if (ending(what) == Ending.FAILED) writeError(error, at);
-        STAMPS.setRelease(memory, (long) at + STAMP, number + 1);
+        return number;
     }
 
     /** Reserves the entry of a span. Returns false if another thread writes there, or has written a newer span. */
@@ -330,6 +321,17 @@ public final class SpanRing implements BodyWatch {
         return spans.subList(Math.max(0, spans.size() - most), spans.size());
     }
 
+    /** The spans of a job that were added last, the latest first. */
+    List<Span> latestOf(ProcessId job, int most) {
+        var spans = new ArrayList<Span>();
+        var threads = new HashMap<Long, String>();
+        long end = next.get();
+        for (long number = end - 1; number >= Math.max(0, end - size) && spans.size() < most; number--)
+            if (fields.getInt(at(number) + JOB) == job.number())
+                read(number, threads).ifPresent(spans::add);
+        return spans;
+    }
+
     /** @param error present if the task has failed */
     record Ended(Span span, Optional<String> error, TaskPosition position) {}
 
@@ -428,6 +430,8 @@ public final class SpanRing implements BodyWatch {
                 isFetch ? name : new TaskId(idHigh, memory.get(LONG, at + ID_LOW)).toString(),
                 memory.get(INT, at + JOB),
                 what >>> WHAT_BITS,
-                isFetch ? idHigh : 0);
+                isFetch ? idHigh : 0,
+                memory.get(LONG, at + WAIT),
+                memory.get(LONG, at + MOVE));
     }
 }

@@ -7,7 +7,6 @@ import io.mobula.executor.BodyRun;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.Span;
-import io.mobula.report.Span.Ending;
 import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.TaskRow.State;
@@ -77,7 +76,7 @@ final class TaskRows {
         if (wantsEnded) {
             var jobs = new HashMap<Integer, String>();
             SpanRing.TaskFilter counted = (job, name, ending) ->
-                    count(filter, jobs.computeIfAbsent(job, TaskRows::job), name, state(ending), tally);
+                    count(filter, jobs.computeIfAbsent(job, TaskRows::job), name, Endings.state(ending), tally);
             for (SpanRing.Ended task : spans.latestTasks(counted, ask.after(), most - rows.size()))
                 rows.add(new Listed(ended(node, task, now), task.position()));
         }
@@ -120,7 +119,7 @@ final class TaskRows {
                 node,
                 Optional.empty(),
                 span.attempt(),
-                state(span.ending()),
+                Endings.state(span.ending()),
                 Optional.of(millis(span.nanos())),
                 Optional.of(endMicros / MICROS_PER_MILLI),
                 task.error());
@@ -130,7 +129,7 @@ final class TaskRows {
         return Math.max(0, nanos / NANOS_PER_MILLI);
     }
 
-    private static String name(HostedTask task) {
+    static String name(HostedTask task) {
         return task.push.work() instanceof EncodedWork work ? work.name() : "";
     }
 
@@ -143,14 +142,6 @@ final class TaskRows {
             case RUNNING -> State.RUNNING;
             case WAITING -> State.WAITING;
             case FETCHING -> State.FETCHING;
-        };
-    }
-
-    private static State state(Ending ending) {
-        return switch (ending) {
-            case FINISHED -> State.FINISHED;
-            case FAILED -> State.FAILED;
-            case CANCELLED -> State.CANCELLED;
         };
     }
 

@@ -2,11 +2,13 @@ package io.mobula.watch;
 
 import io.mobula.core.host.HostResourceUsers;
 import io.mobula.report.EndedTasks;
+import io.mobula.report.JobHistory;
 import io.mobula.report.MachineUse;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProcessUse;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
+import io.mobula.report.TaskBar;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
@@ -84,6 +86,9 @@ public sealed interface WatchAnswer {
             threads = Map.copyOf(threads);
         }
     }
+
+    /** @param history empty in the answer of an executor */
+    record Job(JobHistory history, List<TaskBar> bars) implements WatchAnswer {}
 
     /** The tasks and actors that use the resources of the answering process. */
     record ResourceUsers(HostResourceUsers here) implements WatchAnswer {}

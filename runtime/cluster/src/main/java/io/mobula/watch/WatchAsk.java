@@ -72,6 +72,15 @@ public sealed interface WatchAsk {
     /** The latest spans. Answered by {@link WatchAnswer.Spans}. */
     record Spans(int most) implements WatchAsk {}
 
+    /**
+     * The history of a job, and its latest tasks. Answered by {@link WatchAnswer.Job}.
+     *
+     * @param job the driver's name
+     */
+    record Job(String job, int most) implements WatchAsk {
+        public static final int SINCE_PROTOCOL = 7;
+    }
+
     /** Asks which tasks and actors use the resources of a process. Answered by {@link WatchAnswer.ResourceUsers}. */
     record ResourceUsers() implements WatchAsk {}
 

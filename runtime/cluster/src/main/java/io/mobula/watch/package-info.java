@@ -1,5 +1,5 @@
 /**
- * Records a node's events and executed tasks, and answers questions about its present tasks and objects.
+ * Records a node's events and executed tasks, sums up the tasks of each job, and answers questions about its present tasks and objects.
  *
  * <p>May depend on {@code core}, {@code executor}, {@code output}, {@code process}, {@code report}, {@code store}, {@code wire}. Thread safe. Every record is bounded; the oldest entries are dropped first.
  *

@@ -61,7 +61,9 @@ class SpanRingTest {
                         "object 7",
                         -1,
                         0,
-                        7),
+                        7,
+                        0,
+                        0),
                 span);
         assertEquals(Thread.currentThread().getName(), threads.get(span.thread()));
     }

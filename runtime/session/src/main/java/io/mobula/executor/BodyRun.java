@@ -29,6 +29,8 @@ public final class BodyRun {
     /** The task whose body runs; null for code that belongs to no task, such as an actor's factory. */
     final @Nullable HostedTask task;
 
+    public final BodyTimes times = new BodyTimes();
+
     private final @Nullable Consumer<BodyRun> action;
     private volatile Runnable atInterrupt = () -> {};
 
@@ -37,9 +39,6 @@ public final class BodyRun {
     private volatile @Nullable Object state;
 
     private volatile boolean interrupted;
-
-    /** Zero until the body starts. Not volatile, because readers need only an estimate. */
-    long startNanos;
 
     BodyRun(HostedTask task) {
         this.task = task;
@@ -104,7 +103,7 @@ public final class BodyRun {
 
     /** The body's start time; 0 if the calling thread has not seen it start. */
     public long startNanos() {
-        return startNanos;
+        return times.startNanos;
     }
 
     public boolean isInterrupted() {

@@ -186,7 +186,7 @@ public final class Runner {
     private void run(BodyRun run) {
         begun++;
         long start = System.nanoTime();
-        run.startNanos = start;
+        run.times.startNanos = start;
         HostedTask task = run.task;
         Outcome outcome = null;
         try {

@@ -49,6 +49,7 @@ public final class LocalProcess implements AutoCloseable {
     private final DirectoryAccess directory;
     private volatile Supplier<ReplicaNodes> replicaNodes = () -> ReplicaNodes.NONE;
     private volatile BodyWatch watch = BodyWatch.NONE;
+    private volatile SubmitWatch submitWatch = SubmitWatch.NONE;
 
     private volatile @Nullable OwnProcesses processes;
     private volatile boolean draining;
@@ -165,6 +166,15 @@ public final class LocalProcess implements AutoCloseable {
         watch = observer;
     }
 
+    /** Must be called before the first task is submitted. */
+    public void setSubmitWatch(SubmitWatch observer) {
+        submitWatch = observer;
+    }
+
+    public SubmitWatch submitWatch() {
+        return submitWatch;
+    }
+
     private void ran(HostedTask task, Outcome outcome, long startNanos, long endNanos) {
         watch.ran(task, outcome, startNanos, endNanos);
         core.host().accept(new HostEvent.BodyEnded(task, outcome, endNanos - startNanos));
@@ -277,6 +287,7 @@ public final class LocalProcess implements AutoCloseable {
 
     /** Submits a task that was counted by {@link #takeRoom}. */
     public void submit(OwnedTask task) {
+        submitWatch.submitted(task.job, task.options.name());
         core.tasks().submit(task);
     }
 

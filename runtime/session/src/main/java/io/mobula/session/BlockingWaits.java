@@ -75,6 +75,7 @@ public final class BlockingWaits {
             return block(process, cell, deadlineNanos);
         }
         try {
+            running.beginWait(); // a child on this thread counts its own time
             // Actor calls run no other tasks while they wait, because each of their waits is counted.
             if (deadlineNanos == Long.MAX_VALUE && running.actor() == null) {
                 runInline(process, running, cell);

@@ -47,9 +47,11 @@ final class MapTasks implements BatchTasks {
     private final String name;
     private final RetryRule retry;
     private final ObjectRef<Fn<@Nullable Object, ?>> function;
+    private final MapProgressReports progress;
 
+    /** @param total the number of items, if it is known */
     @SuppressWarnings("unchecked") // the function gets only the items of its map
-    MapTasks(MobulaSession caller, TaskSettings given, Fn<?, ?> function) {
+    MapTasks(MobulaSession caller, TaskSettings given, Fn<?, ?> function, Optional<Long> total) {
         if (given.remote().isolation().isPresent())
             throw new IllegalArgumentException("A map cannot be isolated(…), because its items share tasks."
                     + " Submit a task for each item, or use an ActorPool of isolated actors");
@@ -66,6 +68,7 @@ final class MapTasks implements BatchTasks {
         settings = given.ofBatches(name, List.copyOf(Dependencies.of(body, given.after(), caller.runtime())));
         retry = TaskSettings.rule(given.retry());
         this.function = put((Fn<@Nullable Object, ?>) function, " function");
+        progress = new MapProgressReports(session, name, total);
     }
 
     <R extends @Nullable Object> List<R> map(Iterable<?> items) {
@@ -136,8 +139,10 @@ final class MapTasks implements BatchTasks {
             public MapBatch.Answer answer() {
                 if (answer.await() instanceof Outcome.Failed(var failure))
                     throw FailureMessages.ofBatch(failure, name, items.toString(), new SessionFailureContext(caller));
-                return (MapBatch.Answer) Objects.requireNonNull(
+                var read = (MapBatch.Answer) Objects.requireNonNull(
                         answer.reading(found -> payloads().open(found, caller)));
+                progress.add(read);
+                return read;
             }
 
             @Override
@@ -151,6 +156,7 @@ final class MapTasks implements BatchTasks {
 
     @Override
     public void checkMayContinue() {
+        progress.isRead();
         if (session.lifecycle().endReason().isPresent()) throw session.endOf(name);
         if (Thread.currentThread().isInterrupted()) throw InterruptedWaits.exception("Waiting for " + name);
         if (session.deadlineNanos() != Long.MAX_VALUE && System.nanoTime() - session.deadlineNanos() >= 0)
@@ -171,6 +177,7 @@ final class MapTasks implements BatchTasks {
 
     @Override
     public void close() {
+        progress.close();
         function.release();
     }
 }

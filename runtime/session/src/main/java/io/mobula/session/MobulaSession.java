@@ -30,7 +30,6 @@ import io.mobula.session.error.FailureMessages;
 import io.mobula.system.LazyLogger;
 import java.io.Serializable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -177,7 +176,7 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
                 : running.id() + " on " + runtime().self();
     }
 
-    ProcessId job() {
+    public ProcessId job() {
         return scope.job();
     }
 
@@ -347,9 +346,7 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
 
     @Override
     public <T extends @Nullable Object> List<T> getAll(Collection<? extends ObjectRef<? extends T>> refs) {
-        var values = new ArrayList<T>(refs.size());
-        for (ObjectRef<? extends T> ref : refs) values.add(ref.get());
-        return values;
+        return MultiRefWait.values(refs);
     }
 
     @Override

@@ -2,17 +2,22 @@ package io.mobula.session;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Ready;
+import io.mobula.core.owner.InternalCalls;
 import io.mobula.process.Cell;
 import io.mobula.session.error.InterruptedWaits;
+import io.mobula.session.progress.ProgressLine;
+import io.mobula.session.progress.ProgressText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** Waits for some of many refs. */
 final class MultiRefWait<T> {
@@ -27,10 +32,32 @@ final class MultiRefWait<T> {
         }
     }
 
+    static <T extends @Nullable Object> List<T> values(Collection<? extends ObjectRef<? extends T>> given) {
+        List<ObjectRef<? extends T>> refs = List.copyOf(given);
+        var values = new ArrayList<T>(refs.size());
+        try (var _ = progress(refs, refs.size())) {
+            for (ObjectRef<? extends T> ref : refs) values.add(ref.get());
+        }
+        return values;
+    }
+
+    /** Null unless the program itself waits for several of its tasks. */
+    private static @Nullable ProgressLine progress(List<? extends ObjectRef<?>> refs, int count) {
+        if (count < 2 || RunningTask.current() != null || !(refs.getFirst() instanceof CellRef<?> first)) return null;
+        String name = first.cell.name();
+        if (InternalCalls.contains(name)) return null;
+        boolean isMixed =
+                refs.getLast() instanceof CellRef<?> last && !last.cell.name().equals(name);
+        return new ProgressLine(
+                first.runtime().process().timers(),
+                new ProgressText(isMixed ? name + " and others" : name, "tasks", Optional.of((long) count)),
+                () -> Math.min(count, ended(refs)));
+    }
+
     Ready<T> first(int count, Duration atMost) {
         if (count < 0 || count > refs.size())
             throw new IllegalArgumentException("cannot wait for " + count + " of " + refs.size() + " refs");
-        if (ended() < count) waitFor(count, System.nanoTime() + CellRef.nanos(atMost));
+        if (ended(refs) < count) waitFor(count, System.nanoTime() + CellRef.nanos(atMost));
         var ready = new ArrayList<ObjectRef<T>>();
         var pending = new ArrayList<ObjectRef<T>>();
         for (CellRef<T> ref : refs) (ready.size() < count && ref.cell.isDone() ? ready : pending).add(ref);
@@ -38,9 +65,9 @@ final class MultiRefWait<T> {
         return new Ready<>(List.copyOf(ready), List.copyOf(pending));
     }
 
-    private int ended() {
+    private static int ended(List<? extends ObjectRef<?>> refs) {
         int ended = 0;
-        for (CellRef<T> ref : refs) if (ref.cell.isDone()) ended++;
+        for (ObjectRef<?> ref : refs) if (ref instanceof CellRef<?> known && known.cell.isDone()) ended++;
         return ended;
     }
 
@@ -53,7 +80,7 @@ final class MultiRefWait<T> {
         for (CellRef<T> ref : refs) ref.cell.onEnd(registration);
         RunningTask running = RunningTask.current();
         if (running != null) running.blocked();
-        try {
+        try (var _ = progress(refs, count)) {
             for (long left; missing.get() > 0 && (left = deadlineNanos - System.nanoTime()) > 0; ) {
                 if (waiter.isInterrupted())
                     throw InterruptedWaits.exception("Waiting for " + count + " of " + refs.size() + " refs");

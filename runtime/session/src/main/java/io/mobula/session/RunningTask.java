@@ -16,6 +16,7 @@ import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Precedence;
 import io.mobula.executor.BodyRun;
+import io.mobula.executor.BodyTimes;
 import io.mobula.output.TaskOutputStream;
 import io.mobula.output.TaskOutputs;
 import io.mobula.process.Cell;
@@ -215,7 +216,19 @@ public final class RunningTask implements TaskContext {
     public void blocked() {
         if (task == null) return;
         runtime.process().core().host().accept(new HostEvent.BodyBlocked(task));
+        beginWait();
         if (actor != null && isOnItsThread()) actor.callWaits();
+    }
+
+    /** Counts the time until {@link #resumed} as a wait. */
+    void beginWait() {
+        if (isOnItsThread()) run.times.beginWait();
+    }
+
+    /** The times of the body whose thread this is. On other threads, nobody reads what is added to them. */
+    public static BodyTimes times() {
+        RunningTask running = current();
+        return running != null && running.isOnItsThread() ? running.run.times : new BodyTimes();
     }
 
     void blocked(Cell result) {
@@ -233,6 +246,7 @@ public final class RunningTask implements TaskContext {
     }
 
     public void resumed() {
+        if (isOnItsThread()) run.times.endWait();
         if (task == null) return;
         if (actor != null && isOnItsThread()) {
             awaited = null;

@@ -18,6 +18,7 @@ import io.mobula.core.owner.Shape.Anywhere;
 import io.mobula.core.owner.TaskOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -185,13 +186,15 @@ record TaskSettings(
         @Override
         public <T extends @Nullable Object, R extends @Nullable Object> List<R> map(
                 Iterable<T> items, Fn<? super T, ? extends R> function) {
-            return new MapTasks(session.here(), settings, function).map(items);
+            Optional<Long> total =
+                    items instanceof Collection<?> all ? Optional.of((long) all.size()) : Optional.empty();
+            return new MapTasks(session.here(), settings, function, total).map(items);
         }
 
         @Override
         public <T extends @Nullable Object, R extends @Nullable Object> Stream<R> mapLazily(
                 Stream<T> items, Fn<? super T, ? extends R> function) {
-            return new MapTasks(session.here(), settings, function).mapLazily(items);
+            return new MapTasks(session.here(), settings, function, Optional.empty()).mapLazily(items);
         }
 
         @Override

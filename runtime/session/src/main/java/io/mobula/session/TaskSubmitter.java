@@ -13,6 +13,7 @@ import io.mobula.core.owner.TaskEvent;
 import io.mobula.process.Cell;
 import io.mobula.process.Elements;
 import io.mobula.process.LocalProcess;
+import io.mobula.process.SubmitWatch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,9 @@ final class TaskSubmitter {
         @Nullable Outcome[] known = known(dependencies, prepared.more());
         for (Outcome outcome : known) {
             if (!(outcome instanceof Outcome.Failed)) continue;
+            SubmitWatch watch = runtime.process().submitWatch();
+            watch.submitted(scope.job(), launch.options().name());
+            watch.ended(scope.job(), launch.options().name(), outcome, false);
             end(scope, cell, outcome);
             return;
         }

@@ -283,6 +283,7 @@ class ArchitectureTest {
                 .and(not(simpleName("Launcher"))) // is the command `mobula run`
                 .and(not(simpleName("OfferedFiles"))) // shows progress for `mobula run` and for Python
                 .and(not(simpleName("ProcessStreams"))) // prints the output of tasks in their driver
+                .and(not(simpleName("ProgressLine"))) // wraps the streams, and writes only to the terminal's device
                 .and(not(simpleName("StandardStreams"))) // lends the streams to the callers of a warm JVM
                 .and(not(simpleName("OutputTap"))) // wraps the streams and prints nothing itself
                 .should()

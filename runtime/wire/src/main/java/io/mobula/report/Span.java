@@ -8,6 +8,8 @@ package io.mobula.report;
  * @param job the driver's number; -1 if it belongs to none
  * @param attempt the task's attempt; 0 for a fetch
  * @param bytes the fetched bytes; 0 for a task
+ * @param waitNanos the part of the time in which the task waited for other tasks, for data or for a Python worker
+ * @param moveNanos the part of the time in which the task read or wrote large values, or passed values to Python
  */
 public record Span(
         Kind kind,
@@ -19,7 +21,9 @@ public record Span(
         String id,
         int job,
         int attempt,
-        long bytes) {
+        long bytes,
+        long waitNanos,
+        long moveNanos) {
     public enum Kind {
         TASK(1),
         CALL(2),

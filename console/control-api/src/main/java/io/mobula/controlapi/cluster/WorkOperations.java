@@ -3,6 +3,7 @@ package io.mobula.controlapi.cluster;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ExplainSource;
 import io.mobula.cli.job.Explanations;
+import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.TraceFile;
 import io.mobula.cli.watch.WatchSource.Found;
 import io.mobula.cli.watch.WatchSource.Query;
@@ -15,6 +16,9 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Paging;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Texts;
+import io.mobula.controlapi.progress.JobFigures;
+import io.mobula.controlapi.progress.ProgressView;
+import io.mobula.core.owner.InternalCalls;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists and explains the work in a cluster: tasks, actors, objects and placement groups. */
 public record WorkOperations(ClusterReads reads) implements Operations {
@@ -79,6 +84,7 @@ public record WorkOperations(ClusterReads reads) implements Operations {
         return Map.of(
                 "listTasks", this::tasks,
                 "countTasks", this::taskCounts,
+                "getJobProgress", this::progress,
                 "listActors", this::actors,
                 "listObjects", this::objects,
                 "listPlacementGroups", this::groups,
@@ -108,7 +114,7 @@ public record WorkOperations(ClusterReads reads) implements Operations {
 
     private Reply taskCounts(ApiRequest request) {
         Query query = taskQuery(request, 0);
-        Found<TaskCount> found = reads.shared(target -> reads.watch().taskCounts(target, query), "task counts", query);
+        Found<TaskCount> found = reads.shared(target -> counts(target, query), "task counts", query);
         List<TaskGroup> groups =
                 found.rows().stream()
                         .collect(Collectors.groupingBy(row -> List.of(row.job(), row.name())))
@@ -121,6 +127,32 @@ public record WorkOperations(ClusterReads reads) implements Operations {
                                 .thenComparing(group -> group.job().orElse("")))
                         .toList();
         return Reply.json(GatheredPage.of(Page.of(groups, request.paging()), found.silent()));
+    }
+
+    /** The nodes list only their latest attempts, and no task that never ran. The reports on a job count each task once. */
+    private Found<TaskCount> counts(Target target, Query query) {
+        Found<TaskCount> listed = reads.watch().taskCounts(target, query);
+        if (query.job().isEmpty()) return listed;
+        String job = query.job().get();
+        List<TaskCount> ended =
+                JobFigures.of(reads.watch().job(target, job, 0).nodes()).endedTasks(job);
+        if (ended.isEmpty()) return listed;
+        List<TaskCount> rows = Stream.concat(
+                        listed.rows().stream()
+                                .filter(row -> !row.state().hasEnded() || InternalCalls.contains(row.name())),
+                        ended.stream()
+                                .filter(row -> row.name().contains(query.name().orElse(""))))
+                .toList();
+        return new Found<>(rows, rows.size(), listed.silent());
+    }
+
+    private Reply progress(ApiRequest request) {
+        String word = request.path("id");
+        String driver =
+                word.startsWith("driver-") ? word : reads.job(word).driver().orElse(word);
+        int bars = request.query("bars").map(Boolean::parseBoolean).orElse(true) ? ProgressView.BARS : 0;
+        return Reply.json(reads.shared(
+                target -> ProgressView.of(reads.watch().job(target, driver, bars)), "progress", driver, bars));
     }
 
     private Reply actors(ApiRequest request) {

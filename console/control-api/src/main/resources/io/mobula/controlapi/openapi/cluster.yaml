@@ -214,6 +214,25 @@ paths:
         "200":
           description: The job.
           content: { application/json: { schema: { $ref: "#/components/schemas/Job" } } }
+  /api/v1/jobs/{id}/progress:
+    get:
+      operationId: getJobProgress
+      tags: [jobs]
+      x-role: viewer
+      summary: How far a job is, when it will end, what has failed, and what limits it
+      description: >-
+        The figures are up to two seconds old, and leave out Mobula's own calls. With the id of its driver, this also
+        answers for a program that has left the cluster. A job that no node has heard of has no tasks.
+      parameters:
+        - $ref: "#/components/parameters/JobId"
+        - name: bars
+          in: query
+          description: With false, the nodes have no `bars`, which are most of the answer.
+          schema: { type: boolean, default: true }
+      responses:
+        "200":
+          description: The figures.
+          content: { application/json: { schema: { $ref: "#/components/schemas/JobProgress" } } }
   /api/v1/jobs/{id}/stop:
     post:
       operationId: stopJob
@@ -288,6 +307,9 @@ paths:
       tags: [cluster]
       x-role: viewer
       summary: Count the tasks of each job and name by state, the largest groups first
+      description: >-
+        With `job`, each ended task counts once, as in the job's progress. Without it, the ended tasks are the latest
+        attempts that `/api/v1/tasks` lists.
       parameters:
         - $ref: "#/components/parameters/IncludeInternal"
         - $ref: "#/components/parameters/OfJob"
@@ -703,6 +725,116 @@ components:
         command: { type: string, description: "The main class with its arguments, or the shell command." }
         exitCode: { type: integer }
         cause: { type: string }
+    JobProgress:
+      type: object
+      required: [tasks, names, maps, timeLeft, errors, slowest, nodes, nodeCount, silent]
+      properties:
+        tasks: { $ref: "#/components/schemas/TaskTotals" }
+        names:
+          description: The largest groups first. A process counts 100 names apart, and further ones as `(others)`.
+          type: array
+          items:
+            type: object
+            required: [name, tasks]
+            properties:
+              name: { type: string }
+              tasks: { $ref: "#/components/schemas/TaskTotals" }
+        maps:
+          description: The maps that run now, counted in items.
+          type: array
+          items:
+            type: object
+            required: [name, done, millis]
+            properties:
+              name: { type: string }
+              done: { type: integer, format: int64 }
+              total: { type: integer, format: int64, description: Absent if the input does not tell its size. }
+              millis: { type: integer, format: int64, description: The time since the map began. }
+        timeLeft:
+          description: An estimate for the running maps, or else for the submitted tasks. Empty if no task is open.
+          type: object
+          properties:
+            millis: { type: integer, format: int64 }
+            unknownBecause: { type: string }
+        limit:
+          description: Why the job is not faster. Absent unless the figures show it.
+          type: object
+          required: [kind, evidence, remedy]
+          properties:
+            kind: { type: string, enum: [REPEATED_VALUE, SHORT_TASKS, STRAGGLER, FEW_TASKS, SLEEPING_TASKS] }
+            evidence: { type: string }
+            remedy: { type: string }
+        errors:
+          description: >-
+            The most frequent causes first. Errors that differ only in numbers, ids and quoted values have one cause. An
+            exception counts in each attempt.
+          type: array
+          items:
+            type: object
+            required: [text, task, count]
+            properties:
+              text: { type: string, description: One of the errors. }
+              task: { type: string, description: The name of its task. }
+              count: { type: integer, format: int64 }
+        slowest:
+          description: By their time without waits, with those that still run.
+          type: array
+          items: { $ref: "#/components/schemas/TaskBar" }
+        nodes:
+          description: The 24 nodes that have done the most for the job.
+          type: array
+          items: { $ref: "#/components/schemas/NodeWork" }
+        nodeCount: { type: integer }
+        silent: { $ref: "#/components/schemas/SilentNodes" }
+    TaskTotals:
+      description: Each task and actor call counts once, however often it runs. The rest of the total has not begun.
+      type: object
+      required: [total, finished, failed, cancelled, running]
+      properties:
+        total: { type: integer, format: int64 }
+        finished: { type: integer, format: int64 }
+        failed: { type: integer, format: int64 }
+        cancelled: { type: integer, format: int64 }
+        running: { type: integer, format: int64 }
+        meanMillis: { type: number, description: "Of the ended attempts, without their waits." }
+    TaskBar:
+      description: One attempt of a task, or with the state `FETCHING` one fetch of an object.
+      type: object
+      required: [name, node, state, start, millis, waitMillis, moveMillis]
+      properties:
+        name: { type: string }
+        node: { type: string }
+        state: { $ref: "#/components/schemas/TaskState" }
+        start: { type: number, description: In milliseconds since 1970. }
+        millis: { type: number }
+        waitMillis: { type: number, description: The part in which it waited for other tasks or data or a new Python worker. }
+        moveMillis: { type: number, description: "The part in which it read, wrote or fetched large values, or passed values to Python and back." }
+    NodeWork:
+      type: object
+      required: [name, cpus, memoryTotalBytes, load, bars, hasAllBars]
+      properties:
+        name: { type: string }
+        cpus: { type: number }
+        memoryTotalBytes: { type: integer, format: int64, description: 0 if it is not known. }
+        load:
+          description: The job's whole time in at most 160 parts, with the mean numbers of its tasks in each.
+          type: array
+          items:
+            type: object
+            required: [from, to, computing, waiting, moving]
+            properties:
+              from: { type: integer, format: int64, description: In milliseconds since 1970. }
+              to: { type: integer, format: int64 }
+              computing: { type: number }
+              waiting: { type: number }
+              moving: { type: number }
+              cpuLoad: { type: number, description: "The busy share of the whole machine, from 0 to 1." }
+              memoryUsedBytes: { type: integer, format: int64, description: Of the whole machine. }
+        bars:
+          description: The latest first. All nodes share about 1,500.
+          type: array
+          items: { $ref: "#/components/schemas/TaskBar" }
+        hasAllBars: { type: boolean, description: Whether no earlier task of the job is missing in `bars`. }
     JobPage:
       type: object
       required: [items, total, silent]

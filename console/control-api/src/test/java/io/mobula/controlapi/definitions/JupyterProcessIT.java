@@ -24,7 +24,7 @@ class JupyterProcessIT {
             List.of("uv", "run", "--no-project", "--python=python3", "--with=ipykernel,nbclient,numpy,cloudpickle");
 
     @ParameterizedTest
-    @ValueSource(strings = {"edits", "days_job"})
+    @ValueSource(strings = {"edits", "days_job", "progress"})
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     void theCellsPass(String cells, @TempDir Path cluster, @TempDir Path project) throws Exception {
         Path output = cluster.resolve("output");

@@ -72,7 +72,8 @@ public sealed interface Message {
         long call();
     }
 
-    record Returned(long call, List<Value> values) implements End {}
+    /** @param ownNanos the time in the user's code, without the pickling; 0 if it was not measured */
+    record Returned(long call, List<Value> values, long ownNanos) implements End {}
 
     /** An exception for a caller in Python. */
     @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -44,7 +44,7 @@ record MessageCodec(HeldObjects held) {
             case "Ask" -> new Message.Ask(in.number(), in.optionalNumber(), in.text(), value(in));
             case "Abandon" -> new Message.Abandon(in.number());
             case "Waits" -> new Message.Waits(in.number(), in.flag());
-            case "Returned" -> new Message.Returned(in.number(), values(in));
+            case "Returned" -> new Message.Returned(in.number(), values(in), in.number());
             case "Raised" -> new Message.Raised(in.number(), in.flag(), in.text(), in.bytes());
             case "Failed" ->
                 new Message.Failed(

@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongConsumer;
 
 /**
  * A call that a worker runs. The thread that waits for it also prints its output, answers its asks and lends its CPUs,
@@ -45,6 +46,8 @@ public final class OpenCall {
     private final BlockingQueue<Message> events = new LinkedBlockingQueue<>();
     private final CompletableFuture<List<Value>> end = new CompletableFuture<>();
     private final List<Exception> thrown = new CopyOnWriteArrayList<>();
+    private final LongConsumer timeline = Providers.get().countPassedCall();
+    private volatile long ownNanos;
     private volatile boolean isAwaited = true;
 
     OpenCall(Connection connection, long number, Asks asks) {
@@ -77,6 +80,7 @@ public final class OpenCall {
         switch (last) {
             case Message.Returned returned -> {
                 for (Value value : returned.values()) connection.held().retain(value);
+                ownNanos = returned.ownNanos();
                 end.complete(returned.values());
                 wake();
             }
@@ -129,6 +133,7 @@ public final class OpenCall {
                 }
             }
             if (end.isCompletedExceptionally()) throw (RuntimeException) end.exceptionNow();
+            if (ownNanos > 0) timeline.accept(ownNanos);
             return end.resultNow();
         } finally {
             resume.run();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads the arguments of a question one after the other. Not thread-safe. */
 final class AskedValues {
@@ -26,6 +27,11 @@ final class AskedValues {
 
     boolean flag() {
         return rest.next().as(Boolean.class);
+    }
+
+    <T> Optional<T> optional(Class<T> type) {
+        Received next = rest.next();
+        return next.value() == null ? Optional.empty() : Optional.of(next.as(type));
     }
 
     Fields fields() {

@@ -5,6 +5,8 @@ import io.mobula.api.CancelMode;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.TaskBuilder;
+import io.mobula.api.spi.MapProgress;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.protocol.Message;
 import io.mobula.python.values.Held;
 import io.mobula.python.values.Received;
@@ -40,8 +42,16 @@ record Orders(Peer peer) {
                         peer.scope().session()));
             case "cancel" ->
                 cancel(arguments.getFirst().value(), arguments.getLast().as(Boolean.class));
+            case "map" -> reportMap(new AskedValues(arguments));
             default -> throw new IllegalStateException(name + " is no order");
         };
+    }
+
+    private List<?> reportMap(AskedValues in) {
+        var map = new MapProgress(
+                in.number(), in.text(), in.number(), in.optional(Long.class), in.flag(), in.optional(String.class));
+        Providers.get().reportMap(peer.scope().session(), map);
+        return List.of();
     }
 
     private List<?> submit(Options options, Code code, Inputs inputs) {

@@ -2,6 +2,7 @@ package io.mobula.python.worker;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Gpus;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.Launch;
@@ -106,7 +107,7 @@ public final class PythonWorker implements AutoCloseable {
      * new process, because only its end frees the device.
      */
     public static PythonWorker shared(WorkerSource source) throws InterruptedException {
-        if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return start(source, Map.of());
+        if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return awaitStart(source);
         int threads = ParentProcesses.threads();
         IdleWorkers.Kind kind;
         if (source instanceof ProgramSource program)
@@ -116,8 +117,16 @@ public final class PythonWorker implements AutoCloseable {
             kind = new IdleWorkers.Kind(launch, RunFolder.owner(), WorkerStart.secrets(launch), threads);
         }
         Optional<WorkerProcess> idle = IdleWorkers.take(kind);
-        return new PythonWorker(
-                idle.isPresent() ? idle.get() : start(source, Map.of()).process, source, Optional.of(kind));
+        return new PythonWorker(idle.isPresent() ? idle.get() : awaitStart(source).process, source, Optional.of(kind));
+    }
+
+    private static PythonWorker awaitStart(WorkerSource source) throws InterruptedException {
+        Runnable endWait = Providers.get().countAsWaiting();
+        try {
+            return start(source, Map.of());
+        } finally {
+            endWait.run();
+        }
     }
 
     /** One call on a shared worker, whose result the body returns unchanged. A large one is then written only once. */

@@ -106,6 +106,8 @@ public final class TraceFile {
             json.writeStringProperty("task", span.id());
             json.writeStringProperty("job", span.job() < 0 ? "" : "driver-" + span.job());
             json.writeNumberProperty("attempt", span.attempt());
+            json.writeNumberProperty("waitMicros", span.waitNanos() / NANOS_PER_MICRO);
+            json.writeNumberProperty("moveMicros", span.moveNanos() / NANOS_PER_MICRO);
         }
         json.writeStringProperty("outcome", span.ending().name().toLowerCase(Locale.ROOT));
         json.writeEndObject();

@@ -5,9 +5,12 @@ import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.CommandChange;
 import io.mobula.report.Job;
+import io.mobula.report.JobHistory;
+import io.mobula.report.LoadSlice;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
+import io.mobula.report.TaskBar;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
@@ -119,6 +122,30 @@ public interface WatchSource {
 
     /** Asks every node for its latest tasks, actor calls and object transfers, with their times. */
     Trace trace(Target target);
+
+    /**
+     * Asks every node what it has heard of a job, and for the job's latest tasks.
+     *
+     * @param bars the nodes share this number of latest tasks
+     */
+    JobTrace job(Target target, String driver, int bars);
+
+    /** @param silent names of nodes that did not answer */
+    record JobTrace(List<NodeWork> nodes, List<String> silent) {}
+
+    /** One node's part of a job. The times of its slices and bars are those of this machine's clock. */
+    record NodeWork(String node, double cpus, JobHistory history, List<TaskBar> bars) {
+        public NodeWork shifted(long millis) {
+            List<LoadSlice> slices = history.slices().stream()
+                    .map(slice -> slice.shifted(millis))
+                    .toList();
+            return new NodeWork(
+                    node,
+                    cpus,
+                    new JobHistory(history.reports(), slices, history.cores(), history.memoryTotalBytes()),
+                    bars.stream().map(bar -> bar.shifted(millis * 1_000)).toList());
+        }
+    }
 
     /** Reads the events of all nodes. An event that several nodes recorded is returned once. */
     interface EventReader {

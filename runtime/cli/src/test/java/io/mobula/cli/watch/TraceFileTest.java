@@ -14,12 +14,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class TraceFileTest {
-    private static final Span TASK =
-            new Span(Span.Kind.TASK, Span.Ending.FAILED, 600_000, 250_500, 31, "fit \"x\"", "aa", 7, 2, 0);
+    private static final Span TASK = new Span(
+            Span.Kind.TASK, Span.Ending.FAILED, 600_000, 250_500, 31, "fit \"x\"", "aa", 7, 2, 0, 40_000, 9_000);
     private static final Span CALL =
-            new Span(Span.Kind.LATER_CALL, Span.Ending.FINISHED, 1_600_000, 100_000, 32, "add", "bb", 7, 1, 0);
+            new Span(Span.Kind.LATER_CALL, Span.Ending.FINISHED, 1_600_000, 100_000, 32, "add", "bb", 7, 1, 0, 0, 0);
     private static final Span FETCH =
-            new Span(Span.Kind.FETCH, Span.Ending.FINISHED, 100_000, 70_000, 33, "fetch", "cc", -1, 0, 1 << 20);
+            new Span(Span.Kind.FETCH, Span.Ending.FINISHED, 100_000, 70_000, 33, "fetch", "cc", -1, 0, 1 << 20, 0, 0);
 
     private static NodeSpans node(String name, Span... spans) {
         return new NodeSpans(name, 0, 400, List.of(spans), Map.of(31L, "reader-1"), 0);
@@ -44,7 +44,8 @@ class TraceFileTest {
                 events.get(1).toString());
         assertEquals(
                 "{\"ph\":\"X\",\"name\":\"fit \\\"x\\\"\",\"cat\":\"task\",\"pid\":1,\"tid\":31,\"ts\":1000,\"dur\":250.5,"
-                        + "\"args\":{\"task\":\"aa\",\"job\":\"driver-7\",\"attempt\":2,\"outcome\":\"failed\"}}",
+                        + "\"args\":{\"task\":\"aa\",\"job\":\"driver-7\",\"attempt\":2,\"waitMicros\":40,"
+                        + "\"moveMicros\":9,\"outcome\":\"failed\"}}",
                 events.get(3).toString());
         assertEquals(
                 "{\"ph\":\"X\",\"name\":\"fetch\",\"cat\":\"fetch\",\"pid\":1,\"tid\":33,\"ts\":500,\"dur\":70.0,"

@@ -27,7 +27,6 @@ import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.system.LazyLogger;
@@ -303,13 +302,10 @@ public final class Attachment implements AutoCloseable {
         return knowledge.follow(process);
     }
 
-    /** Reports which tasks and actors of this driver wait for capacity, so that {@code mobula status} can show them. */
-    public void tellWaits(List<String> texts) {
-        current().tell(new ToNode.Waits(texts));
-    }
-
-    public void tellQueued(Map<Demand, Integer> tasks) {
-        current().tell(new ToNode.Queued(tasks));
+    /** Sends the home a message that has no answer, unless the home is too old to know it. */
+    public void tell(ToNode message) {
+        Link home = current();
+        if (home.protocol() >= message.sinceProtocol()) home.tell(message);
     }
 
     /** Reports the peers that this driver cannot reach, for {@code mobula status}, now and to each new home. Does not block. */
@@ -444,6 +440,6 @@ public final class Attachment implements AutoCloseable {
 
     /** Spares the cluster the grace if the program exits without {@link #close}. Its shutdown hooks can still work. */
     public void tellExit() {
-        if (current().protocol() >= ToNode.Exiting.SINCE_PROTOCOL) current().tell(new ToNode.Exiting());
+        tell(new ToNode.Exiting());
     }
 }

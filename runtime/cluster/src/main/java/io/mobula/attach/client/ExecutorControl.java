@@ -33,6 +33,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.process.LocalProcess;
 import io.mobula.process.NodeLender;
 import io.mobula.project.UsageReporter;
+import io.mobula.report.JobReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -200,6 +201,10 @@ public final class ExecutorControl extends BaseControlClient {
     /** Keeps the process within the allowances that its node sends. */
     public void obeyAllowances(LocalProcess process) {
         link.onAllowances(new UsageReporter(process, report -> link.tell(new ToNode.Uses(report))));
+    }
+
+    public void report(JobReport report) {
+        link.tell(new ToNode.Report(report));
     }
 
     /** Asks the node to replace this process by a new one. */

@@ -75,6 +75,7 @@ public final class AttachCodec {
                 proto.setPendingListed(ToNodeProto.PendingListed.newBuilder()
                         .setQuestion(question)
                         .setTasks(WatchCodec.tasks(tasks)));
+            case ToNode.Report(var report) -> proto.setReport(JobReportCodec.encode(report));
             case ToNode.TellPrinted _ -> proto.setTellPrinted(true);
             case ToNode.Queued(var tasks) -> proto.setQueued(StatusCodec.encode(tasks));
             case ToNode.BrokenPairs(var pairs) -> proto.setBrokenPairs(StatusCodec.encode(pairs));
@@ -127,6 +128,7 @@ public final class AttachCodec {
                     new ToNode.PendingListed(
                             proto.getPendingListed().getQuestion(),
                             WatchCodec.tasks(proto.getPendingListed().getTasks()));
+                case REPORT -> new ToNode.Report(WatchCodec.report(proto.getReport()));
                 case TELL_PRINTED -> new ToNode.TellPrinted();
                 case QUEUED -> new ToNode.Queued(StatusCodec.decode(proto.getQueued()));
                 case BROKEN_PAIRS -> new ToNode.BrokenPairs(StatusCodec.decode(proto.getBrokenPairs()));

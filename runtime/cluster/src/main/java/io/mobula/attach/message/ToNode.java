@@ -14,6 +14,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.core.share.UsageReport;
 import io.mobula.output.Printed;
+import io.mobula.report.JobReport;
 import io.mobula.secret.SecretRequest;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAnswer;
@@ -24,6 +25,11 @@ import java.util.Optional;
 
 /** A message from a driver, an executor or the command line to a node. */
 public sealed interface ToNode {
+    /** The first protocol version that has this message. */
+    default int sinceProtocol() {
+        return 0;
+    }
+
     /**
      * Starts a job. Answered by {@link ToDriver.Started}.
      *
@@ -92,7 +98,10 @@ public sealed interface ToNode {
 
     /** The driver's JVM runs its shutdown hooks, so the end of this connection counts as a goodbye. There is no answer. */
     record Exiting() implements ToNode {
-        public static final int SINCE_PROTOCOL = 7;
+        @Override
+        public int sinceProtocol() {
+            return 7;
+        }
     }
 
     /** A request to the directory. Answered by {@link ToDriver.Replied}. May be repeated at another home node. */
@@ -147,6 +156,14 @@ public sealed interface ToNode {
 
     /** A driver's reply to {@link ToDriver.ListPending}. There is no answer. */
     record PendingListed(long question, WatchAnswer.Tasks tasks) implements ToNode {}
+
+    /** A driver or an executor reports its part of a job's tasks. There is no answer. */
+    record Report(JobReport report) implements ToNode {
+        @Override
+        public int sinceProtocol() {
+            return 7;
+        }
+    }
 
     /** A message about a driver, from one process of the cluster to another. */
     sealed interface AboutDriver extends ToNode {

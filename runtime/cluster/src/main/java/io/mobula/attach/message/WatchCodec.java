@@ -1,5 +1,6 @@
 package io.mobula.attach.message;
 
+import io.mobula.attach.proto.JobReportProto;
 import io.mobula.attach.proto.ToDriverProto;
 import io.mobula.attach.proto.WatchAnswerProto;
 import io.mobula.attach.proto.WatchAskProto;
@@ -13,6 +14,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Amounts;
 import io.mobula.core.message.Demand;
 import io.mobula.report.ClusterMemory;
+import io.mobula.report.JobReport;
 import io.mobula.report.ProcessUse;
 import io.mobula.report.Span;
 import io.mobula.report.TaskRow;
@@ -56,6 +58,7 @@ final class WatchCodec {
             case WatchAsk.Objects(int most) -> proto.setObjects(most);
             case WatchAsk.Events events -> RECORDS.encode(events, proto.getEventsBuilder());
             case WatchAsk.Spans(int most) -> proto.setSpans(most);
+            case WatchAsk.Job job -> RECORDS.encode(job, proto.getJobBuilder());
             case WatchAsk.ResourceUsers _ -> proto.setOccupants(true);
             case WatchAsk.Clock _ -> proto.setClock(true);
             case WatchAsk.Usage _ -> proto.setUsage(true);
@@ -76,6 +79,7 @@ final class WatchCodec {
                         proto.getEvents().getSinceEpochMillis(),
                         most(proto.getEvents().getMost()));
             case SPANS -> new WatchAsk.Spans(most(proto.getSpans()));
+            case JOB -> RECORDS.decode(proto.getJob(), WatchAsk.Job.class);
             case OCCUPANTS -> new WatchAsk.ResourceUsers();
             case CLOCK -> new WatchAsk.Clock();
             case USAGE -> new WatchAsk.Usage();
@@ -102,6 +106,10 @@ final class WatchCodec {
         return RECORDS.decode(proto, WatchAnswer.Tasks.class);
     }
 
+    static JobReport report(JobReportProto proto) {
+        return RECORDS.decode(proto, JobReport.class);
+    }
+
     private static int most(int asked) {
         return Math.clamp(asked, 0, WatchAsk.MOST_SPANS);
     }
@@ -113,6 +121,7 @@ final class WatchCodec {
             case WatchAnswer.Objects objects -> RECORDS.encode(objects, proto.getObjectsBuilder());
             case WatchAnswer.Events events -> RECORDS.encode(events, proto.getEventsBuilder());
             case WatchAnswer.Spans spans -> RECORDS.encode(spans, proto.getSpansBuilder());
+            case WatchAnswer.Job job -> RECORDS.encode(job, proto.getJobBuilder());
             case WatchAnswer.ResourceUsers(HostResourceUsers here) -> proto.setOccupants(occupants(here));
             case WatchAnswer.Clock(long micros) -> proto.setClockMicros(micros);
             case WatchAnswer.Usage usage -> RECORDS.encode(usage, proto.getUsageBuilder());
@@ -128,6 +137,7 @@ final class WatchCodec {
             case OBJECTS -> RECORDS.decode(proto.getObjects(), WatchAnswer.Objects.class);
             case EVENTS -> RECORDS.decode(proto.getEvents(), WatchAnswer.Events.class);
             case SPANS -> RECORDS.decode(proto.getSpans(), WatchAnswer.Spans.class);
+            case JOB -> RECORDS.decode(proto.getJob(), WatchAnswer.Job.class);
             case OCCUPANTS -> new WatchAnswer.ResourceUsers(occupants(proto.getOccupants()));
             case CLOCK_MICROS -> new WatchAnswer.Clock(proto.getClockMicros());
             case USAGE -> RECORDS.decode(proto.getUsage(), WatchAnswer.Usage.class);

@@ -14,6 +14,7 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.GpuUse;
+import io.mobula.report.JobReport;
 import io.mobula.submit.SubmitAnswer;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.watch.WatchAnswer;
@@ -63,6 +64,9 @@ public interface AttachHost {
 
     /** Answers a question about present and past events on this node. */
     WatchAnswer watch(WatchAsk ask);
+
+    /** Adds a report to the history of its job. Does not block. */
+    default void keep(JobReport report) {}
 
     /** Sends the queued lines of this driver's job to its home, and returns when they were passed on. */
     default void sendPrinted(ProcessId driver) {}

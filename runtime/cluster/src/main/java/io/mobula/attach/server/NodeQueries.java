@@ -11,6 +11,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.release.ThisRelease;
 import io.mobula.report.CommandChange;
+import io.mobula.report.JobReport;
 import io.mobula.submit.SubmitAsk;
 import io.mobula.system.LazyLogger;
 import io.mobula.watch.NodeEvent;
@@ -102,6 +103,13 @@ record NodeQueries(AttachServer.SharedServices services, Principal caller, Proje
         return (ask instanceof WatchAsk.Tasks tasks ? services.relay().addPending(tasks, own) : own)
                 .<ToDriver.Answer>thenApply(ToDriver.Watched::new)
                 .exceptionally(e -> failed("The node could not answer about its tasks and events", Failures.cause(e)));
+    }
+
+    /** A driver reports only on its own job. An executor also runs the calls of other jobs. */
+    void keep(ProcessId sender, JobReport report) {
+        String id = sender.toString();
+        if (report.process().equals(id) && (sender.isExecutor() || report.job().equals(id)))
+            services.host().keep(report);
     }
 
     /** A driver that the sender may not reach seems not to be here. */

@@ -11,6 +11,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ProjectNamespace;
 import io.mobula.core.id.ProcessId;
 import io.mobula.output.JobOutputId;
+import io.mobula.report.JobHistory;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.Span;
 import io.mobula.submit.SubmitAnswer;
@@ -102,6 +103,8 @@ record ProjectFilter(AttachHost host, Optional<Predicate<ProjectName>> shown) {
         if (shown.isEmpty()) return host.watch(ask);
         if (ask instanceof WatchAsk.Stacks || ask instanceof WatchAsk.Profile) requireOwnProcess();
         if (ask instanceof WatchAsk.Objects(int most)) return objects(most);
+        if (ask instanceof WatchAsk.Job(String job, int _) && !showsJob(job))
+            return new WatchAnswer.Job(JobHistory.NONE, List.of());
         return switch (host.watch(ask)) {
             case WatchAnswer.Events(var events, long last) ->
                 new WatchAnswer.Events(keep(events, this::showsEvent), last);

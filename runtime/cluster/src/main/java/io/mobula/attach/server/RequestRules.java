@@ -40,6 +40,7 @@ record RequestRules(Principal who, AttachHost host, ProcessId self) {
                     ToNode.Listen _,
                     ToNode.TellPrinted _,
                     ToNode.PendingListed _,
+                    ToNode.Report _,
                     ToNode.Enlist _,
                     ToNode.ResumeJob _,
                     ToNode.CheckPass _ -> {}
@@ -85,6 +86,7 @@ record RequestRules(Principal who, AttachHost host, ProcessId self) {
                     WatchAsk.Objects _,
                     WatchAsk.Events _,
                     WatchAsk.Spans _,
+                    WatchAsk.Job _,
                     WatchAsk.ResourceUsers _,
                     WatchAsk.Clock _,
                     WatchAsk.Usage _ -> {}

@@ -201,6 +201,7 @@ final class ServedConnection {
             case ToNode.Watch(WatchAsk ask) ->
                 answerLater(message.id(), queries().watch(ask));
             case ToNode.PendingListed reply -> services.relay().pendingListed(reply);
+            case ToNode.Report(var report) -> queries().keep(identity("reported tasks"), report);
             case ToNode.Listen(Listening how) -> {
                 services.relay().listen(identity("asked for printed lines"), connection, peerProtocol, how);
                 answer(message.id(), new ToDriver.Done());

@@ -13,11 +13,16 @@ import io.mobula.output.Printed;
 import io.mobula.output.Std;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.EndedTasks;
+import io.mobula.report.JobHistory;
+import io.mobula.report.JobReport;
+import io.mobula.report.Load;
+import io.mobula.report.LoadSlice;
 import io.mobula.report.MachineUse;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.ProcessUse;
 import io.mobula.report.ProfileFrame;
 import io.mobula.report.Span;
+import io.mobula.report.TaskBar;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
@@ -64,6 +69,30 @@ class WatchCodecTest {
         assertEquals(new AttachCodec.Numbered<>(1, new ToNode.Watch(ask)), AttachCodec.toNode(bytes));
     }
 
+    @Test
+    void aReportOnAJobArrivesAtItsNodeAndFromThereAtItsReader() throws Exception {
+        var bar = new TaskBar("fit", TaskRow.State.RUNNING, 1, 2, 3, 4);
+        var slice = new LoadSlice(5, 6, new Load(1, 2, 3, 4, 5, 6, 7, 8, 9));
+        var report = new JobReport(
+                "driver-7",
+                "node-1.1",
+                8,
+                List.of(new JobReport.Group(
+                        "fit", new JobReport.Submitted(1, 2, 3, 4, 5, 6), new JobReport.Ran(7, 8, 9, 10, 11))),
+                List.of(new JobReport.Cause("a.B: c", "fit", 3)),
+                List.of(bar),
+                List.of(
+                        new JobReport.OpenMap("map", 1, Optional.of(0L), 3),
+                        new JobReport.OpenMap("lazy", 4, Optional.empty(), 5)),
+                slice,
+                true);
+        for (ToNode message : List.of(new ToNode.Report(report), new ToNode.Watch(new WatchAsk.Job("driver-7", 9))))
+            assertEquals(new AttachCodec.Numbered<>(1, message), AttachCodec.toNode(AttachCodec.encode(1, message)));
+        var answer = new ToDriver.Watched(
+                new WatchAnswer.Job(new JobHistory(List.of(report), List.of(slice), 2, 3), List.of(bar)));
+        assertEquals(new AttachCodec.Numbered<>(2, answer), AttachCodec.toDriver(AttachCodec.encode(2, answer)));
+    }
+
     static List<WatchAnswer> answers() {
         var users = new HostResourceUsers(
                 Map.of(ProcessId.driver(7), 3),
@@ -107,7 +136,7 @@ class WatchCodecTest {
                         List.of(new NodeEvent(1, 2, Severity.ERROR, "left", "right", "died", "died 1")), 7),
                 new WatchAnswer.Spans(
                         List.of(new Span(
-                                Span.Kind.LATER_CALL, Span.Ending.CANCELLED, -5, 6, 31, "add", "ab", -1, 1, 0)),
+                                Span.Kind.LATER_CALL, Span.Ending.CANCELLED, -5, 6, 31, "add", "ab", -1, 1, 0, 0, 0)),
                         Map.of(31L, "reader-1"),
                         -9,
                         12),

@@ -250,6 +250,10 @@ public class OwnedTask {
         return attempt;
     }
 
+    public boolean wasPushed() {
+        return push > 0;
+    }
+
     boolean isAbandoned() {
         return recovery != null && recovery.abandoned;
     }

@@ -21,6 +21,9 @@ public interface StoreWatch {
     /** Called after a value was requested from another process. */
     void fetched(String object, long bytes, long startNanos, Arrival arrival);
 
+    /** Called after this thread has read or written a value. Before reading, it may have waited for the bytes. */
+    default void copied(long waitedNanos, long copyNanos) {}
+
     /** Called when the store had no room for a value. */
     void refused(String why);
 }

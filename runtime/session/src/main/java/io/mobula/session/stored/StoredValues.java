@@ -165,9 +165,11 @@ public final class StoredValues implements Arguments {
     /** @param maker the name of the task that made the value, for messages */
     public void put(CopyKey key, Layout value, String maker) {
         var wanted = new NewObject(key, CopyKind.PRIMARY, value.sizeBytes(), maker);
+        long beginNanos = System.nanoTime();
         try (Reservation room = store.reserve(wanted)) {
             value.writeTo(room.memory(), room::copy);
             room.seal().close();
+            watch.copied(0, System.nanoTime() - beginNanos);
         } catch (ObjectStoreFullException full) {
             watch.refused(String.valueOf(full.getMessage()));
             throw full;
@@ -183,9 +185,13 @@ public final class StoredValues implements Arguments {
     }
 
     private <T extends @Nullable Object> T withPin(Outcome.Stored stored, Function<Pin, T> how) {
+        long beginNanos = System.nanoTime();
         CompletableFuture<Pin> fetch = fetch(stored);
         try (Pin pin = fetch.get()) {
-            return how.apply(pin);
+            long hereNanos = System.nanoTime();
+            T read = how.apply(pin);
+            watch.copied(hereNanos - beginNanos, System.nanoTime() - hereNanos);
+            return read;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof MobulaException worded) throw worded;
             if (isMissed(e.getCause())) throw new MissedCopy(stored, e.getCause());

@@ -28,7 +28,6 @@ import io.mobula.session.RunningTask;
 import io.mobula.session.error.Thrown;
 import io.mobula.session.stored.MissedCopy;
 import io.mobula.session.stored.StoredValues;
-import io.mobula.system.LazyLogger;
 import io.mobula.wire.EncodedWork;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.Isolation;
@@ -46,15 +45,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Values and bodies as bytes, for clusters and for the strict mode of an embedded node. Small values travel in
  * messages; large ones stay in the store of the process that made them.
  */
 public final class EncodedPayloads implements Payloads {
-    private static final Logger LOG = LazyLogger.of(EncodedPayloads.class);
-
     /** A job's class loader in this process, and the codec that uses it. */
     public record Code(ClassLoader loader, ValueCodec codec) {
         public static Code of(ClassLoader loader) {
@@ -73,7 +69,7 @@ public final class EncodedPayloads implements Payloads {
     private final StoredValues store;
     private final LentMemory lent;
     private final long inlineLimitBytes;
-    private final ConcurrentHashMap<Object, Integer> heavy = new ConcurrentHashMap<>();
+    private final LargeCaptures large;
     private final AfterResults afterResults = new AfterResults();
     private final ConcurrentHashMap<BodyCode, Boolean> classesHere = new ConcurrentHashMap<>();
     private @Nullable JobRuntime runtime;
@@ -85,6 +81,7 @@ public final class EncodedPayloads implements Payloads {
         this.exceptions = new ExceptionCodec(code.codec);
         this.factories = new ActorFactories(this, code, store, inlineLimitBytes);
         this.store = store;
+        this.large = new LargeCaptures(store);
         this.lent = new LentMemory(this, store);
         this.inlineLimitBytes = inlineLimitBytes;
     }
@@ -162,9 +159,10 @@ public final class EncodedPayloads implements Payloads {
      */
     private Prepared stored(
             Body body, Layout captures, List<RefKey> dependencyRefs, RefPorts.Encoding port, Cell result) {
-        warnOfHeavy(body, captures.sizeBytes());
+        large.warn(body, captures.sizeBytes());
         CellRef<?> handle = putCaptures(captures, result.name());
         Cell cell = handle.cell;
+        large.report(runtime(), result.name(), cell);
         port.kept.add(handle);
         dependencyRefs.add(cell.key());
         var none = new Encoded(new byte[0], List.of());
@@ -232,16 +230,6 @@ public final class EncodedPayloads implements Payloads {
             return store.read(stored, place -> code.codec.decodeAll(place, port));
         } catch (MissedCopy missed) {
             throw StoredValues.lost(stored, missed);
-        }
-    }
-
-    private void warnOfHeavy(Body body, long size) {
-        int times = heavy.merge(body.code(), 1, Integer::sum);
-        if (times == 2) {
-            LOG.warn(
-                    "{}: captured data ({} bytes) travels with every submit; put it once and capture the ref",
-                    body.facts().title(),
-                    "%,d".formatted(size));
         }
     }
 

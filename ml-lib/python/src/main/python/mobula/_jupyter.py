@@ -10,7 +10,7 @@ _MAX_CELL_CHARS = 200
 
 
 class Progress(NamedTuple):
-    """How far the steps of one name, a sweep or a training run are."""
+    """How far the steps of one name, a sweep, a training run, a map or a wait are."""
 
     name: str
     text: str
@@ -46,15 +46,19 @@ def progress_table(parts: Sequence[Progress]) -> str:
     return f"<table><tbody>{rows}</tbody></table>"
 
 
+def is_in_kernel() -> bool:
+    ipython = sys.modules.get("IPython")
+    return ipython is not None and getattr(ipython.get_ipython(), "kernel", None) is not None
+
+
 def new_output() -> Callable[[str, str], None] | None:
     """Adds an output to the running cell, and returns the function that sets its HTML and its plain text.
 
     Returns None outside a kernel of Jupyter.
     """
-    ipython = sys.modules.get("IPython")
-    if ipython is None or getattr(ipython.get_ipython(), "kernel", None) is None:
+    if not is_in_kernel():
         return None
-    output = ipython.display.display({"text/plain": ""}, raw=True, display_id=True)
+    output = sys.modules["IPython"].display.display({"text/plain": ""}, raw=True, display_id=True)
     return lambda html, text: output.update({"text/html": html, "text/plain": text}, raw=True)
 
 

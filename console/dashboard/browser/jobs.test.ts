@@ -1,0 +1,81 @@
+import assert from 'node:assert/strict';
+import { after, afterEach, before, describe, test } from 'node:test';
+import type { Browser, Page } from 'playwright-core';
+import { Cluster } from './cluster';
+import { launchChromium, newVisitor } from './visitor';
+
+const MARKUP = '<img src=x onerror=alert(1)>';
+
+describe('the page of a program', () => {
+  const cluster = new Cluster();
+  let browser: Browser;
+  let page: Page;
+  let problems: string[] = [];
+  let jar = '';
+
+  const stat = (label: string, text: string | RegExp) =>
+    page.locator('.stat', { hasText: label }).filter({ hasText: text }).waitFor();
+
+  async function open(program: string) {
+    cluster.mobula('submit', '--detach', '--name', program, jar, program);
+    await page.goto(`/jobs/${program}`);
+  }
+
+  before(async () => {
+    browser = await launchChromium();
+    cluster.start();
+    jar = cluster.buildJar('SlowPrograms');
+    ({ page, problems } = await newVisitor(browser, cluster.url));
+  });
+
+  afterEach(() => assert.deepEqual(problems.splice(0), []));
+
+  after(async () => {
+    await browser?.close();
+    cluster.remove();
+  });
+
+  test('the first screen shows how far a job is, what has failed, and its straggler', async () => {
+    await open('straggler');
+    await stat('Tasks ended', '21 of 22');
+    await stat('Failed', /^Failed3 IllegalStateException: <img/);
+    await page.getByText(`One task holds up the job: ${MARKUP} on node-`).waitFor();
+    await stat('Time left', 'The last tasks take longer than the others');
+    const stream = await page.locator('.stream').boundingBox();
+    assert.ok(stream && stream.y + stream.height < 800, 'the stream needs no scrolling');
+    for (const kind of ['computing', 'moving', 'waiting', 'failed'])
+      await page.locator(`.stream rect.stream-${kind}`).first().waitFor({ state: 'attached' });
+    await page
+      .getByText(/^CPU <?\d+%$/)
+      .first()
+      .waitFor();
+    await page.getByRole('table', { name: 'Slowest tasks' }).getByRole('row').nth(1).getByText('Running').waitFor();
+    assert.equal(await page.locator('main img').count(), 0);
+  });
+
+  test('errors with one cause share a row, which leads to their tasks', async () => {
+    const rows = page.getByRole('table', { name: 'Errors by cause' }).locator('tbody tr');
+    assert.equal(await rows.count(), 1);
+    await rows.getByText('3', { exact: true }).click();
+    await page.getByRole('table', { name: 'Tasks', exact: true }).getByText('in row 2').waitFor();
+  });
+
+  test('the figures of a stopped job stay', async () => {
+    cluster.mobula('stop', 'straggler');
+    await page.getByRole('tab', { name: 'Progress' }).click();
+    await stat('Tasks ended', '22 of 22');
+    await page.getByRole('img', { name: '18 finished, 3 failed, 1 cancelled' }).waitFor();
+  });
+
+  test('a million tasks are all counted, and the page stays small', async () => {
+    await open('million');
+    await stat('Tasks ended', '1,000,000 of 1,000,000');
+    await stat('Failed', /^Failed1 ArithmeticException/);
+    await page.locator('.stream path.stream-computing').first().waitFor({ state: 'attached' });
+    await page.getByRole('button', { name: 'Single tasks' }).click();
+    await page.locator('.stream rect').first().waitFor({ state: 'attached' });
+    assert.ok((await page.locator('.stream g').count()) <= 1_500);
+    const answer = await page.request.get('/api/v1/jobs/million/progress');
+    assert.ok((await answer.body()).length < 400_000);
+  });
+});

@@ -1,0 +1,48 @@
+package io.mobula.watch;
+
+import io.mobula.core.message.Failure;
+import io.mobula.core.message.Outcome;
+import io.mobula.report.Span.Ending;
+import io.mobula.report.TaskRow.State;
+
+/** Says how a task has ended, for lists and reports. */
+final class Endings {
+    private Endings() {}
+
+    static Ending of(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Failed(Failure failure))) return Ending.FINISHED;
+        return failure instanceof Failure.Cancelled || failure instanceof Failure.DeadlinePassed
+                ? Ending.CANCELLED
+                : Ending.FAILED;
+    }
+
+    static State state(Ending ending) {
+        return switch (ending) {
+            case FINISHED -> State.FINISHED;
+            case FAILED -> State.FAILED;
+            case CANCELLED -> State.CANCELLED;
+        };
+    }
+
+    static String error(Failure failure) {
+        return failure instanceof Failure.Application thrown
+                        && !thrown.summary().isEmpty()
+                ? thrown.summary()
+                : failure.type();
+    }
+
+    /** The cause of a failure that is no exception of the task's own body. */
+    static String cause(Failure failure) {
+        return switch (failure) {
+            case Failure.Application _ -> "Did not run, because a task that it needs has failed";
+            case Failure.DeadlinePassed _ -> "Passed its deadline";
+            case Failure.RetriesExhausted lost -> "Lost its process in each attempt: " + lost.why();
+            case Failure.Poisonous lost -> "Ran in two processes that crashed: " + lost.why();
+            case Failure.MayHaveRun lost -> "Lost its process: " + lost.why();
+            case Failure.OutOfMemory lost -> "Ran out of memory: " + lost.why();
+            case Failure.Infeasible unmet -> "No node can provide " + unmet.demand();
+            case Failure.ActorDied died -> "Its actor has died: " + died.detail();
+            default -> failure.type().replace('_', ' ');
+        };
+    }
+}
