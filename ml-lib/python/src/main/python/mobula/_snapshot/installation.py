@@ -29,7 +29,37 @@ sys.path[:] = [one for one in sys.path if not one.endswith(("site-packages", "di
 for name in sorted(os.listdir(f"{sys.prefix}/packages")):
     site.addsitedir(f"{sys.prefix}/packages/{name}/site-packages")
 with open(f"{sys.prefix}/node-packages.txt") as folders:
-    sys.path += folders.read().splitlines()
+    of_node = [one for one in folders.read().splitlines() if os.path.isdir(one)]
+
+def packages_in(folders):
+    found = [(one, name) for one in reversed(folders) for name in os.listdir(one) if name.endswith(".dist-info")]
+    return {name.removesuffix(".dist-info").partition("+")[0].lower(): (one, name) for one, name in found}
+
+class NodeBuilds:
+    "Prefers the node's build of a package whose version differs only in its local label, as in 2.5.0+cpu."
+    infos, folders = {}, {}
+    own = packages_in([one for one in sys.path if one.endswith("site-packages")]) if of_node else {}
+    for key, (folder, name) in packages_in(of_node).items():
+        if key in own and own[key][1].lower() != name.lower() and os.path.isfile(f"{folder}/{name}/RECORD"):
+            infos[key.partition("-")[0]] = f"{folder}/{name}"
+            with open(f"{folder}/{name}/RECORD", encoding="utf-8") as record:
+                for line in record:
+                    folders[line.partition("/")[0].partition(".")[0]] = folder
+
+    def find_spec(self, name, path=None, target=None):
+        if name in self.folders:
+            from importlib.machinery import PathFinder
+            if str(getattr(PathFinder.find_spec(name), "origin", "")).startswith(f"{sys.prefix}/packages/"):
+                return PathFinder.find_spec(name, [self.folders[name]])
+
+    def find_distributions(self, context):
+        from importlib.metadata import Distribution
+        info = self.infos.get(str(context.name).lower().replace("-", "_").replace(".", "_"))
+        return [Distribution.at(info)] if info else []
+
+sys.path += of_node
+if NodeBuilds.infos:
+    sys.meta_path.insert(0, NodeBuilds())
 """
 
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Finds an interpreter on this node that has the packages of a program, and else copies the program's own.
@@ -24,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public record ProgramInterpreter(Path own, String installation) {
     private static final String PYTHON = "bin/python";
 
-    /** Lists the package folders of the node's own interpreter. The copy searches them last. */
+    /** Lists the package folders of the node's own interpreter. The copy searches them last, except for other builds of its own packages. */
     private static final String NODE_PACKAGES = "node-packages.txt";
 
     /** Has the output of the copy's first start. It stays if that has failed, so no later program sends the copy again. */
@@ -81,13 +82,20 @@ public record ProgramInterpreter(Path own, String installation) {
             Optional<Path> candidate = Uv.onPath(name, System.getenv());
             if (candidate.isEmpty()) continue;
             List<String> lines = run(List.of(candidate.get().toString(), "-c", setup.describingCode())).lines;
-            if (Set.copyOf(lines).containsAll(setup.packages())) return candidate;
+            if (withoutLabels(lines).containsAll(withoutLabels(setup.packages()))) return candidate;
             if (lines.contains(setup.packages().getFirst()))
                 lines.stream().filter(line -> line.startsWith("/")).forEach(nodePackages::add);
         }
         if (!setup.platform().equals(Environment.platform()))
             return unfit("it is made for " + setup.platform() + ", and this is " + Environment.platform());
         return copy(files, nodePackages);
+    }
+
+    /** A node's build of {@code torch-2.5.0+cpu} for its GPU counts as the same package. */
+    static Set<String> withoutLabels(List<String> packages) {
+        return packages.stream()
+                .map(name -> name.replaceFirst("\\+[^-/]*(?=(-py.*)?\\.(dist|egg)-info$)", ""))
+                .collect(Collectors.toSet());
     }
 
     private Optional<Path> copy(ProgramFiles files, List<String> nodePackages)
