@@ -23,7 +23,7 @@ _NEVER = (
 _OF_CLUSTER = (
     "/token /secrets.key /tls /nodes /logs /slurm /supervisor.json /supervisor.lock /hosts.json /hosts.address"
 )
-_ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml")
+_ALWAYS = ("pyproject.toml", "requirements.txt", ".python-version", "uv.lock", "uv.toml", "poetry.lock", "pylock.toml")
 _SURROUNDINGS = ".mobula/upload"
 """The folder of an upload that describes what has stayed behind. `Surroundings` reads it in Java."""
 _MARKS_OF_ENVIRONMENTS = ("pyvenv.cfg", "conda-meta", "CACHEDIR.TAG")

@@ -40,7 +40,8 @@ public record Environment(String python, Optional<String> lock) implements Seria
 
     /** @param code counts only if the lock installs a folder, whose contents have no hash in it */
     static Environment of(Requirements.Lock lock, String code) {
-        String local = lock.text().contains("\ndirectory = {") ? code : "";
+        String local =
+                lock.text().contains("\ndirectory = {") || lock.text().contains("\n[packages.directory]") ? code : "";
         return new Environment(
                 lock.python(),
                 Optional.of(new HashInput().text(lock.text()).text(local).sha256()));

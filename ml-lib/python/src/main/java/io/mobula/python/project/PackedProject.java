@@ -15,13 +15,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +37,19 @@ public record PackedProject(String code, Environment environment, List<String> p
         implements ProjectSource, CacheIdentity, CapturedCode, CapturedFiles {
     private static final String ARCHIVE = "archive";
 
+    /** Has checksums of a client's variables, and pickles whose digests are in another file. */
+    private static final String SETTINGS = ".mobula-settings.pickle";
+
     /** The files that do not count as the code of a sweep. {@code mobula._settings.start} writes the second at each start. */
-    private static final Set<String> NO_CODE = Set.of(IgnoredPaths.FILE, ".mobula-start.json");
+    private static final Set<String> NO_CODE = Set.of(IgnoredPaths.FILE, ".mobula-start.json", SETTINGS);
 
     /** Leaves out the archive, so that its ref can be freed. */
     private record Key(String code, Environment environment, List<String> preload) {}
 
     private static final Map<Key, Launch> PREPARED = new ConcurrentHashMap<>();
     private static final Map<String, Optional<String>> STABLE_HASHES = new ConcurrentHashMap<>();
+    private static final Map<Archive, Optional<Archive>> WITHOUT_SETTINGS =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     public PackedProject {
         preload = List.copyOf(preload);
@@ -109,23 +117,50 @@ public record PackedProject(String code, Environment environment, List<String> p
                     ? Surroundings.of(project, variables).requirements()
                     : Optional.empty();
             if (outer.isPresent()) wanted = Requirements.adopt(outer.get(), near, variables, System.err::println);
-            Map<String, byte[]> added = wanted.isPresent() ? program.files() : program.filesWithoutRequirements();
-            added.forEach((name, bytes) -> {
-                // The user may choose the version.
-                if (name.equals(ProgramEnvironment.VERSION_FILE))
-                    near.putIfAbsent(name, new Archive.File(bytes, false));
-                else files.put(name, new Archive.File(bytes, false));
-            });
-            if (wanted.isEmpty()) return withoutLock(interpreter);
             String place =
                     outer.isPresent() ? " above " + project : Files.isDirectory(project) ? " in " + packages : "";
-            String file = wanted.get().name() + place;
-            System.err.println("Resolving the packages of " + file + " with uv");
-            var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
-            Requirements.Lock lock = wanted.get().resolve(near, uv);
-            files.put(Environment.LOCK, new Archive.File(lock.text().getBytes(UTF_8), false));
+            var resolving = new TreeMap<>(near);
+            if (wanted.isPresent() && program.files().containsKey(ProgramEnvironment.VERSION_FILE))
+                add(ProgramEnvironment.VERSION_FILE, program.files(), resolving);
+            Optional<Requirements.Lock> lock = resolve(wanted, resolving, place, variables);
+            Map<String, byte[]> added = lock.isPresent() ? program.files() : program.filesWithoutRequirements();
+            for (String name : added.keySet())
+                add(name, added, name.equals(ProgramEnvironment.VERSION_FILE) ? near : files);
+            if (lock.isEmpty()) return withoutLock(interpreter);
+            files.put(Environment.LOCK, new Archive.File(lock.get().text().getBytes(UTF_8), false));
             Archive archive = Archive.of(files);
-            return new PackedProject(archive.sha256(), Environment.of(lock, archive.sha256()), List.of(), archive);
+            String code = withoutSettings(archive).orElse(archive).sha256();
+            return new PackedProject(archive.sha256(), Environment.of(lock.get(), code), List.of(), archive);
+        }
+
+        /** The user may choose the version of Python. */
+        private static void add(String name, Map<String, byte[]> given, SortedMap<String, Archive.File> target) {
+            if (!(name.equals(ProgramEnvironment.VERSION_FILE) && target.containsKey(name)))
+                target.put(name, new Archive.File(Objects.requireNonNull(given.get(name)), false));
+        }
+
+        private static Optional<Requirements.Lock> resolve(
+                Optional<Requirements> wanted,
+                SortedMap<String, Archive.File> files,
+                String place,
+                Map<String, String> variables)
+                throws IOException, InterruptedException {
+            if (wanted.isEmpty()) return Optional.empty();
+            String file = wanted.get()
+                            .otherLock()
+                            .map(OtherLock::name)
+                            .filter(files::containsKey)
+                            .orElse(wanted.get().name())
+                    + place;
+            System.err.println("Resolving the packages of " + file + " with uv");
+            try {
+                var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
+                return Optional.of(wanted.get().resolve(files, uv));
+            } catch (PythonException unfit) {
+                if (!wanted.get().worksWithoutOtherLock(files)) throw unfit;
+                System.err.println("mobula: The work goes on without its lock. " + unfit.getMessage());
+                return resolve(wanted.get().withoutOtherLock(), files, place, variables);
+            }
         }
 
         private PackedProject withoutLock(Optional<String> interpreter) throws IOException {
@@ -138,14 +173,29 @@ public record PackedProject(String code, Environment environment, List<String> p
 
     @Override
     public String codeVersion() {
-        return code + " " + environment.python();
+        return withoutSettings(archive).map(Archive::sha256).orElse(code) + " " + environment.python();
     }
 
     /** A notebook with equal code finds its cached results again after a restart of its kernel. */
     @Override
     public Object inCacheKey() {
+        Optional<Archive> rest = withoutSettings(archive);
+        if (rest.isPresent())
+            return new PackedProject(rest.get().sha256(), environment, preload, rest.get()).inCacheKey();
         Optional<String> stable = STABLE_HASHES.computeIfAbsent(code, _ -> SnapshotFiles.stableHash(files()));
         return stable.isPresent() ? new Key(stable.get(), environment, preload) : this;
+    }
+
+    /** The archive that the same upload had in earlier releases. Empty if it has no {@link #SETTINGS}. */
+    private static Optional<Archive> withoutSettings(Archive archive) {
+        return WITHOUT_SETTINGS.computeIfAbsent(archive, _ -> {
+            try {
+                SortedMap<String, Archive.File> files = Archive.read(archive.bytes());
+                return files.remove(SETTINGS) == null ? Optional.empty() : Optional.of(Archive.of(files));
+            } catch (IOException damaged) {
+                throw new UncheckedIOException(damaged);
+            }
+        });
     }
 
     /** Leaves out Java sources, because the program that sets the number of trials often lies in the folder. */

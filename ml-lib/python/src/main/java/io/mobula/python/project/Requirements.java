@@ -19,16 +19,18 @@ import java.util.regex.Pattern;
 /**
  * The file that names the packages of a project.
  *
- * @param name {@code pyproject.toml}, {@code requirements.txt}, or a script with a header as in PEP 723
+ * @param name {@code pyproject.toml}, {@code requirements.txt}, a script with a header as in PEP 723, or else {@code pylock.toml}
  */
-record Requirements(String name) {
-    private static final String PYPROJECT = "pyproject.toml";
+record Requirements(String name, Optional<OtherLock> otherLock) {
+    static final String PYPROJECT = "pyproject.toml";
+    static final String UV_LOCK = "uv.lock";
+    static final String POETRY_TABLE = "[tool.poetry.dependencies]";
     private static final String LIST = "requirements.txt";
     private static final String VERSION = ".python-version";
-    private static final String UV_LOCK = "uv.lock";
 
     /** The files that decide the environment. */
-    static final List<String> FILES = List.of(PYPROJECT, LIST, VERSION, UV_LOCK, "uv.toml");
+    static final List<String> FILES =
+            List.of(PYPROJECT, LIST, VERSION, UV_LOCK, "uv.toml", OtherLock.POETRY, OtherLock.STANDARD);
 
     private static final Pattern HEADER = Pattern.compile("(?m)^# /// script\\R(#.*\\R)*?# ///$");
     private static final Pattern PROJECT_TABLE = Pattern.compile("(?m)^\\s*\\[project]");
@@ -45,18 +47,40 @@ record Requirements(String name) {
     /** The version of Python, and the exact packages in the format of PEP 751. */
     record Lock(String python, String text) {}
 
+    Requirements(String name) {
+        this(name, Optional.empty());
+    }
+
     /** Empty if the project names no packages. */
     static Optional<Requirements> find(Path project, SortedMap<String, Archive.File> files) {
+        Optional<String> declared = declaringFile(project, files);
+        if (declared.filter(file -> file.endsWith(".py")).isPresent()) return declared.map(Requirements::new);
+        Optional<OtherLock> lock = OtherLock.find(declared, text(files, PYPROJECT), files::containsKey);
+        return declared.or(() -> lock.map(OtherLock::name)).map(file -> new Requirements(file, lock));
+    }
+
+    static boolean isProject(String pyproject) {
+        return PROJECT_TABLE.matcher(pyproject).find();
+    }
+
+    /** Whether uv can do without the {@link OtherLock}, as it did in earlier releases. */
+    boolean worksWithoutOtherLock(SortedMap<String, Archive.File> files) {
+        return otherLock.isPresent() && (!name.equals(PYPROJECT) || isProject(text(files, PYPROJECT)));
+    }
+
+    /** Empty if the lock was all that named packages. */
+    Optional<Requirements> withoutOtherLock() {
+        return name.equals(OtherLock.STANDARD) ? Optional.empty() : Optional.of(new Requirements(name));
+    }
+
+    private static Optional<String> declaringFile(Path project, SortedMap<String, Archive.File> files) {
         String pyproject = text(files, PYPROJECT);
-        boolean isProject = PROJECT_TABLE.matcher(pyproject).find();
         // Many projects have a pyproject.toml only for their name and their tools.
         boolean decides =
                 files.containsKey(UV_LOCK) || DEPENDENCIES.matcher(pyproject).find();
-        if (isProject && (decides || !files.containsKey(LIST))) return Optional.of(new Requirements(PYPROJECT));
-        if (files.containsKey(LIST)) return Optional.of(new Requirements(LIST));
-        if (pyproject.contains("[tool.poetry.dependencies]"))
-            throw ProjectFiles.refusal(
-                    project, "uv does not read [tool.poetry.dependencies]. Add a " + LIST + ", or name an interpreter");
+        if (isProject(pyproject) && (decides || !files.containsKey(LIST))) return Optional.of(PYPROJECT);
+        if (files.containsKey(LIST)) return Optional.of(LIST);
+        if (pyproject.contains(POETRY_TABLE)) return Optional.of(PYPROJECT);
         var scripts = new TreeMap<String, String>();
         for (String name : files.keySet()) {
             if (!name.endsWith(".py") || name.contains("/")) continue;
@@ -70,7 +94,7 @@ record Requirements(String name) {
                             + String.join(
                                     " and ", scripts.values().stream().sorted().toList())
                             + " name different requirements. Make one script the project, or add a " + LIST);
-        return scripts.values().stream().findFirst().map(Requirements::new);
+        return scripts.values().stream().findFirst();
     }
 
     static boolean hasHeader(Path script) throws IOException {
@@ -82,7 +106,7 @@ record Requirements(String name) {
     static Optional<Path> fileIn(Path folder) throws IOException {
         Path pyproject = folder.resolve(PYPROJECT);
         String text = Files.isRegularFile(pyproject) ? new String(Files.readAllBytes(pyproject), UTF_8) : "";
-        return PROJECT_TABLE.matcher(text).find() && DEPENDENCIES.matcher(text).find()
+        return isProject(text) && DEPENDENCIES.matcher(text).find()
                 ? Optional.of(pyproject)
                 : Optional.of(folder.resolve(LIST)).filter(Files::isRegularFile);
     }
@@ -96,7 +120,7 @@ record Requirements(String name) {
             throws IOException {
         String name = outer.getFileName().toString();
         var added = new TreeMap<String, Archive.File>();
-        for (String file : name.equals(LIST) ? List.of(LIST, VERSION, "uv.toml") : FILES)
+        for (String file : name.equals(LIST) ? List.of(LIST, VERSION, "uv.toml", OtherLock.STANDARD) : FILES)
             if (Files.isRegularFile(outer.resolveSibling(file)) && !files.containsKey(file))
                 added.put(file, new Archive.File(Files.readAllBytes(outer.resolveSibling(file)), false));
         Pattern neighbours = name.equals(LIST) ? NEIGHBOURS_OF_LIST : NEIGHBOURS_OF_PYPROJECT;
@@ -107,7 +131,8 @@ record Requirements(String name) {
             obstacle = "it needs other files of its folder. Make that folder the Python project";
         else {
             files.putAll(added);
-            return Optional.of(new Requirements(name));
+            return Optional.of(new Requirements(
+                    name, OtherLock.find(Optional.of(name), text(added, PYPROJECT), added::containsKey)));
         }
         notes.accept(
                 "The packages of the " + name + " above the Python project are not installed, because " + obstacle);
@@ -174,9 +199,16 @@ record Requirements(String name) {
         try (var scratch = ProcessGroup.open()) {
             Path copy = scratch.folder().toRealPath().resolve("project");
             Archive.write(withoutMobula(files), copy);
-            String found = name.endsWith(".py")
-                    ? uv.run(copy, "python", "find", "--show-version", "--script", "./" + name)
-                    : uv.run(copy, "python", "find", "--show-version", "--system");
+            Optional<OtherLock.Lists> lists = otherLock.isPresent()
+                    ? Optional.of(otherLock.get().convert(copy, name, Optional.empty(), uv, scratch.folder()))
+                    : Optional.empty();
+            var search = new ArrayList<>(List.of("python", "find", "--show-version"));
+            search.addAll(name.endsWith(".py") ? List.of("--script", "./" + name) : List.of("--system"));
+            if (!files.containsKey(VERSION))
+                lists.map(OtherLock.Lists::python)
+                        .filter(allowed -> !allowed.isEmpty())
+                        .ifPresent(search::add);
+            String found = uv.run(copy, search.toArray(String[]::new));
             String[] version = found.strip().split("\\D+", -1);
             if (Integer.parseInt(version[1]) < MIN_MINOR_VERSION)
                 throw uv.failure("uv has chosen Python " + found.strip() + ", and Mobula needs 3." + MIN_MINOR_VERSION
@@ -187,7 +219,10 @@ record Requirements(String name) {
                     .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                     .findFirst()
                     .orElse(version[0] + "." + version[1]);
-            var _ = uv.run(copy, arguments(files, python));
+            if (lists.isPresent()) otherLock.orElseThrow().resolve(copy, name, lists.get(), python, uv);
+            else {
+                var _ = uv.run(copy, arguments(files, python));
+            }
             String lock = Environment.portable(Files.readString(copy.resolve(Environment.LOCK)), copy);
             return new Lock(python, logins.hide(lock));
         }

@@ -7,44 +7,73 @@ import io.mobula.run.host.ProcessGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Asks uv whether a program already runs with the packages that its project names. It changes nothing, and needs no index. */
 public final class RequirementsCheck {
     private RequirementsCheck() {}
 
-    /** True also if the project names none, and without uv, which could not build another environment either. */
-    public static boolean isMet(Path folder, Optional<Path> script, String interpreter)
+    /** @param file the requirements, or the lock if they have none of their own */
+    private record Found(Path file, Optional<OtherLock> otherLock) {}
+
+    /** How the packages of a program relate to those that its project names. */
+    public enum Outcome {
+        /** Also if the project names none, and without uv, which could not build another environment either. */
+        MET,
+        NOT_MET,
+        /** Earlier releases did not read such a lock, so a program must also run if uv cannot build it. */
+        OTHER_LOCK_NOT_MET
+    }
+
+    public static Outcome of(Path folder, Optional<Path> script, String interpreter)
             throws IOException, InterruptedException {
-        Optional<Path> file = Requirements.fileIn(folder);
-        if (file.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get())) file = script;
-        if (file.isEmpty()) file = Surroundings.of(folder, System.getenv()).requirements();
-        if (file.isEmpty()) return true;
+        Optional<Found> found = findIn(folder);
+        if (found.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get()))
+            found = Optional.of(new Found(script.get(), Optional.empty()));
+        for (Path outer : Surroundings.of(folder, System.getenv()).folders())
+            if (found.isEmpty()) found = findIn(outer);
+        if (found.isEmpty()) return Outcome.MET;
+        Path file = found.get().file;
+        Optional<OtherLock> lock = found.get().otherLock;
+        Path shown = lock.map(one -> file.resolveSibling(one.name()))
+                .filter(Files::exists)
+                .orElse(file);
         if (Uv.onPath("uv", System.getenv()).isEmpty()) {
             if (System.getenv("MOBULA_JOB") == null)
-                System.err.println("mobula: Workers get this program's packages. To compare them with " + file.get()
-                        + ", install uv");
-            return true;
+                System.err.println(
+                        "mobula: Workers get this program's packages. To compare them with " + shown + ", install uv");
+            return Outcome.MET;
         }
         var uv = new Uv(System.getenv(), "The requirements are not met", _ -> {});
+        Path top = file.resolveSibling("");
         try (var scratch = ProcessGroup.open()) {
-            var _ = uv.run(
-                    file.get().resolveSibling(""),
-                    "pip",
-                    "install",
-                    "--check",
-                    "--offline",
-                    "--break-system-packages",
-                    "--python",
-                    interpreter,
-                    "-r",
-                    exact(file.get(), uv, scratch.folder()).toString());
-            return true;
+            var words = new ArrayList<>(List.of("pip", "install", "--check", "--offline", "--break-system-packages"));
+            words.addAll(List.of("--python", interpreter, "-r"));
+            if (lock.isPresent()) {
+                OtherLock.Lists lists = lock.get()
+                        .convert(top, top.relativize(file).toString(), Optional.of(interpreter), uv, scratch.folder());
+                words.addAll(
+                        List.of(lists.wanted().toString(), "-c", lists.pins().toString()));
+            } else words.add(exact(file, uv, scratch.folder()).toString());
+            var _ = uv.run(top, words.toArray(String[]::new));
+            return Outcome.MET;
         } catch (PythonException notMet) {
-            System.err.println("mobula: This program's packages do not meet " + file.get()
+            System.err.println("mobula: This program's packages do not meet " + shown
                     + ", so workers get only those that it names. To send your own, install or correct that file");
-            return false;
+            return lock.isPresent() ? Outcome.OTHER_LOCK_NOT_MET : Outcome.NOT_MET;
         }
+    }
+
+    private static Optional<Found> findIn(Path folder) throws IOException {
+        Path pyproject = folder.resolve(Requirements.PYPROJECT);
+        String text = Files.isRegularFile(pyproject) ? new String(Files.readAllBytes(pyproject), UTF_8) : "";
+        Optional<Path> file = Requirements.fileIn(folder)
+                .or(() -> Optional.of(pyproject).filter(_ -> text.contains(Requirements.POETRY_TABLE)));
+        Optional<OtherLock> lock = OtherLock.find(
+                file.map(one -> folder.relativize(one).toString()), text, name -> Files.exists(folder.resolve(name)));
+        return file.or(() -> lock.map(one -> folder.resolve(one.name()))).map(one -> new Found(one, lock));
     }
 
     /** The file with the versions of its lock, and without {@code mobula}. */

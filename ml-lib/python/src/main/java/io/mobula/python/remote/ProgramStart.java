@@ -7,6 +7,7 @@ import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.python.PythonException;
 import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramEnvironment;
@@ -43,15 +44,12 @@ final class ProgramStart implements AutoCloseable {
         Optional<String> address = settings.findText("address");
         boolean followsFiles =
                 address.isPresent() && !FileOffer.Mode.in(System.getenv()).equals(Optional.of(FileOffer.Mode.OFF));
-        boolean sendsPackages =
-                followsFiles && RequirementsCheck.isMet(folder, path("script"), settings.text("interpreter"));
         Optional<PackedProject> fixed = Optional.empty();
         if (address.isPresent() && !followsFiles)
             fixed = Optional.of(
                     PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
-        else if (followsFiles && !sendsPackages)
-            fixed = Optional.of(new ProgramPack(live.places(folder, setup.ownFolders()), Set.of())
-                    .pack(Optional.empty(), setup.files()));
+        else if (followsFiles) fixed = withRequiredPackages(live);
+        boolean sendsPackages = followsFiles && fixed.isEmpty();
         program = new Program(
                 setup.id(),
                 settings.text("namespace"),
@@ -69,6 +67,23 @@ final class ProgramStart implements AutoCloseable {
                         .embeddedWithStore(
                                 Options.resources(settings.mapOf("resources", Double.class)),
                                 Bytes.of(settings.number("storeBytes")));
+    }
+
+    /** Empty if workers get the program's own packages. */
+    private Optional<PackedProject> withRequiredPackages(LiveProgram live) throws IOException, InterruptedException {
+        RequirementsCheck.Outcome outcome = RequirementsCheck.of(folder, path("script"), settings.text("interpreter"));
+        if (outcome == RequirementsCheck.Outcome.MET) return Optional.empty();
+        var files = new ProgramPack(live.places(folder, setup.ownFolders()), Set.of());
+        if (outcome == RequirementsCheck.Outcome.NOT_MET)
+            return Optional.of(files.pack(Optional.empty(), setup.files()));
+        try {
+            PackedProject project = files.pack(Optional.empty(), setup.files());
+            if (project.environment().lock().isPresent()) return Optional.of(project);
+        } catch (PythonException unfit) {
+            System.err.println("mobula: " + unfit.getMessage());
+        }
+        System.err.println("mobula: Workers get this program's own packages after all");
+        return Optional.empty();
     }
 
     /** Empty if every node may have the program's environment variables. */

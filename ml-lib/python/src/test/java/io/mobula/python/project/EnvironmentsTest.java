@@ -1,6 +1,7 @@
 package io.mobula.python.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,6 +12,8 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import io.mobula.python.Python;
+import io.mobula.python.project.RequirementsCheck.Outcome;
+import io.mobula.run.log.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +47,17 @@ class EnvironmentsTest extends ProjectFolders {
             [tool.uv]
             no-index = true
             find-links = ["wheels"]
+            """;
+
+    private static final String POETRY = "[tool.poetry.dependencies]\npython = \"^3.10\"\ngreet = \"%s\"\n";
+    private static final String POETRY_LOCK = "[[package]]\nname = \"greet\"\nversion = \"%s\"\n";
+    private static final String STANDARD_LOCK = """
+            lock-version = "1.0"
+            created-by = "pip"
+            [[packages]]
+            name = "greet"
+            version = "1.0"
+            wheels = [{ path = "wheels/greet-1.0-py3-none-any.whl", hashes = { sha256 = "%s" } }]
             """;
 
     private final Map<String, String> variables = new HashMap<>(System.getenv());
@@ -125,6 +139,85 @@ class EnvironmentsTest extends ProjectFolders {
 
         write("ml/pyproject.toml", PYPROJECT.formatted("\"greet>1\""));
         assertRefused(() -> pack("ml"), "uv.lock", "needs to be updated");
+    }
+
+    @Test
+    void theLockOfPoetryDecides() throws Exception {
+        write("ml/uv.toml", "no-index = true\nfind-links = [\"wheels\"]");
+        wheel("1.5");
+        wheel("2.0");
+        write("ml/pyproject.toml", POETRY.formatted("^1.0"));
+        assertEquals("1.5", installed(pack("ml")));
+
+        write("ml/poetry.lock", POETRY_LOCK.formatted("1.0"));
+        PackedProject locked = pack("ml");
+        assertEquals("1.0", installed(locked));
+        assertEquals(Outcome.MET, check(locked));
+        write("ml/poetry.lock", POETRY_LOCK.formatted("1.5"));
+        assertEquals(Outcome.OTHER_LOCK_NOT_MET, check(locked));
+
+        write("ml/pyproject.toml", POETRY.formatted("^2"));
+        assertRefused(() -> pack("ml"), "poetry.lock", "greet==1.5");
+        write("ml/poetry.lock", "[metadata]\nlock-version = \"2.1\"");
+        assertRefused(() -> pack("ml"), "poetry.lock lacks greet");
+    }
+
+    @Test
+    void aProjectThatRanWithoutItsLockRunsAlsoIfThatDoesNotFit() throws Exception {
+        wheel("2.0");
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet\""));
+        write("ml/poetry.lock", POETRY_LOCK.formatted("1.0"));
+        assertEquals("1.0", installed(pack("ml")));
+
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet>1\""));
+        assertEquals("2.0", installed(pack("ml")));
+    }
+
+    @Test
+    void aStandardLockDecidesWithAndWithoutRequirements() throws Exception {
+        wheel("2.0");
+        String hash = Digests.sha256Hex(folder.resolve("ml/wheels/greet-1.0-py3-none-any.whl"));
+        write("ml/pylock.toml", STANDARD_LOCK.formatted(hash) + "[[packages]]\nname = \"mobula\"\nversion = \"1\"");
+        PackedProject locked = pack("ml");
+        assertEquals("1.0", installed(locked));
+        assertEquals(Outcome.MET, check(locked));
+
+        write("ml/requirements.txt", LOCAL + "greet");
+        assertEquals("1.0", installed(pack("ml")));
+        write("ml/requirements.txt", LOCAL + "greet>1");
+        PackedProject newer = pack("ml");
+        assertEquals("2.0", installed(newer));
+        assertEquals(Outcome.OTHER_LOCK_NOT_MET, check(newer));
+
+        Files.delete(folder.resolve("ml/requirements.txt"));
+        variables.put("PATH", "");
+        assertEquals(Optional.empty(), pack("ml").lock());
+    }
+
+    /** Checks the environment of a packed project against the present files. */
+    private Outcome check(PackedProject project) throws Exception {
+        return RequirementsCheck.of(
+                folder.resolve("ml"),
+                Optional.empty(),
+                prepare(project).interpreter().toString());
+    }
+
+    @Test
+    void theSettingsOfAnUploadAreNoPartOfItsCode() throws Exception {
+        write("ml/job.py", "");
+        PackedProject earlier = pack("ml");
+        write("ml/.mobula-settings.pickle", "checksums");
+        PackedProject now = pack("ml");
+
+        assertNotEquals(earlier.code(), now.code());
+        assertEquals(earlier.inCacheKey(), now.inCacheKey());
+        assertArrayEquals(
+                earlier.archive().bytes(),
+                ((PackedProject) now.inCacheKey()).archive().bytes());
+        assertEquals(earlier.codeVersion(), now.codeVersion());
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            assertEquals(earlier.fileVersions(mobula), now.fileVersions(mobula));
+        }
     }
 
     @Test

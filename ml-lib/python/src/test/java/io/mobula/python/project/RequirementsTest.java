@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +18,7 @@ class RequirementsTest extends ProjectFolders {
             "tools", Map.entry("pyproject.toml", "[tool.ruff]"),
             "poetry", Map.entry("pyproject.toml", "[tool.poetry.dependencies]"),
             "lock", Map.entry("uv.lock", ""),
+            "standard", Map.entry("pylock.toml", ""),
             "list", Map.entry("requirements.txt", ""),
             "script", Map.entry("a.py", HEADER),
             "twin", Map.entry("b.py", HEADER + "pass"),
@@ -38,14 +38,12 @@ class RequirementsTest extends ProjectFolders {
         "poetry list script, requirements.txt",
         "none script, pyproject.toml",
         "tools script twin, a.py",
+        "poetry script, pyproject.toml",
+        "tools standard, pylock.toml",
+        "standard script, a.py",
         "tools inner,"
     })
     void theFirstRowThatFitsDecides(String kinds, String chosen) throws IOException {
         assertEquals(Optional.ofNullable(chosen), chosenAmong(kinds));
-    }
-
-    @Test
-    void theDependenciesOfPoetryAreNotIgnored() {
-        assertRefused(() -> chosenAmong("poetry"), "uv does not read [tool.poetry.dependencies]");
     }
 }
