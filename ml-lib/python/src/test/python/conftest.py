@@ -14,6 +14,8 @@ from scripts import start as start
 
 import mobula
 from mobula._protocol import connection
+from mobula._remote import received_settings
+from mobula._settings import imports
 from mobula._snapshot.code_hash import project_roots
 from mobula._worker import libraries, targets
 from mobula._worker.calls import Calls
@@ -55,6 +57,10 @@ def java(monkeypatch, project):
     """Calls a worker that runs on a thread of the test."""
     monkeypatch.setattr(libraries, "listeners", [])
     monkeypatch.setattr(targets, "_folder_after_imports", None)
+    monkeypatch.setattr(imports, "listener", None)
+    monkeypatch.setattr(received_settings, "present", received_settings.NONE)
+    monkeypatch.setattr(received_settings, "_patches", {})
+    monkeypatch.setattr(received_settings, "_applied", {})
     ours, theirs = socket.socketpair()
     java = JavaSide(ours)
     monkeypatch.setattr(connection, "active", None)

@@ -1,5 +1,7 @@
 """The function of a workflow, and the steps for which it asks Java."""
 
+import importlib
+import json
 import pickle
 import random
 import sys
@@ -7,9 +9,9 @@ import sys
 import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
-from mobula._flow import failures
+from mobula._flow import changed_globals, failures
+from mobula._remote import received_settings
 from mobula._snapshot.digest import digest
-from mobula._worker.flow import _changed_by
 
 HEAD = """\
 import asyncio, concurrent.futures, typing
@@ -277,17 +279,74 @@ def test_workers_agree_on_a_cached_split_from_a_generator_that_the_import_seeds(
         del sys.modules["rows"]  # another worker imports it anew
 
 
-@pytest.mark.parametrize(("top", "body"), [("shop.RATE = 2", "pass"), ("", "shop.RATE = 2")])
-def test_a_task_refuses_a_global_that_its_workflow_has_changed(java, project, top, body):
-    flow = f"import mobula, shop\n{top}\n@mobula.workflow\ndef flow(w): {body}; w.task('rate', shop.rate)"
-    project({"rates.py": flow, "shop.py": "RATE = 1\ndef rate(): return RATE"})
-    _changed_by.cache_clear()
-    java.answer = lambda *_: {"value": None}
-    java.call("mobula._worker.flow:run", "rates:flow", "flow-1", None)
-    del sys.modules["shop"]  # another worker imports it anew
+SHOP = """
+    import functools
+    RATE, LOG, MODEL = 1, [], None
+    @functools.cache
+    def rate(): return RATE
+    def logged(): return LOG.append(1) or len(LOG)
+    def model():
+        global MODEL
+        MODEL = MODEL or 1
+        return MODEL
+    def fit(config, trial, extra): return RATE + extra
+"""
 
-    with pytest.raises(Failure, match=r"reads shop\.RATE, which has another value in the workflow"):
-        java.call("mobula._worker.flow:task", "shop:rate", Blob("pickle", stored(java.asks[0][2].value)))
+
+@pytest.fixture
+def steps_of(java, project):
+    """Runs a workflow, and returns its requests. The next import is that of another worker."""
+
+    def call(body, top=""):
+        project({"rates.py": f"import mobula, shop\n{top}\n@mobula.workflow\ndef flow(w): {body}", "shop.py": SHOP})
+        received_settings.use(received_settings.NONE._replace(rule="note"))
+        java.asks, java.answer = [], lambda *_: {"value": {"config": {}}}
+        java.call("mobula._worker.flow:run", "rates:flow", "flow-1", None)
+        del sys.modules["shop"], sys.modules["rates"]
+        return java.asks
+
+    return call
+
+
+def result_of(java, ask):
+    _, request, arguments = ask
+    return java.call("mobula._worker.flow:task", request["call"]["target"], Blob("pickle", stored(arguments.value)))
+
+
+@pytest.mark.parametrize(("top", "body"), [("shop.RATE = 2", "pass"), ("", "setattr(shop, 'rate'.upper(), 2)")])
+def test_a_task_gets_a_global_that_its_workflow_has_changed(java, steps_of, top, body):
+    [ask] = steps_of(f"{body}; w.task('rate', shop.rate)", top)
+    assert result_of(java, ask) == 2
+
+
+def test_one_worker_gives_each_task_the_value_of_its_step(java, steps_of):
+    asks = steps_of("w.task('a', shop.rate); [w.task('b', shop.rate) for shop.RATE in (2, 3, 2)]")
+
+    assert [result_of(java, ask) for ask in [*asks, asks[0]]] == [1, 2, 3, 2, 1]
+    first, second, third, fourth = (ask[1]["call"]["codeHash"] for ask in asks)
+    assert len({first, second, third}) == 3 and second == fourth
+
+
+@pytest.mark.parametrize("body", ["shop.RATE = 2; shop.model()", "shop.LOG.append(0)"])
+@pytest.mark.parametrize("task", ["model", "logged"])
+def test_a_task_gets_no_global_that_it_does_not_read_or_that_it_fills_itself(steps_of, body, task):
+    [(_, _, arguments)] = steps_of(f"{body}; w.task('a', shop.{task})")
+    assert arguments.value == ((), {})
+
+
+def test_a_sweep_gets_a_global_that_its_workflow_has_changed(steps_of):
+    [(_, _, text, held)] = steps_of("shop.RATE = 2; w.sweep('a', shop.fit, with_={'extra': 10})")
+
+    names = json.loads(text)["sweep"]["with"]
+    arguments = changed_globals.use_from({name: held[f"input.{name}"].value for name in names})
+    assert importlib.import_module("shop").fit({}, None, **arguments) == 12
+
+
+def test_a_task_of_the_last_release_runs_unless_it_lacks_a_value(java, project):
+    project({"shop.py": SHOP})
+    assert java.call("mobula._worker.flow:task", "shop:rate", [[], {}, [["shop", ["RATE"], "6b86"]], None]) == 1
+    with pytest.raises(Failure, match=r"reads shop\.RATE, which had another value"):
+        java.call("mobula._worker.flow:task", "shop:rate", [[], {}, [["shop", ["RATE"], "d473"]], None])
 
 
 @pytest.mark.parametrize(

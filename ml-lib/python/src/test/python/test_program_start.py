@@ -77,9 +77,8 @@ def in_worker(tmp_path):
 
 def code_of(files):
     """The files that a saved sweep compares."""
-    return {
-        name: files[name] for name in files.keys() - {".mobula-start.json", ".mobula-input.json", "mobula-client.yaml"}
-    }
+    no_code = {".mobula-start.json", ".mobula-settings.pickle", ".mobula-input.json", "mobula-client.yaml"}
+    return {name: files[name] for name in files.keys() - no_code}
 
 
 @pytest.mark.parametrize(

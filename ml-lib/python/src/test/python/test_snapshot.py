@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 import mobula
+from mobula._flow import changed_globals
 from mobula._flow.step_code import step_code
 from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, reader, writer
 from mobula._snapshot.code_hash import code_hash
@@ -21,7 +22,7 @@ from mobula._values import pickles
 
 WORKER = """
 import os, pathlib, sys
-from mobula._settings.reads import WorkflowGlobals
+from mobula._flow import changed_globals
 from mobula._values import pickles
 from mobula._worker.targets import resolve
 from mobula._worker import targets
@@ -222,26 +223,35 @@ def test_a_global_that_cannot_travel_is_named(notebook, server, monkeypatch, val
     assert server.to("/definitions") == []
 
 
-def test_the_settings_that_stay_behind_are_named(notebook, project, monkeypatch, capsys):
-    project({"settings.py": "RATE = 1"})
-    monkeypatch.setenv("STAGE", "test")
-    notebook.run("import os, settings\nsettings.RATE = 2\ndef fit(): return settings.RATE, os.environ['STAGE']")
-    notebook.upload()
-
-    notes = capsys.readouterr().err
-    assert "reads settings.RATE" in notes and "gets STAGE from its node" in notes
-
-
-AFTER_WORKFLOW = "[fit := resolve('__main__:fit'), g := WorkflowGlobals('__main__:fit', pathlib.Path.cwd()), fit()][1]"
+def test_a_global_that_a_cell_has_changed_in_a_module_travels(notebook, project):
+    project({"settings.py": "RATE = 1\nOPTIONS = {}\nOPTIONS.update(depth=1)"})
+    notebook.run("""
+        import settings
+        class Depth(int): pass
+        settings.RATE, settings.OPTIONS["depth"] = 2, Depth(3)
+        def fit(): return settings.RATE, settings.OPTIONS["depth"] + 0
+    """)
+    assert in_worker(notebook.upload()) == (2, 3)
 
 
-def test_a_task_must_not_read_a_global_that_its_workflow_has_changed(notebook):
-    notebook.run("ROWS = []\ndef count(): return len(ROWS)\ndef other(): pass\ndef fit(): ROWS.append((count, other))")
+def changes_after_fit(task):
+    watch = "changed_globals.ChangedGlobals('__main__:fit', pathlib.Path.cwd())"
+    return f"[fit := resolve('__main__:fit'), g := {watch}, fit()][1].for_step(['__main__:{task}'], is_cached=True)[0]"
+
+
+def test_a_task_gets_a_global_that_its_workflow_has_changed(notebook):
+    notebook.run("""
+        ROWS = []
+        class Net: depth = 1
+        def count(): return len(ROWS), Net.depth
+        def other(): pass
+        def fit(): ROWS.append((count, other)); Net.depth = 2
+    """)
     folder = notebook.upload()
 
-    assert in_worker(folder, f"{AFTER_WORKFLOW}.expected_by('__main__:other')") == []
-    with pytest.raises(ChildProcessError, match="reads ROWS, which the workflow has changed"):
-        in_worker(folder, f"{AFTER_WORKFLOW}.expected_by('__main__:count')")
+    assert in_worker(folder, changes_after_fit("other")).changes == []
+    given = {changed_globals.ARGUMENT: in_worker(folder, changes_after_fit("count")).as_text()}
+    assert in_worker(folder, f"changed_globals.use_from({given}) or resolve('__main__:count')()") == (1, 2)
 
 
 def test_reading_a_frame_or_using_a_model_of_pydantic_changes_no_global(notebook):
@@ -252,7 +262,7 @@ def test_reading_a_frame_or_using_a_model_of_pydantic_changes_no_global(notebook
             value: int
         def fit(): return Total(value=FRAME.groupby("b").a.sum().sum())
     """)
-    result = in_worker(notebook.upload(), f"{AFTER_WORKFLOW}.expected_by('__main__:fit') or fit()")
+    result = in_worker(notebook.upload(), f"{changes_after_fit('fit')}.changes or fit()")
     assert result == notebook.main.Total(value=3)
 
 

@@ -124,6 +124,7 @@ class Client:
         and those after it. `if_changed` chooses for the saved work of a sweep or training run that has changed."""
         upload, name = self._locate(workflow)
         upload.add_classes()
+        upload.step = upload.step._replace(retried=_id_of(id))
         return self._start(upload, name, **{"retry": _id_of(id), "from": from_step, "ifChanged": if_changed})
 
     def register(self, workflow: Workflow[..., Any] | File) -> None:

@@ -1,21 +1,30 @@
 """Decides which settings of this program travel with its code, and names those that stay behind."""
 
+import argparse
 import logging
 import os
+import pickle
 import sys
-from collections.abc import Collection, Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from mobula._libraries.settings import StepStart, code_settings, json_files, listed, note, refusals_of_globals
-from mobula._settings.reads import Reads
-from mobula._settings.starter import Starter, is_setting
+from mobula._libraries.settings import CodeReads, StepStart, json_files, listed, note
+from mobula._remote import received_settings, stored_changes
+from mobula._remote.stored_changes import OF_PROGRAM, StoredChange
+from mobula._remote.variable_guard import checksum_of
+from mobula._settings import changes, parts
+from mobula._settings.reads import Global, Walk
+from mobula._settings.selection import Selected, Selector
+from mobula._settings.starter import Starter, is_setting, travels
 
 if TYPE_CHECKING:
     from mobula._snapshot.writer import Snapshot
 
 _FILE = ".mobula-program.json"
 """`ProgramSettings` reads it in Java."""
+
+_MAX_VALUE_BYTES = 16 << 20
 
 _VARIABLE_REMEDY = (
     'Send a value with connect(env={"NAME": value}). Store a password with `mobula secret set`,'
@@ -30,14 +39,12 @@ class Program(NamedTuple):
     """The program that has started the cluster with `connect()`. It may be this one."""
 
     def files_for(
-        self, target: str | None, folder: Path, snapshot: "Snapshot | None", step: StepStart | None
+        self, target: str | None, folder: Path, snapshot: "Snapshot | None", step: StepStart
     ) -> dict[str, bytes]:
         """The files with the settings, if there are any. The target is `module:name`, or None for a YAML file."""
         named = {*self.env, *self.secrets}
         if target is None and named:
             raise ValueError("A file names its own variables and secrets. Use a client without env and secrets for it")
-        found = code_settings(target, folder, snapshot, step)
-        self._check_reads(found.reads, named)
         settings: dict[str, object] = {"env": dict(self.env), "secrets": dict(self.secrets)}
         if self.starter is not None:
             settings["unset"] = sorted((self.starter.differing() & self.starter.checksums.keys()) - named)
@@ -46,22 +53,68 @@ class Program(NamedTuple):
                 settings["interpreter"] = sys.executable
         if target is not None and logging.root.level < logging.WARNING:
             settings["logLevel"] = max(1, logging.root.level)
-        settings = {key: value for key, value in settings.items() if value}
-        return json_files({_FILE: settings}) | found.files
-
-    def _check_reads(self, reads: Reads, named: Collection[str]) -> None:
-        own = {name for name in os.environ if is_setting(name) and name not in named}
-        staying = own if self.starter is None else own & self.starter.differing()
-        read = sorted(reads.variables & staying)
-        refusals = refusals_of_globals(reads)
-        if read and self.starter is None:
-            note(f"The code gets {listed(read)} from its node, and not from this program. {_VARIABLE_REMEDY}")
-        elif read:
-            refusals.append(
-                f"The code reads the variable {listed(read)}, and the cluster was started without this program's value."
-                f" {_VARIABLE_REMEDY}"
-            )
-        if refusals:
-            raise ValueError("\n".join(refusals))
-        if staying and self.starter is not None:
+        files = json_files({_FILE: {key: value for key, value in settings.items() if value}})
+        staying = {name for name in os.environ if is_setting(name) and name not in named}
+        if self.starter is not None and (staying := staying & self.starter.differing()):
             note(f"The code does not get this program's variables {listed(sorted(staying))}. {_VARIABLE_REMEDY}")
+        return (
+            files if target is None else files | self._files_of_code(CodeReads(target, folder, snapshot), step, staying)
+        )
+
+    def _files_of_code(self, reads: CodeReads, step: StepStart, staying: set[str]) -> dict[str, bytes]:
+        arguments = [] if _only_reads_options(reads, step) else reads.arguments(step)
+        selected = {one.place: one for one in _changed_globals(reads, has_arguments=bool(arguments))}
+        versions = [version for one in selected.values() for version in _with_epochs(one)]
+        sent = stored_changes.pack(versions, reads.project.folder, list(reads.project.modules), _MAX_VALUE_BYTES)
+        if names := [parts.name_of(*one.place) for one in sent if not one.problem]:
+            note(f"This program's values of {listed(list(dict.fromkeys(names)))} are stored with the code")
+        epochs = {name: epoch for name, epoch in changes.log.epochs.items() if name in reads.project.modules}
+        settings = received_settings.NONE._replace(
+            changes=sent,
+            epochs=epochs | ({reads.project.main: 0} if reads.project.main else {}),
+            checksums={name: checksum_of(name, os.environ[name]) for name in sorted(filter(travels, staying))},
+            remedy=_VARIABLE_REMEDY,
+            rule="note" if self.starter is None else "error",
+        )
+
+        def counts(one: StoredChange) -> bool:
+            """The sweep of an earlier release has saved only the checksum of a value that may be the default."""
+            has_checksum = (one.place.module, one.place.path[0]) in reads.with_checksums
+            return selected[one.place].is_certain or not (step.sends_unread_arguments and has_checksum)
+
+        digests = [(parts.name_of(*one.place), one.digest) for one in filter(counts, sent)]
+        return reads.files(step, arguments, digests) | {received_settings.FILE: pickle.dumps(settings, 5)}
+
+
+def _only_reads_options(reads: CodeReads, step: StepStart) -> bool:
+    """Whether single options can travel in place of the command line, which may have a password."""
+    values = [getattr(reads.project.loaded(one), one[1], None) for one in reads.from_arguments]
+    are_options = bool(values) and all(isinstance(value, argparse.Namespace) for value in values)
+    return are_options and not (step.sends_unread_arguments or reads.is_parsed_by_value)
+
+
+def _changed_globals(reads: CodeReads, *, has_arguments: bool) -> Iterator[Selected]:
+    for one in [] if has_arguments else sorted(reads.from_arguments):
+        if module := reads.project.loaded(one):
+            for part in (parts.find(module, path) for path in sorted(reads.code.read[one])):
+                yield Selected(changes.Place(one[0], part.path), part.value, True, True, False)
+    early = {one for one in reads.code.read if changes.log.epochs.get(one[0]) == 0}
+    later = {(one.place.module, one.place.path[0]) for one in changes.log.all() if not one.is_of_import}
+    top_of_script = Walk(reads.project)
+    top_of_script.scan_imports(name for name in reads.imports.imported if name == reads.project.main)
+
+    def is_repeated(one: Global, path: parts.Steps) -> bool:
+        return (top_of_script if one in later else reads.imports).writes(one, path)
+
+    watched = changes.log.watched()
+    selector = Selector(reads.project, reads.code, reads.imports, reads.main, watched, is_repeated, early)
+    yield from selector.select(reads.code.read)
+
+
+def _with_epochs(selected: Selected) -> list[tuple[Selected, int]]:
+    """A module that was imported after a change has seen that value, as with `from config import RATE`."""
+    module, path = selected.place
+    logged = [one for one in changes.log.all() if one.place.module == module and parts.overlap(one.place.path, path)]
+    earlier = [one for one in logged[:-1] if one.place == selected.place and one.value is not changes.AS_IMPORTED]
+    last = selected, logged[-1].epoch if logged else OF_PROGRAM
+    return [*((selected._replace(value=one.value), one.epoch) for one in earlier), last]

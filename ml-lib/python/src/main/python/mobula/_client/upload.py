@@ -9,7 +9,7 @@ from typing import IO, TYPE_CHECKING, Any
 
 from mobula._client.archive import pack
 from mobula._client.program import Program
-from mobula._libraries.settings import StepStart
+from mobula._libraries.settings import OTHER_WORK
 from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, require_code, target_of
 from mobula._snapshot import environment, reader
 from mobula._values import pickles
@@ -33,7 +33,7 @@ class Upload:
         self.files: dict[str, bytes] = {}
         self.is_by_value = not is_named or import_name(sys.modules[MAIN]) == MAIN
         """Whether the code of the main program travels in the snapshot. Otherwise workers import its script."""
-        self.step: StepStart | None = None
+        self.step = OTHER_WORK
         self._snapshot: Snapshot | None = None
         self._needs_snapshot = False
         """False if the snapshot only has classes that stored values might need."""
@@ -51,7 +51,8 @@ class Upload:
 
     def packed(self, program: Program) -> AbstractContextManager[IO[bytes]]:
         """Leaves out notebooks, because each save changes them, although their code does not travel in them."""
-        files = self.files | program.files_for(self.target, self.folder, self._snapshot, self.step)
+        with self.adding_code():
+            files = self.files | program.files_for(self.target, self.folder, self._snapshot, self.step)
         if self._needs_snapshot:
             files |= {f"{environment.FOLDER_IN_UPLOAD}/{name}": file for name, file in environment.files().items()}
         if self._snapshot is None:

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from mobula._flow import inputs, options, remote_functions
+from mobula._flow import changed_globals, inputs, options, remote_functions
+from mobula._flow.changed_globals import ChangedGlobals, StepChanges
 from mobula._flow.options import Options
 from mobula._flow.workflow import Workflow
 from mobula._names import has_name, label_of, target_of
-from mobula._settings.reads import WorkflowGlobals
 from mobula._snapshot.code_hash import code_hash, project_roots
 from mobula._snapshot.digest import digest
 from mobula._values import choices, models
@@ -16,6 +16,8 @@ from mobula._values.values import mixed, pickled
 
 Code = Callable[..., object] | str
 Arguments = tuple[tuple[object, ...], Mapping[str, object]]
+Entry = tuple[object, Mapping[str, object]]
+"""The contents of a file, and the values that it only names."""
 
 
 class Request(NamedTuple):
@@ -31,7 +33,7 @@ class Requests(NamedTuple):
     """Makes the requests of steps with the given options."""
 
     given: Options
-    changed: WorkflowGlobals | None
+    changed: ChangedGlobals | None
 
     def task(self, name: str, function: object, arguments: Arguments) -> Request:
         if callable(name):
@@ -53,17 +55,23 @@ class Requests(NamedTuple):
         chosen = options.merged(remote_functions.step_options(of_remote, label_of(plain)), self.given)
         roots = project_roots()
         code = remote_functions.code_of(plain, roots)
+        changed, digests = self._changes(code.uses, chosen)
         call = {
             "target": code.target,
-            "codeHash": code.hash,
+            "codeHash": digest((code.hash, digests)) if digests else code.hash,
             "digest": digest((*arguments, *options.variables(chosen)), roots) + code.captured,
             "itemDigests": [digest(item, roots) for item in items],
         }
-        expected = [one for used in code.uses for one in self.changed.expected_by(used)] if self.changed else []
-        sent = (*arguments, expected, code.by_value) if expected or code.by_value is not None else arguments
+        more = changed if changed.changes else [], code.by_value
+        sent = (*arguments, *more) if changed.changes or code.by_value is not None else arguments
         may_share = bool(items) and sent != ((), {})
         values = [pickled(value, may_share) for value in (sent, *items)]
         return Request(kind, name, {"call": call, "options": options.for_java(chosen, f"{kind} {name}")}, values)
+
+    def _changes(self, targets: list[str], chosen: Options) -> tuple[StepChanges, list[object]]:
+        if self.changed is None:
+            return changed_globals.NONE, []
+        return self.changed.for_step(targets, is_cached="cache" in chosen)
 
     def sweep(self, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
         inputs.refuse_keywords_of_optuna(keywords)
@@ -74,34 +82,51 @@ class Requests(NamedTuple):
         return self._step_of_file("train", name, function, keywords)
 
     def deploy(self, name: str, cls: Code, keywords: Mapping[str, Any]) -> Request:
-        target, given, held = _target(cls), dict(keywords), {}
-        if not isinstance(given.get("model", ""), str):
-            if given["model"] is None:
+        target, own, held = _target(cls), dict(keywords), {}
+        if not isinstance(own.get("model", ""), str):
+            if own["model"] is None:
                 raise ValueError(f"The model of {name} is None. Let the trials or the ranks report a checkpoint")
-            held["model"], given["model"] = given["model"], f"./{models.FILE}"
-        keys = {inputs.key_of(option): to_json(value, option) for option, value in given.items()}
-        listen = keys.pop("listen", None)
-        file = {"deployments": {name: {"python": target, **keys}}} | ({"listen": listen} if listen else {})
-        return self._entry("deploy", name, target, file, held)
+            held["model"], own["model"] = own["model"], f"./{models.FILE}"
+
+        def write(given: Mapping[str, Any]) -> Entry:
+            keys = {inputs.key_of(option): to_json(value, option) for option, value in given.items()}
+            listen = keys.pop("listen", None)
+            return {"deployments": {name: {"python": target, **keys}}} | ({"listen": listen} if listen else {}), held
+
+        return self._entry("deploy", name, target, own, write)
 
     def _step_of_file(self, kind: str, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
         target = _target(function)
-        keys, arguments, names = inputs.step_keys(keywords)
-        held = {f"input.{input}": arguments[argument] for argument, input in names.items()}
-        return self._entry(kind, name, target, {kind: {"python": target, **keys}}, held)
 
-    def _entry(self, kind: str, name: str, target: str, file: object, held: Mapping[str, object]) -> Request:
+        def write(given: Mapping[str, Any]) -> Entry:
+            keys, arguments, names = inputs.step_keys(given)
+            held = {f"input.{input}": arguments[argument] for argument, input in names.items()}
+            return {kind: {"python": target, **keys}}, held
+
+        return self._entry(kind, name, target, keywords, write)
+
+    def _entry(
+        self,
+        kind: str,
+        name: str,
+        target: str,
+        keywords: Mapping[str, Any],
+        write: Callable[[Mapping[str, Any]], Entry],
+    ) -> Request:
         """The file counts as the code of the step, and the values that it only names as its arguments."""
         step, roots = f"{kind} {name}", project_roots()
         of_workers = self.given.keys() - set(options.OF_ENTRY)
         options.refuse(self.given, of_workers, step, f"which is for tasks. Give w.{kind} its own keywords")
-        if self.changed and (expected := self.changed.expected_by(target)):
-            raise ValueError(f"The {step} reads a global of {expected[0][0]} that the workflow changes. Use with_")
-        text = inputs.json_file(file).decode()
-        version = digest((code_hash(target, roots), text))
+        file, held = write(keywords)
+        changed, digests = self._changes([target], self.given)
+        version = digest((code_hash(target, roots), inputs.json_file(file).decode(), *digests))
         call = {"target": target, "codeHash": version, "digest": digest(held, roots), "itemDigests": []}
+        if changed.changes:  # their pickle may differ for equal values, so it is in no digest
+            key = "with" if "with" in keywords else "with_"
+            arguments = {**(keywords.get(key) or {}), changed_globals.ARGUMENT: changed.as_text()}
+            file, held = write({**keywords, key: arguments})
         facts: dict[str, object] = {"call": call, "options": options.for_java(self.given, step)}
-        return Request(kind, name, facts, [text, mixed(dict(held), held.keys())])
+        return Request(kind, name, facts, [inputs.json_file(file).decode(), mixed(dict(held), held.keys())])
 
 
 def _target(code: Code) -> str:

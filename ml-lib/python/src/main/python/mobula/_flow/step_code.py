@@ -19,7 +19,7 @@ class StepCode(NamedTuple):
     captured: str
     """The digest of the values that the function holds, to be appended to that of the arguments. It may be empty."""
     uses: list[str]
-    """The named code that the task runs, for `WorkflowGlobals.expected_by`."""
+    """The named code that the task runs, for `ChangedGlobals`."""
 
 
 def step_code(function: object, roots: tuple[Path, ...]) -> StepCode:

@@ -8,10 +8,10 @@ from os import PathLike
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, TypeVar
 
 from mobula._flow import failures, options
+from mobula._flow.changed_globals import ChangedGlobals
 from mobula._flow.options import Options, Seconds
 from mobula._flow.requests import Code, Request, Requests
 from mobula._protocol.caller import ask
-from mobula._settings.reads import WorkflowGlobals
 from mobula._values.values import data
 
 P = ParamSpec("P")
@@ -26,7 +26,7 @@ class Steps:
     its recorded result. So the code between steps must do the same each time.
     """
 
-    def __init__(self, run_id: str, options: Options | None = None, changed: WorkflowGlobals | None = None) -> None:
+    def __init__(self, run_id: str, options: Options | None = None, changed: ChangedGlobals | None = None) -> None:
         self.run_id = run_id
         self._options = dict(options or {})
         self._changed = changed

@@ -9,7 +9,7 @@ from typing import Any
 
 from mobula._flow.inputs import check_argument_name
 from mobula._libraries import preview
-from mobula._libraries.settings import StepStart, code_settings
+from mobula._libraries.settings import OTHER_WORK, CodeReads, StepStart
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
@@ -26,8 +26,6 @@ from mobula._snapshot.module_path import editable_roots, own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
 Code = Callable[..., object] | str
-
-_OF_OTHER_WORK = StepStart(is_sweep=False, retried=None, sends_unread_arguments=False)
 
 
 def collect_files() -> None:
@@ -110,7 +108,8 @@ class Script:
 
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
-        setting_files = code_settings(work, self._folder, self._snapshot, needs.step or _OF_OTHER_WORK).files
+        reads, step = CodeReads(work, self._folder, self._snapshot), needs.step or OTHER_WORK
+        setting_files = reads.files(step, reads.arguments(step))
         outside = surroundings(self._snapshot, self._texts, self._stand_in)
         versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
         versions["the command line or a global of a module"] = digest(setting_files.pop(checksums.FILE, None))

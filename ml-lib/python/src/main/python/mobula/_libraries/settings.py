@@ -1,4 +1,4 @@
-"""Finds the globals of modules, the variables and the command line that code reads, for workers that import it anew."""
+"""Finds the globals of modules and the command line that code reads, for workers that import it anew."""
 
 import json
 import re
@@ -9,7 +9,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from mobula._names import MAIN, is_interactive
 from mobula._settings import checksums, start
-from mobula._settings.reads import ARGUMENT_READERS, Comparison, Reads, comparison_of
+from mobula._settings.outline import UNKNOWN
+from mobula._settings.parts import ANY_NAME
+from mobula._settings.reads import ARGUMENT_READERS, Global, Project
 from mobula._snapshot.module_path import is_installed
 
 if TYPE_CHECKING:
@@ -28,66 +30,71 @@ class StepStart(NamedTuple):
     """False if the command line should travel only with code that reads it, because it is a part of cache keys."""
 
 
-class CodeSettings(NamedTuple):
-    reads: Reads
-    files: dict[str, bytes]
-    """By these files, a worker gets the command line and checks its imports."""
+OTHER_WORK = StepStart(is_sweep=False, retried=None, sends_unread_arguments=False)
 
 
-def code_settings(
-    target: str | None, folder: Path, snapshot: "Snapshot | None", step: StepStart | None
-) -> CodeSettings:
-    """The target is `module:name`, or None for a YAML file."""
-    comparison = None if target is None else comparison_of(target, folder, snapshot.versions if snapshot else {})
-    reads = Reads(set(), [], [], []) if comparison is None else comparison.now()
-    reads.variables.update(snapshot.variables if snapshot else ())
-    expected: dict[str, object] = {str(target): reads.expected} if reads.expected else {}
-    of_start: dict[str, object] = {}
-    if step is not None and comparison is not None:
-        is_parsed_by_value = snapshot is not None and not snapshot.words.isdisjoint(ARGUMENT_READERS)
-        is_sent = step.sends_unread_arguments or is_parsed_by_value or comparison.reads_arguments
-        arguments = _arguments(comparison) if is_sent else []
-        of_start = _start_facts(arguments, comparison, step)
-        if arguments:
-            covered = comparison.from_arguments()
-            is_covered = covered and covered.isdisjoint(reads.doubtful)  # by the checksums of those globals
-            counts = is_parsed_by_value or (comparison.reads_arguments and not is_covered)
-            if counts and (own := _without_id(arguments, step.retried)):
-                expected["command line"] = checksums.checksum_of_text(repr(own))
-            reads.doubtful[:] = [name for name in reads.doubtful if name not in covered]
-    return CodeSettings(reads, json_files({checksums.FILE: expected, start.FILE: of_start}))
+class CodeReads:
+    """The reads of the function `module:name`. It runs none of the code."""
+
+    def __init__(self, target: str, folder: Path, snapshot: "Snapshot | None") -> None:
+        self._target, self.project = target, Project(folder)
+        self.code, self.imports = self.project.walks(target, snapshot.versions if snapshot else {})
+        self.main = self.project.walk_main(self.code, self.imports)
+        self.is_parsed_by_value = snapshot is not None and not snapshot.words.isdisjoint(ARGUMENT_READERS)
+        self._paths = {
+            one: sorted(self.code.read[one])
+            for one in sorted(self.code.read.keys() - self.code.written.keys())
+            if self.project.modules[one[0]].by_name[one[1]] and (one[0], ANY_NAME) not in self.code.written
+        }
+        written = self._paths.keys() & (self.main.written if self.main else ())
+        self.from_arguments = {one for one in self._paths if sys.argv[1:] and self.project.comes_from_arguments(one)}
+        """The globals that the import computes from the command line."""
+        self._covers_arguments = self.from_arguments - written
+        self.with_checksums: set[Global] = set()
+        """The globals for which `checksums.FILE` tells different values apart."""
+        self._checksums = [entry for one in sorted(written | self.from_arguments) for entry in self._checksums_of(one)]
+
+    def _checksums_of(self, one: Global) -> list[checksums.Expected]:
+        if (module := self.project.loaded(one)) is None:
+            return []
+        is_changed_by_import = one in self.imports.written
+        paths = [
+            path for path in self._paths[one] if is_changed_by_import or self.project.difference(one, path) == UNKNOWN
+        ]
+        texts = {path: checksums.text_of(module, path, self.project.folder) for path in paths}
+        if texts and all(text and not re.search("<lambda>|<locals>", text) for text in texts.values()):
+            self.with_checksums.add(one)
+        return [(one[0], path, checksums.checksum_of_text(text)) for path, text in texts.items() if text]
+
+    def arguments(self, step: StepStart) -> list[str]:
+        """The command line for the workers. Empty if it is that of a tool, such as Jupyter or pytest."""
+        if not (step.sends_unread_arguments or self.is_parsed_by_value or self.code.reads_arguments):
+            return []
+        main = sys.modules[MAIN]
+        if not (is_interactive(main) or is_installed(Path(getattr(main, "__file__", None) or ""))):
+            return sys.argv[1:]
+        if self.code.reads_arguments and sys.argv[1:]:
+            note("The code reads the command line, but gets only that of a script. Pass the values as arguments")
+        return []
+
+    def files(self, step: StepStart, arguments: list[str], digests: Sequence[object] = ()) -> dict[str, bytes]:
+        """The file that counts as code has the digests of the sent values. The other has the command line."""
+        counted: dict[str, object] = {self._target: self._checksums, "sent values": digests}
+        is_covered = self._covers_arguments and self._covers_arguments <= self.with_checksums
+        counts = self.is_parsed_by_value or (self.code.reads_arguments and not is_covered)
+        if counts and (own := _without_id(arguments, step.retried)):
+            counted["command line"] = checksums.checksum_of_text(repr(own))
+        reads = [(one, path) for one, paths in self._paths.items() for path in paths] if step.is_sweep else []
+        loaded = [(one[0], path, self.project.loaded(one)) for one, path in reads]
+        data = [(name, path, module and start.checksums_of(module, path)) for name, path, module in loaded]
+        data = [one for one in data if one[2] != start.NO_NUMBERS]
+        of_start = {"arguments": arguments, "globals": data} if arguments or data else {}
+        return json_files({checksums.FILE: {key: one for key, one in counted.items() if one}, start.FILE: of_start})
 
 
 def json_files(contents: Mapping[str, object]) -> dict[str, bytes]:
     """Leaves out the empty ones."""
     return {name: json.dumps(content, sort_keys=True).encode() for name, content in contents.items() if content}
-
-
-def refusals_of_globals(reads: Reads) -> list[str]:
-    """Prints a note for the globals that cannot be compared."""
-    if reads.doubtful:
-        note(f"The code reads {listed(reads.doubtful)}, which this program may have changed. {checksums.REMEDY}")
-    if reads.changed:
-        return [f"The code reads {listed(reads.changed)}, which this program has changed. {checksums.REMEDY}"]
-    return []
-
-
-def _arguments(comparison: Comparison) -> list[str]:
-    """Empty if the command line is that of a tool, such as Jupyter or pytest."""
-    main = sys.modules[MAIN]
-    file = Path(getattr(main, "__file__", None) or "")
-    if not (is_interactive(main) or is_installed(file)):
-        return sys.argv[1:]
-    if comparison.reads_arguments and sys.argv[1:]:
-        note("The code reads the command line, but gets only that of a script. Pass the values in with_")
-    return []
-
-
-def _start_facts(arguments: list[str], comparison: Comparison, step: StepStart) -> dict[str, object]:
-    reads = comparison.loaded() if step.is_sweep else []
-    globals_ = [(name, path, module and start.checksums_of(module, path)) for name, path, module in reads]
-    globals_ = [one for one in globals_ if one[2] != start.NO_NUMBERS]
-    return {"arguments": arguments, "globals": globals_} if arguments or globals_ else {}
 
 
 def _without_id(arguments: list[str], id: str | None) -> list[str]:

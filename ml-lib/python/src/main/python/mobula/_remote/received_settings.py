@@ -1,23 +1,27 @@
 """Gives a worker the settings that have come with its code. Stored code names these classes and `use`."""
 
 import copy
-import functools
 import math
 import os
 import sys
 import threading
 import warnings
+from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
 from mobula._remote import variable_guard
-from mobula._settings import imports
-from mobula._settings.changes import MISSING, Place
-from mobula._settings.outline import is_refillable
-from mobula._snapshot import code_hash
+from mobula._remote.stored_changes import OF_PROGRAM, OF_WORKFLOW, StoredChange
+from mobula._settings import imports, parts
+from mobula._settings.changes import Place
+from mobula._settings.outline import MISSING, is_refillable
+from mobula._snapshot import code_hash, reader
 from mobula._snapshot.reader import CACHED_FUNCTION
 from mobula._values import pickles
+
+FILE = ".mobula-settings.pickle"
+"""The `Settings` of an upload. `PackedProject` does not count it as code in Java, because it differs at each start."""
 
 
 class SentChange(NamedTuple):
@@ -45,7 +49,7 @@ class SentChange(NamedTuple):
 class Settings(NamedTuple):
     """Loading their pickle puts them to use, so that they hold for the imports of the code behind them."""
 
-    changes: list[SentChange]
+    changes: Sequence[SentChange | StoredChange]
     epochs: dict[str, int]
     aliases: dict[str, Place]
     """The globals of the script that are objects of its modules, as after `from config import OPTIONS`."""
@@ -56,6 +60,8 @@ class Settings(NamedTuple):
     checksums: dict[str, str]
     """Of all variables, as `variable_guard` makes them."""
     remedy: str | None
+    rule: variable_guard.Rule = "program"
+    """With any other rule, they are those of an upload, and have only the changes that its code can reach."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         return use, (tuple(self),)
@@ -71,20 +77,18 @@ class Settings(NamedTuple):
 class _Patch:
     """Holds whichever value its place does not have now. So taking it back and forth keeps a task's own changes."""
 
-    def __init__(self, change: SentChange) -> None:
+    def __init__(self, change: SentChange | StoredChange) -> None:
         self._change, self._other = change, change.load()
 
     def swap(self) -> None:
-        *path, name = self._change.place.path
-        owner = functools.reduce(getattr, path, sys.modules[self._change.place.module])
-        old, new = vars(owner).get(name, MISSING), self._other
+        module, path = sys.modules[self._change.place.module], self._change.place.path
+        found = parts.find(module, path)
+        old, new = found.value if found.path == path else MISSING, self._other
         if self._change.is_inside and type(old) is type(new) and is_refillable(type(old)):
             _swap_contents(old, new)
             return  # other modules and default arguments may hold the object too
-        if new is not MISSING:
-            setattr(owner, name, new)
-        elif old is not MISSING:
-            delattr(owner, name)
+        if new is not old:
+            parts.replace(module, path, new)
         self._other = old
 
 
@@ -131,9 +135,11 @@ class _Globals(threading.local):
                     patch.swap()
                     _applied[patch] = None
 
-    def _wanted(self) -> list[SentChange]:
+    def _wanted(self) -> list[SentChange | StoredChange]:
         epoch = min((present.epochs.get(name, math.inf) for name in self._open), default=math.inf)
         due = (one for one in present.changes if one.epoch <= epoch and imports.is_finished(one.place.module))
+        if reader.is_loading:
+            due = (one for one in due if not (isinstance(one, StoredChange) and one.names_snapshot))
         return [
             one for one in {one.place: one for one in due}.values() if one.pickle != b"" and one.id not in self._loading
         ]
@@ -141,6 +147,7 @@ class _Globals(threading.local):
 
 NONE = present = Settings([], {}, {}, [], {}, {}, None)
 _globals = _Globals()
+reader.after_loading.append(_globals.patch)
 _lock = threading.RLock()
 _patches: dict[bytes, _Patch] = {}
 _applied: dict[_Patch, None] = {}
@@ -169,6 +176,14 @@ def use(fields: tuple[Any, ...]) -> Settings:
     return present
 
 
+def use_of_step(changes: list[StoredChange], imported: list[str]) -> None:
+    """Adds the changes of a workflow, in place of those that an earlier step has added."""
+    kept = [one for one in present.changes if one.epoch != OF_WORKFLOW]
+    if changes or len(kept) < len(present.changes):
+        base = present._replace(rule="note") if present is NONE else present
+        use(base._replace(changes=[*kept, *changes], epochs=dict.fromkeys(imported, OF_PROGRAM) | base.epochs))
+
+
 def _extend_path() -> None:
     place = 1 + len(code_hash.known_roots)  # fixed code wins
     for entry in present.path:
@@ -183,9 +198,10 @@ def _empty_caches(before: Settings) -> None:
     """A module with new settings forgets what tasks have made from the old ones. The program's own reset is unseen."""
     old, new = ({(one.id, one.place) for one in settings.changes} for settings in (before, present))
     patched = {place for _, place in new}
-    for module in {place.module for _, place in old ^ new} & _unset.keys() & sys.modules.keys():
+    for module in {place.module for _, place in old ^ new} & sys.modules.keys():
         own = vars(sys.modules[module])
-        own.update({name: None for name in _unset[module] if Place(module, (name,)) not in patched})
+        if present.rule == "program":  # an upload lacks the values that other imports have given them
+            own.update({name: None for name in _unset.get(module, ()) if Place(module, (name,)) not in patched})
         for value in list(own.values()):
             if type(value) is CACHED_FUNCTION:
                 value.cache_clear()
@@ -212,4 +228,4 @@ def _set_variables() -> None:
             os.environ.pop(name, None)
         else:
             os.environ[name] = value
-    variable_guard.expect(present.checksums, present.remedy)
+    variable_guard.expect(present.checksums, present.remedy, present.rule)

@@ -16,6 +16,7 @@ from mobula._remote import received_settings
 from mobula._remote.received_settings import SentChange, Settings
 from mobula._remote.variable_guard import checksum_of
 from mobula._settings import changes
+from mobula._settings.outline import MISSING
 from mobula._settings.starter import travels
 from mobula._snapshot.by_value import Pickler
 from mobula._snapshot.module_path import is_installed
@@ -90,7 +91,7 @@ class ProgramSettings:
         sent = SentChange(os.urandom(8), change.place, change.epoch, change.is_inside, None, [])
         if change.value is changes.AS_IMPORTED:
             return sent._replace(pickle=b"")
-        if change.value is changes.MISSING:
+        if change.value is MISSING:
             return sent
         try:
             packed = Packed(change.value, "It", functools.partial(_ChangePickler, change))

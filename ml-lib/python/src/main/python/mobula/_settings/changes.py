@@ -11,10 +11,9 @@ from collections.abc import Iterator
 from types import ModuleType
 from typing import Any, NamedTuple
 
-from mobula._settings import imports
-from mobula._settings.outline import Outline, QuickCheck, is_own_class, is_refillable
+from mobula._settings import imports, outline
+from mobula._settings.outline import MISSING, Difference, FirstState, Outline, QuickCheck, is_own_class, is_refillable
 
-MISSING = object()
 AS_IMPORTED = object()
 """The value of a change that takes the earlier ones back."""
 _COPIED_LEVELS = 3
@@ -39,9 +38,11 @@ class Change:
         self.place, self.epoch, self.value = place, epoch, value
         self.is_inside = is_inside
         """Whether the place still has the object that the import has made."""
+        self.is_of_import = False
+        """Whether the import of another module has made the change."""
 
 
-class _Module:
+class WatchedModule:
     def __init__(self, name: str, module: ModuleType) -> None:
         self._name, self._globals = name, vars(module)
         self._assigned: set[Place] = set()
@@ -50,6 +51,22 @@ class _Module:
             place: one.value for place, one in self._outlines.items() if callable(one.value)
         }
         """A pickle only names code, so it could not undo a patch."""
+        self._first = {place: FirstState(one) for place, one in self._outlines.items()}
+
+    def difference(
+        self, path: tuple[str, ...], entries: list[tuple[dict[Any, Any], object]], part: object
+    ) -> Difference:
+        """Compares a part of a global with its first state. The entries lead from the global to the part."""
+        value = self._globals[path[0]]
+        if self._is_of_python(path[0], value):
+            return outline.UNCHANGED
+        first, length = self._first.get(Place(self._name, path[:1])), 1
+        if entries and first and first.value is value and self._is_own_class(value):
+            first, length, value = self._first.get(Place(self._name, path[:2])), 2, entries[0][0][path[1]]
+        if first is None or not outline.is_same(first.value, value):
+            return outline.UNCHANGED if self._is_of_python(path[length - 1], value) else Difference(True, length)
+        has_changed, replaced = first.difference(entries[length - 1 :], part)
+        return Difference(has_changed, replaced and length + replaced)
 
     def objects(self) -> dict[int, Place]:
         """The globals that the import has made and whose identity matters, by their ids."""
@@ -66,6 +83,8 @@ class _Module:
             old, new = before.get(place, absent), self._outlines.get(place, absent)
             if old.value is not new.value:
                 self._assigned.add(place)
+                if not (callable(old.value) or type(old.value) in outline.SCALARS):
+                    self._first.pop(place, None)  # it may be large
             is_of_new_class = len(place.path) > 1 and Place(self._name, place.path[:1]) in self._assigned
             is_restored = old.value is not new.value and self._code.get(place, self) is new.value
             if not (old.is_like(new) or is_of_new_class):
@@ -76,7 +95,7 @@ class _Module:
     def _look(self) -> tuple[dict[Place, Outline], QuickCheck]:
         owners: dict[tuple[str, ...], Any] = {(): self._globals}
         for name, value in list(self._globals.items()):
-            if issubclass(type(value), type) and value.__module__ == self._name:
+            if self._is_own_class(value):
                 owners[name,] = gc.get_referents(vars(value))[0]
         outlines = {
             Place(self._name, (*path, name)): Outline(value)
@@ -85,6 +104,9 @@ class _Module:
             if not self._is_of_python(name, value)
         }
         return outlines, QuickCheck(list(owners.values()), list(outlines.values()))
+
+    def _is_own_class(self, value: Any) -> bool:
+        return issubclass(type(value), type) and value.__module__ == self._name
 
     def _is_of_python(self, name: str, value: object) -> bool:
         return (name.startswith("_") and name.endswith("_")) or value is sys.modules.get(f"{self._name}.{name}", self)
@@ -95,7 +117,7 @@ class ChangeLog:
 
     def __init__(self, early: list[str]) -> None:
         self._lock = threading.RLock()
-        self._modules = {name: _Module(name, sys.modules[name]) for name in early}
+        self._modules = {name: WatchedModule(name, sys.modules[name]) for name in early}
         self._early = early
         self._open: set[str] = set()
         self._epoch = 1
@@ -118,9 +140,11 @@ class ChangeLog:
         with self._lock:
             self._open.discard(name)
             if isinstance(module := sys.modules.get(name), ModuleType):
-                self._modules[name], self.epochs[name] = _Module(name, module), self._epoch
+                self._modules[name], self.epochs[name] = WatchedModule(name, module), self._epoch
             self._objects = None
-            self._epoch += not self._open
+            if not self._open:
+                self._epoch += 1
+                self._collect(is_of_import=True)
 
     def all(self) -> list[Change]:
         """The oldest first."""
@@ -130,6 +154,10 @@ class ChangeLog:
             self._collect()
             return list(self._changes.values())
 
+    def watched(self) -> dict[str, WatchedModule]:
+        with self._lock:
+            return dict(self._modules)
+
     def objects(self) -> dict[int, Place]:
         """Each worker has its own twin of these objects, at the first place that has got them."""
         with self._lock:
@@ -138,10 +166,10 @@ class ChangeLog:
                 self._objects = {key: place for one in modules for key, place in one.objects().items()}
             return self._objects
 
-    def _collect(self) -> None:
+    def _collect(self, *, is_of_import: bool = False) -> None:
         for module in list(self._modules.values()):
             for change in module.changes(self._epoch):
-                self._objects = None
+                self._objects, change.is_of_import = None, is_of_import
                 if change.place in self._as_imported:
                     earlier, seen = self._as_imported.pop(change.place)
                     earlier.value = seen

@@ -1,18 +1,16 @@
-"""Compares the globals of a program with those of a worker's new import.
+"""The short checksums of the globals that a program may have set.
 
-The client stores a checksum of each global that its main program may have changed. The worker imports the code anyway,
-so the comparison runs none of the user's code a second time.
+They count as the code of an upload, so their form must stay: saved trials and cached results depend on it. An upload
+or a task of release bab90e384 has them in place of the values, and a worker compares them with those of its import.
 """
 
 import argparse
 import ast
 import dataclasses
 import enum
-import functools
 import hashlib
 import importlib
 import inspect
-import json
 import os
 import sys
 import types
@@ -20,8 +18,9 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from mobula._settings.parts import name_of
+
 FILE = ".mobula-globals.json"
-REMEDY = "Workers import the module anew, without the main program and its arguments. Pass the value as an argument"
 
 Expected = tuple[str, tuple[str, ...], str]
 """A module, a path that begins with one of its globals, and the checksum of the value there."""
@@ -47,13 +46,12 @@ def part_of(value: Any, path: Sequence[str]) -> Any:
     return value
 
 
-def checksum(module: types.ModuleType, path: Sequence[str], folder: Path) -> str | None:
+def text_of(module: types.ModuleType, path: Sequence[str], folder: Path) -> str | None:
     """Equal in all processes for equal values. None for a value that cannot be compared, such as a connection."""
     try:
-        text = _text(part_of(vars(module).get(path[0], _MISSING), path[1:]), str(folder))
+        return _text(part_of(vars(module).get(path[0], _MISSING), path[1:]), str(folder))
     except (TypeError, RecursionError):
         return None
-    return checksum_of_text(text)
 
 
 def checksum_of_text(text: str) -> str:
@@ -102,25 +100,12 @@ def _is_in(folder: str, kind: type) -> bool:
     return file is not None and Path(file).resolve().is_relative_to(folder) and "site-packages" not in file
 
 
-def name_of(module: str, path: Sequence[str]) -> str:
-    return module + "".join(step if step.startswith("[") else f".{step}" for step in path if step != "[]")
-
-
-@functools.cache
-def differing(target: str, file: str | None) -> list[str]:
-    """The globals that the target reads, and that have another value here than in the program that has sent it.
-
-    The file is that of the target's module. Only the first call compares, because the code may change them later.
-    """
-    folders = Path(file).resolve().parents[: target.partition(":")[0].count(".") + 3] if file else ()
-    folder = next((one for one in folders if (one / FILE).is_file()), None)
-    return [] if folder is None else unlike(json.loads((folder / FILE).read_bytes()).get(target, []), folder)
-
-
-def unlike(expected: Sequence[Expected], folder: Path) -> list[str]:
-    """The names of the globals that have another value in this process."""
-    return [
-        name_of(module, path)
-        for module, path, wanted in expected
-        if checksum(importlib.import_module(module), path, folder) != wanted
-    ]
+def refuse_other_values(expected: Sequence[Expected], folder: Path) -> None:
+    """Such work lacks the values, so it would silently run with those of the import."""
+    for module, path, wanted in expected:
+        text = text_of(importlib.import_module(module), path, folder)
+        if text is None or checksum_of_text(text) != wanted:
+            raise ValueError(
+                f"The code reads {name_of(module, path)}, which had another value at the start of this work."
+                " An earlier release has stored the work without that value. Start it again"
+            )

@@ -1,161 +1,28 @@
-"""Finds the settings that code reads besides its arguments, and that a worker would see with other values."""
+"""Follows the names in some code through the source of its project, to find the globals that it may read or write."""
 
 import ast
 import functools
 import os
 import sys
 from collections import defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Iterable, Iterator
 from importlib.util import resolve_name
 from pathlib import Path
 from types import ModuleType
-from typing import NamedTuple
 
-from mobula._settings.checksums import Expected, checksum, name_of, part_of
+from mobula._settings import parts
+from mobula._settings.checksums import part_of
+from mobula._settings.outline import UNKNOWN, Difference
+from mobula._settings.parts import ANY_KEY, ANY_NAME, Steps
 from mobula._snapshot import Version, code_hash, reader
 
-_FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
-_DEFINITIONS = (*_FUNCTIONS, ast.ClassDef)
+_DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)
 _IMPORTS = (ast.Import, ast.ImportFrom)
 _CHANGES = {"add", "append", "clear", "discard", "extend", "insert", "pop", "remove", "setdefault", "sort", "update"}
 ARGUMENT_READERS = {"argv", "parse_args", "parse_known_args"}
-_ANY_NAME = "__dict__"
-"""Stands for the computed name that `setattr` or `globals()` writes."""
 
 Global = tuple[str, str]
 """A module and a name in it."""
-
-
-class Reads(NamedTuple):
-    variables: set[str]
-    """The environment variables that the code names."""
-    changed: list[str]
-    """The globals that the main program has certainly changed."""
-    doubtful: list[str]
-    """The globals that it may have changed, and that cannot be compared."""
-    expected: list[Expected]
-    """The other globals that it may have changed: the module, the path and the checksum that a worker must find."""
-
-
-def comparison_of(target: str, folder: Path, snapshot: dict[str, Version]) -> "Comparison":
-    """Follows the names in the function `module:name` through the modules in the folder. Runs none of their code."""
-    project = Project(folder)
-    code, imports = _walks(project, target, snapshot)
-    is_main_imported = project.main in project.imported_by(target.partition(":")[0])
-    return Comparison(project, code, lambda: imports, project.written_by_main(is_imported=is_main_imported))
-
-
-class Comparison:
-    """Compares the globals that some code reads with those of a new import. Leaves out those that the code writes."""
-
-    def __init__(
-        self, project: "Project", code: "Walk", imports: Callable[[], "Walk"], written_by_main: set[Global]
-    ) -> None:
-        """`imports` may read the whole project, so it is called only for a suspect."""
-        self._project, self._imports = project, functools.cache(imports)
-        self.variables = {
-            name for name in code.variables - code.own_variables if name not in self._imports().own_variables
-        }
-        self.paths = {
-            one: sorted(code.read[one])
-            for one in sorted(code.read.keys() - code.written)
-            if project.modules[one[0]].by_name[one[1]] and (one[0], _ANY_NAME) not in code.written
-        }
-        self.reads_arguments, self._written_by_main = code.reads_arguments, written_by_main
-        has_arguments = len(sys.argv) > 1
-        self.set_by_program = {
-            one for one in self.paths if one in written_by_main or (has_arguments and project.comes_from_arguments(one))
-        }
-
-    def loaded(self) -> list[tuple[str, tuple[str, ...], ModuleType | None]]:
-        """The name of the module and the path of each read, with the module if this program has imported it."""
-        return [(one[0], path, self._project.loaded(one)) for one, paths in self.paths.items() for path in paths]
-
-    def from_arguments(self) -> set[str]:
-        """The reads of globals that the import computes from the command line, and that the program leaves alone."""
-        return {
-            name_of(one[0], path) for one in self.set_by_program - self._written_by_main for path in self.paths[one]
-        }
-
-    def now(self) -> Reads:
-        reads = Reads(set(self.variables), [], [], [])
-        for one, paths in self.paths.items():
-            if (own := self._project.loaded(one)) is None:
-                continue
-            is_set = one in self.set_by_program
-            for path in paths:
-                differs = self._project.differs(one, path)
-                if differs is not None and (differs or is_set) and one in self._imports().written:
-                    differs = None
-                if differs:
-                    (reads.changed if is_set else reads.doubtful).append(name_of(one[0], path))
-                elif differs is None and is_set:
-                    if (expected := checksum(own, path, self._project.folder)) is None:
-                        reads.doubtful.append(name_of(one[0], path))
-                    else:
-                        reads.expected.append((one[0], path, expected))
-        return reads
-
-
-class WorkflowGlobals:
-    """The globals that a workflow changes, in its function or in an import that a task's worker does not repeat."""
-
-    def __init__(self, target: str, folder: Path) -> None:
-        """Call it before the function runs."""
-        self._project, self._folder = Project(folder), folder
-        self._snapshot = reader.versions_in(folder)
-        self._digests_at_start = self._digests(target)
-        code, self._imports = _walks(self._project, target, self._snapshot)
-        written = list(code.read) if reader.global_of(target) else code.written  # a snapshot has no source to search
-        self._at_start = {(one, path): self._checksum(one, path) for one in written for path in code.read[one]}
-        self._suspects: dict[str, list[tuple[Global, tuple[str, ...], bool]]] = {}
-
-    def expected_by(self, task: str) -> list[Expected]:
-        """The values that the task's worker must have. Raises ValueError if its snapshot has other values."""
-        for name, digest in self._digests(task).items():
-            if self._digests_at_start.setdefault(name, digest) != digest:
-                raise ValueError(
-                    f"The task reads {name}, which the workflow has changed. A task runs in another process, with the"
-                    " globals of the upload. Pass the value as an argument"
-                )
-        if not self._at_start and not self._imports.written:
-            return []  # reading the source of the task is slow
-        if task not in self._suspects:
-            code, imports = _walks(self._project, task, self._snapshot)
-            by_import = self._imports.written - imports.written
-            self._suspects[task] = [
-                (one, path, one in by_import)
-                for one in sorted(code.read.keys() - code.written)
-                for path in sorted(code.read[one])
-                if one in by_import or (one, path) in self._at_start
-            ]
-        return [
-            (one[0], path, now)
-            for one, path, is_by_import in self._suspects[task]
-            if (now := self._checksum(one, path)) and (is_by_import or now != self._at_start[one, path])
-        ]
-
-    def _digests(self, target: str) -> dict[str, str]:
-        """Describes the present values of the snapshot's globals that the target reads."""
-        if reader.global_of(target) not in self._snapshot:
-            return {}
-        from mobula._snapshot.versions import Describer  # needs cloudpickle
-
-        names = [name for used in reader.reached_by(target, self._snapshot) if (name := reader.global_of(used))]
-        return {one: Describer(()).of_global(one, reader.main_globals().get(one)).digest for one in names}
-
-    def _checksum(self, one: Global, path: tuple[str, ...]) -> str | None:
-        module = self._project.loaded(one)
-        return None if module is None else checksum(module, path, self._folder)
-
-
-def _walks(project: "Project", target: str, snapshot: dict[str, Version]) -> tuple["Walk", "Walk"]:
-    """The code of `module:name` in the project's files, and the code that the imports of their modules run."""
-    code = Walk(project)
-    used = [one.partition(":") for one in reader.reached_by(target, snapshot) if not reader.global_of(one)]
-    for module, _, name in used:
-        code.follow([*module.split("."), *name.split(".")])
-    return code, project.walk_imports(*(module for module, _, _ in used))
 
 
 class _Module:
@@ -213,23 +80,28 @@ class Project:
                     due += module.imports
         return found
 
-    def walk_imports(self, *first: str) -> "Walk":
-        """The code that the import of these modules runs."""
-        walk = Walk(self)
-        for loaded in self.imported_by(*first):
-            for statement in self.modules[loaded].body:
-                for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
-                    walk.scan(loaded, part)
-        return walk
+    def walks(self, target: str, snapshot: dict[str, Version], without: "Walk | None" = None) -> tuple["Walk", "Walk"]:
+        """The code of `module:name` in the project's files, and the code that the imports of their modules run."""
+        code, imports = Walk(self, without), Walk(self)
+        used = [one.partition(":") for one in reader.reached_by(target, snapshot) if not reader.global_of(one)]
+        for module, _, name in used:
+            code.follow([*module.split("."), *name.split(".")])
+        imports.scan_imports(self.imported_by(*(module for module, _, _ in used)))
+        return code, imports
 
-    def written_by_main(self, *, is_imported: bool) -> set[Global]:
-        """The globals that the main program writes. If workers import its file, only the guarded part counts."""
-        walk = Walk(self)
-        if self.main is not None and (main := self.read(self.main)):
-            statements = main.guarded + ([] if is_imported else main.body)
-            run = ast.Module([statement for statement in statements if not isinstance(statement, _DEFINITIONS)], [])
-            walk.scan(self.main, run, assigns=True)
-        return walk.written
+    def walk_main(self, code: "Walk", imports: "Walk") -> "Walk | None":
+        """The code that the main program runs, and its workers do not. None if the project lacks its source."""
+        if self.main is None or (main := self.read(self.main)) is None:
+            return None
+        walk = Walk(self, code)
+        statements = main.guarded + ([] if self.main in imports.imported else main.body)
+        run = ast.Module([statement for statement in statements if not isinstance(statement, _DEFINITIONS)], [])
+        walk.scan(self.main, run, assigns=True)
+        assigned, walk.written = walk.written, {}
+        own = self.imported_by(*(loaded for _, _, loaded in _imports_in(run, main.package)))
+        walk.scan_imports(name for name in own if name not in imports.imported)
+        walk.written = assigned  # a registry that workers fill too must not gain the program's own plugins
+        return walk
 
     def loaded(self, one: Global) -> ModuleType | None:
         """The module in this program, if it has the global."""
@@ -242,17 +114,25 @@ class Project:
         """A write to such a global replaces it in this module, also if it was imported from another."""
         return isinstance(getattr(self.loaded(one), one[1], None), int | float | str)
 
-    def differs(self, one: Global, path: tuple[str, ...]) -> bool | None:
-        """Whether a part of a global now differs from the literal that defines it. None without such a definition."""
+    def is_alias(self, one: Global) -> bool:
+        """Whether only an import defines it, as in `from config import OPTIONS`."""
+        statements = self.modules[one[0]].by_name[one[1]]
+        return bool(statements) and all(isinstance(statement, _IMPORTS) for statement in statements)
+
+    def difference(self, one: Global, path: Steps) -> Difference:
+        """Compares a part of a global with the literal that defines it, if there is one."""
         match self.modules[one[0]].by_name[one[1]]:
             case [ast.Assign([ast.Name()], value) | ast.AnnAssign(ast.Name(), _, ast.expr() as value)]:
                 try:
-                    literal = part_of(ast.literal_eval(value), path[1:])
-                    now = part_of(vars(self.loaded(one))[one[1]], path[1:])
-                    return type(now) is not type(literal) or bool(now != literal)
+                    whole = ast.literal_eval(value), vars(self.loaded(one))[one[1]]
+                    for length in range(1, len(path) + 1):
+                        literal, now = (part_of(value, path[1:length]) for value in whole)
+                        if type(now) is not type(literal):
+                            return Difference(True, length)
+                    return Difference(bool(now != literal))
                 except (ValueError, TypeError):
-                    return None
-        return None
+                    return UNKNOWN
+        return UNKNOWN
 
     def comes_from_arguments(self, one: Global) -> bool:
         """Whether the import computes the global from the command line."""
@@ -264,24 +144,33 @@ class Project:
 
 
 class Walk:
-    """The globals and variables that some code, and all code that it names, reads and writes."""
+    """The globals that some code, and all code that it names, reads and writes."""
 
-    def __init__(self, project: Project) -> None:
+    def __init__(self, project: Project, without: "Walk | None" = None) -> None:
         self._project = project
-        self._followed: set[tuple[str, tuple[str, ...], bool]] = set()
-        self._scanned: set[ast.AST] = set()
-        self.read: dict[Global, set[tuple[str, ...]]] = defaultdict(set)
+        self._followed: set[tuple[str, Steps, Steps | None]] = set()
+        self._scanned: set[ast.AST] = set(without._scanned if without else ())
+        self.read: dict[Global, set[Steps]] = defaultdict(set)
         """The paths by which each global is read. Each begins with its name."""
+        self.written: dict[Global, set[Steps]] = {}
         self.reads_arguments = False
-        self.written: set[Global] = set()
-        self.variables: set[str] = set()
-        self.own_variables: set[str] = set()
+        self.imported: list[str] = []
 
-    def follow(self, path: list[str], *, writes: bool = False) -> None:
+    def writes(self, one: Global, path: Steps) -> bool:
+        return (one[0], ANY_NAME) in self.written or any(parts.overlap(own, path) for own in self.written.get(one, ()))
+
+    def follow(self, path: list[str], writes: Steps | None = None) -> None:
         for end in range(len(path) - 1, 0, -1):
             if self._project.read(module := ".".join(path[:end])):
                 self._use(module, path[end:], writes)
                 return
+
+    def scan_imports(self, modules: Iterable[str]) -> None:
+        for module in modules:
+            self.imported.append(module)
+            for statement in self._project.modules[module].body:
+                for part in statement.decorator_list if isinstance(statement, _DEFINITIONS) else [statement]:
+                    self.scan(module, part)
 
     def scan(self, module: str, node: ast.AST, *, assigns: bool = False) -> None:
         """`assigns` says that the assignments outside of functions are changes, and no definitions."""
@@ -291,70 +180,39 @@ class Walk:
         declared = {name for one in ast.walk(node) if isinstance(one, ast.Global) for name in one.names}
         bound, uses = _bound_in(node), list(_uses(node))
         changed = declared & (bound | {path[0] for path, _ in uses if len(path) > 1})  # `global` may only read
-        self.written |= {(module, name) for name in changed | (bound if assigns else set())}
+        for name in changed | (bound if assigns else set()):
+            self.written.setdefault((module, name), set()).add((name,) if name in bound else (name, ANY_KEY))
         local = bound - declared if isinstance(node, _DEFINITIONS) else set()
         imported = {name: path for name, path, _ in _imports_in(node, self._project.modules[module].package)}
         for one in ast.walk(node):
-            self._note_variable(one)
             self.reads_arguments |= getattr(one, "attr", getattr(one, "id", "")) in ARGUMENT_READERS
         for path, writes in uses:
             if path[0] in imported:
-                self.follow(imported[path[0]] + path[1:], writes=writes)
+                self.follow(imported[path[0]] + path[1:], writes)
             elif path[0] not in local:
                 self._use(module, path, writes)
 
-    def scan_copy(self, body: ast.AST, package: str, modules: dict[str, str]) -> list[str]:
-        """Scans a function that travels with its variables, of which only the modules stay behind.
-
-        Returns the modules that a worker imports for it.
-        """
-        imports = list(_imports_in(body, package))
-        origins = {name: module.split(".") for name, module in modules.items()}
-        origins |= {name: path for name, path, _ in imports}
-        for one in ast.walk(body):
-            self._note_variable(one)
-        for path, writes in _uses(body):
-            if path[0] in origins:
-                self.follow(origins[path[0]] + path[1:], writes=writes)
-        return [*modules.values(), *(loaded for _, _, loaded in imports)]
-
-    def _use(self, module: str, path: list[str], writes: bool) -> None:
+    def _use(self, module: str, path: list[str], writes: Steps | None) -> None:
         if (module, tuple(path[:8]), writes) in self._followed:  # the length ends a circle of imports
             return
         self._followed.add((module, tuple(path[:8]), writes))
         source = self._project.modules[module]
         statements = source.by_name[path[0]]
         self.read[module, path[0]].add(tuple(path))
+        one = module, path[0]
         is_imported = any(isinstance(statement, _IMPORTS) for statement in statements)
-        if writes and (not is_imported or self._project.is_number_or_text((module, path[0]))):
-            self.written.add((module, path[0]))
+        if writes is not None and (not is_imported or self._project.is_number_or_text(one)):
+            self.written.setdefault(one, set()).add((*path, *writes))
         for star in () if statements else source.by_name["*"]:
             for name, origin, _ in _imports_in(star, source.package):
                 if name == "*":
-                    self.follow(origin[:-1] + path, writes=writes)
+                    self.follow(origin[:-1] + path, writes)
         for statement in statements:
             if not isinstance(statement, _DEFINITIONS):
                 for name, origin, _ in _imports_in(statement, source.package):
                     if name == path[0]:
-                        self.follow(origin + path[1:], writes=writes)
+                        self.follow(origin + path[1:], writes)
             self.scan(module, statement)
-
-    def _note_variable(self, node: ast.AST) -> None:
-        match node:
-            case ast.Subscript(owner, ast.Constant(str(name)), context) if _path(owner)[-1:] == ["environ"]:
-                (self.variables if isinstance(context, ast.Load) else self.own_variables).add(name)
-            case ast.Compare(ast.Constant(str(name)), [_], [owner]) if _path(owner)[-1:] == ["environ"]:
-                self.variables.add(name)
-            case ast.Call(function, [ast.Constant(str(name)), *rest]):
-                if _path(function)[-1:] == ["getenv"] or _path(function)[-2:] == ["environ", "get"]:
-                    self.variables.add(name)
-                elif _path(function)[-2:] == ["environ", "setdefault"] and not _overrides(name, rest):
-                    self.own_variables.add(name)
-
-
-def _overrides(variable: str, default: list[ast.expr]) -> bool:
-    """Whether this program has the variable with another value than its literal default."""
-    return any(isinstance(one, ast.Constant) and os.environ.get(variable) not in (None, one.value) for one in default)
 
 
 def _imports_in(node: ast.AST, package: str) -> Iterator[tuple[str, list[str], str]]:
@@ -372,27 +230,28 @@ def _imports_in(node: ast.AST, package: str) -> Iterator[tuple[str, list[str], s
                 yield alias.asname or alias.name, [*base.split("."), alias.name], f"{base}.{alias.name}"
 
 
-def _uses(code: ast.AST) -> Iterator[tuple[list[str], bool]]:
-    """The longest paths in the code, and whether it changes them."""
+def _uses(code: ast.AST) -> Iterator[tuple[list[str], Steps | None]]:
+    """The longest paths in the code. One that it changes comes with the further steps to the changed part."""
     covered: set[ast.AST] = set()
     for node in ast.walk(code):  # gives a node before its parts
-        path, writes = [], False
+        path: list[str] = []
+        writes: Steps | None = None
         match node:
             case ast.Call(ast.Attribute(owner, method)) if method in _CHANGES:
-                path, writes = _path(owner), True
+                path, writes = _path(owner), (ANY_KEY + method,)
             case ast.Call(ast.Name("setattr"), [owner, ast.Constant(str(name)), _]) if _path(owner):
-                path, writes = [*_path(owner), name], True
+                path, writes = [*_path(owner), name], ()
             case ast.Call(ast.Name("setattr"), [owner, *_]) if _path(owner):
-                path, writes = [*_path(owner), _ANY_NAME], True
-            case ast.Call(ast.Attribute(owner, "get") as method, [key, *_]) if _path(owner) and _key(key) != "[]":
-                yield [*_path(owner), _key(key)], False
+                path, writes = [*_path(owner), ANY_NAME], ()
+            case ast.Call(ast.Attribute(owner, "get") as method, [key, *_]) if _path(owner) and _key(key) != ANY_KEY:
+                yield [*_path(owner), _key(key)], None
                 covered.add(method)
             case ast.Attribute(owner, _, context) | ast.Subscript(owner, _, context):
-                path, writes = _path(node), not isinstance(context, ast.Load)
+                path, writes = _path(node), None if isinstance(context, ast.Load) else ()
                 covered.add(owner)
             case ast.Name(name, ast.Load()):
                 path = [name]
-        if path and (writes or node not in covered):
+        if path and (writes is not None or node not in covered):
             yield path, writes
 
 
@@ -402,7 +261,7 @@ def _path(node: ast.AST) -> list[str]:
         case ast.Name(name):
             return [name]
         case ast.Call(ast.Name("globals")):
-            return [_ANY_NAME]
+            return [ANY_NAME]
         case ast.Attribute(owner, name) if inner := _path(owner):
             return [*inner, name]
         case ast.Subscript(owner, key) if inner := _path(owner):

@@ -13,12 +13,13 @@ import types
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from mobula._settings.checksums import checksum_of_text, name_of, part_of
+from mobula._settings.checksums import checksum_of_text, part_of
+from mobula._settings.parts import name_of
 
 FILE = ".mobula-start.json"
 """`PackedProject` does not count it as code in Java, because it may differ at each start of one program."""
 
-Read = tuple[str, Sequence[str]]
+Read = tuple[str, tuple[str, ...]]
 """A module, and a path that begins with one of its globals."""
 
 _MIN_DATA_LENGTH = 10
@@ -89,7 +90,7 @@ def check_globals(target: str) -> str | None:
             if here[0] != (expected or NO_NUMBERS)[0]:
                 suspects[module, tuple(path)] = here[0]
             if expected and here != expected:
-                differing.append(name_of(module, path))
+                differing.append(name_of(module, tuple(path)))
     # One difference proves nothing: the program's machine may round otherwise, or order a set otherwise.
     for _ in range(2):
         again = zip(suspects, _in_new_process(target, list(suspects)) if suspects else [], strict=False)

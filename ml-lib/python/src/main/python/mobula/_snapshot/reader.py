@@ -18,6 +18,10 @@ from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version
 CACHED_FUNCTION = type(functools.cache(len))
 PYTHON = "{}.{}".format(*sys.version_info)
 
+is_loading = False
+after_loading: list[Callable[[], None]] = []
+"""For values that name code of the snapshot, and so cannot be loaded by one of its imports."""
+
 
 def offer(folder: Path, sent: Callable[[], Any] | None = None) -> None:
     """Makes the folder's snapshot the module `__main__`, if there is one. It is loaded at its first use.
@@ -30,14 +34,20 @@ def offer(folder: Path, sent: Callable[[], Any] | None = None) -> None:
     main = sys.modules[MAIN] = ModuleType(MAIN)
 
     def load_for(name: str) -> Any:
+        global is_loading
         if name not in versions_in(folder):
             raise AttributeError(f"module {MAIN!r} has no attribute {name!r}")
         del vars(main)["__getattr__"]
+        is_loading = True
         try:
             vars(main).update(_load(folder, sent))
         except BaseException:
             offer(folder, sent)  # the next call must not find half of the globals
             raise
+        finally:
+            is_loading = False
+        for action in after_loading:
+            action()
         return vars(main)[name]
 
     vars(main)["__getattr__"] = load_for

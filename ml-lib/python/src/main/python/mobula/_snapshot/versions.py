@@ -40,8 +40,6 @@ class Describer:
         """The ids of the values whose description has begun and not ended."""
         self._snapshot: dict[str, Any] | None = None
         """The globals that have versions of their own. All others are a part of the function that reads them."""
-        self.variables: set[str] = set()
-        """The texts in code that reads environment variables."""
         self.words: set[str] = set()
         """The globals and attributes that the code names."""
 
@@ -112,8 +110,6 @@ class Describer:
         for module in read.values():
             if isinstance(module, ModuleType):
                 self._uses.update(_members(module, words))
-        if words & {"environ", "getenv"}:
-            self.variables.update(one for code in codes for one in code.co_consts if isinstance(one, str))
         if known is self._snapshot:
             self._uses.update(f"{MAIN}:{name}" for name in read)
             read = {}

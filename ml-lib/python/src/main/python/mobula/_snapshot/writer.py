@@ -39,8 +39,6 @@ class Snapshot:
         """The folders whose modules are the user's own."""
         self._known = dict(vars(sys.modules[MAIN]))
         self.versions: dict[str, Version] = {}
-        self.variables: set[str] = set()
-        """The environment variables that the code may read."""
         self.words: set[str] = set()
         """The globals and attributes that the code names."""
 
@@ -89,7 +87,6 @@ class Snapshot:
                     found[name] = describer.of_global(name, self._known[name])
                 except Exception as error:
                     raise _refusal(name, error) from None
-                self.variables |= describer.variables
                 self.words |= describer.words
                 due += filter(None, map(reader.global_of, found[name].uses))
         return found

@@ -1,7 +1,6 @@
 """The roles of durable workflows: the workflow's function, and one of its tasks."""
 
 import contextlib
-import functools
 import inspect
 import os
 import traceback
@@ -10,13 +9,13 @@ from pathlib import Path
 from typing import Any
 
 from mobula._errors import StepFailed
-from mobula._flow import failures, remote_functions
+from mobula._flow import changed_globals, failures, remote_functions
+from mobula._flow.changed_globals import ChangedGlobals, StepChanges
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection, ask
 from mobula._settings import checksums
-from mobula._settings.reads import WorkflowGlobals
 from mobula._snapshot.code_hash import project_roots
 from mobula._values.plain import for_any_language, for_python, is_json
 from mobula._worker import folders, hook
@@ -41,18 +40,13 @@ def describe(target: str) -> dict[str, object]:
 def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
     project_roots()  # before the user's code can change the working folder
     workflow = _load(target)
+    changed = ChangedGlobals(target, _project_folder())
     try:
-        return for_any_language(workflow(Steps(run_id, None, _changed_by(target)), **(inputs or {})))
+        return for_any_language(workflow(Steps(run_id, None, changed), **(inputs or {})))
     except StepFailed as failure:
         if failures.NUMBER in vars(failure):
             ask("rethrow", vars(failure)[failures.NUMBER])  # Java's own exception tells a retry which steps to repeat
         raise
-
-
-@functools.cache
-def _changed_by(workflow: str) -> WorkflowGlobals:
-    """A code replay in the same worker must still know the values of the import."""
-    return WorkflowGlobals(workflow, _project_folder())
 
 
 def _project_folder() -> Path:
@@ -74,13 +68,11 @@ def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
 
     Two more may follow: the globals that the workflow has changed, and the function if it travels by value.
     """
-    is_by_value = arguments[3:] and arguments[3] is not None
-    function = arguments[3] if is_by_value else remote_functions.unwrapped(resolve(target))[0]
-    if arguments[2:] and (names := checksums.unlike(arguments[2], _project_folder())):
-        raise ValueError(
-            f"The task reads {', '.join(names)}, which has another value in the workflow. A task runs in another"
-            " process, and imports only its own module. Pass the value as an argument"
-        )
+    changed, by_value = arguments[2:] and arguments[2], arguments[3] if arguments[3:] else None
+    changed_globals.use(changed if isinstance(changed, StepChanges) else changed_globals.NONE)
+    function = remote_functions.unwrapped(resolve(target))[0] if by_value is None else by_value
+    if not isinstance(changed, StepChanges):
+        checksums.refuse_other_values(changed, _project_folder())
     result = hook.around(function)(*item, *arguments[0], **arguments[1])
     if inspect.iscoroutine(result):
         import asyncio

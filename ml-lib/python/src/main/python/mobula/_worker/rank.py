@@ -11,6 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 from mobula._errors import TargetError
+from mobula._flow import changed_globals
 from mobula._worker.targets import resolve
 from mobula.training import Worker
 
@@ -23,7 +24,8 @@ _GLOO_ERROR = re.compile(r"Connection (closed|reset|refused)|Broken pipe|Socket 
 
 
 def run_function(target: str, arguments: dict[str, Any], iteration: int) -> Any:
-    return _run(iteration, lambda worker: resolve(target)(worker, **arguments))
+    own = changed_globals.use_from(arguments)
+    return _run(iteration, lambda worker: resolve(target)(worker, **own))
 
 
 def run_script(path: str, arguments: list[str], iteration: int) -> None:

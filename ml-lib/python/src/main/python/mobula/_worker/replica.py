@@ -14,6 +14,7 @@ from collections.abc import AsyncIterable, Awaitable, Iterable, Iterator, Mappin
 from typing import Any
 
 from mobula import serving
+from mobula._flow import changed_globals
 from mobula._protocol import caller
 from mobula._values import models, pickles
 from mobula._worker.bindings import Binding, route_schema
@@ -99,7 +100,8 @@ class Replica:
         serving._files.update(settings["files"])
         self._routes = settings["routes"]
         model = map(models.load, settings["folders"])
-        self._create = functools.partial(resolve(target), *model, **json.loads(settings["arguments"]))
+        arguments = changed_globals.use_from(json.loads(settings["arguments"]))
+        self._create = functools.partial(resolve(target), *model, **arguments)
         self._of_keys: dict[str, Replica] = {}
         self._users = 0
         self._unused = threading.Condition()

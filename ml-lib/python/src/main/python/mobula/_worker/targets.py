@@ -2,7 +2,9 @@
 
 import contextlib
 import importlib
+import json
 import os
+import pickle
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -10,6 +12,7 @@ from typing import Any
 from mobula._errors import TargetError
 from mobula._names import MAIN
 from mobula._protocol import connection
+from mobula._remote import received_settings, stored_changes
 from mobula._settings import checksums
 from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
@@ -18,6 +21,7 @@ _MAX_LISTED = 30
 
 _folder_after_imports: str | None = None
 _project = Path()
+_of_earlier_upload: dict[str, list[checksums.Expected]] = {}
 
 prepared: dict[str, Callable[[Any], Any]] = {}
 """For the target that a program has started, the function that gives its code the arguments of that start."""
@@ -30,11 +34,15 @@ def restore_folder() -> None:
 
 
 def set_folder(folder: str) -> None:
-    """Makes the folder the working folder of all later calls, and its snapshot their `__main__`."""
+    """Makes the folder the working folder of all later calls, its snapshot their `__main__`, and uses its settings."""
     global _project
-    _project = Path(folder)
+    _project = stored_changes.folder = Path(folder)
     reader.offer(_project)
     work_in(folder, folder)
+    if (file := _project / received_settings.FILE).exists():
+        pickle.loads(file.read_bytes())
+    elif (file := _project / checksums.FILE).exists():
+        _of_earlier_upload.update(json.loads(file.read_bytes()))
 
 
 def work_in(top: str, folder: str) -> None:
@@ -68,19 +76,13 @@ def resolve(target: str) -> Any:
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
-    _check_imports(target, file)
+    if target in _of_earlier_upload:
+        checksums.refuse_other_values(_of_earlier_upload[target], _project.resolve())
+        del _of_earlier_upload[target]  # the code may change them later
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()
     code = member(found, path, f"The module {module_name} ({file or 'no file'})")
     return prepared[target](code) if target in prepared else code
-
-
-def _check_imports(target: str, file: str | None) -> None:
-    """Refuses code that reads a global which has another value here than in its program."""
-    if names := checksums.differing(target, file):
-        raise ValueError(
-            f"The code reads {', '.join(names)}, which has another value in the program. {checksums.REMEDY}"
-        )
 
 
 def member(owner: Any, path: str, owner_text: str) -> Any:

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, SupportsFloat
 
 from mobula._errors import TargetError
+from mobula._flow import changed_globals
 from mobula._names import signature_of
 from mobula._protocol.caller import ask
 from mobula._settings.start import check_globals
@@ -21,7 +22,7 @@ from mobula.tuning import Trial, TrialPruned, TrialStopped
 def check(target: str, keywords: list[str]) -> float:
     """Fails unless trials can call the target. Returns the CPU seconds of its import."""
     start = time.process_time()
-    _takes_trial(target, resolve(target), keywords)
+    _takes_trial(target, resolve(target), [name for name in keywords if name != changed_globals.ARGUMENT])
     seconds = time.process_time() - start
     if refusal := check_globals(target):
         raise ValueError(refusal)
@@ -30,6 +31,7 @@ def check(target: str, keywords: list[str]) -> float:
 
 def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keywords: Any) -> None:
     """The configuration is empty if the sweep has no space, so that the function suggests its parameters."""
+    keywords = changed_globals.use_from(keywords)
     function = resolve(target)
     has_space, trial = bool(config), Trial(**facts)
     trial.params = choices.restored(config)

@@ -1,0 +1,161 @@
+"""The changed globals that an upload or a step stores. Stored work names `StoredChange`."""
+
+import importlib
+import io
+import os
+import pickle
+import sys
+from collections.abc import Iterable
+from pathlib import Path, PurePath
+from types import ModuleType
+from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
+
+from mobula._names import MAIN, has_name, target_of
+from mobula._raised import summary
+from mobula._settings import parts
+from mobula._settings.changes import Place
+from mobula._settings.outline import MISSING
+from mobula._snapshot.code_hash import own_code_hash
+from mobula._snapshot.digest import digest_with
+from mobula._values import moved_paths, pickles
+
+if TYPE_CHECKING:
+    from mobula._settings.selection import Selected
+
+OF_PROGRAM, OF_WORKFLOW = 1 << 30, 1 << 31
+"""The epochs of the changes that come after all imports of a script, and of a workflow."""
+
+folder = Path()
+"""A worker's copy of the project."""
+
+_OPERATIONS = (
+    "getattr setattr call bool str format fspath int float index len iter next contains getitem setitem delitem hash"
+    " enter aenter await aiter reduce_ex eq ne lt le gt ge neg add sub mul truediv floordiv mod pow matmul and or"
+    " radd rsub rmul rtruediv rfloordiv rmod rpow rmatmul rand ror exit aexit"
+)
+
+
+class StoredChange(NamedTuple):
+    """Has the fields and methods of a `SentChange` that a worker needs."""
+
+    place: Place
+    epoch: int
+    is_inside: bool
+    digest: str
+    """Equal for equal values. Empty if the value cannot be pickled."""
+    pickle: bytes | None
+    arrays: list[bytes]
+    problem: str
+    """The reason why there is no pickle. Empty if the place was deleted."""
+
+    @property
+    def id(self) -> bytes:
+        return ascii((*self[:4], self.problem)).encode()
+
+    @property
+    def held(self) -> tuple[()]:
+        return ()
+
+    @property
+    def names_snapshot(self) -> bool:
+        return self.place.module == MAIN or MAIN.encode() in (self.pickle or b"")
+
+    def load(self) -> object:
+        """A value that has not arrived fails at its use, unless the import has made an equal one."""
+        problem = self.problem
+        if self.pickle is not None:
+            stream = io.BytesIO(moved_paths.arriving(memoryview(self.pickle)))
+            try:
+                return _Unpickler(stream, buffers=map(bytearray, self.arrays)).load()
+            except Exception as error:
+                problem = f"this worker cannot load it ({summary(error)})"
+        if not problem:
+            return MISSING
+        own = parts.find(sys.modules[self.place.module], self.place.path).value
+        if self.digest and self.digest == _Packer(folder, []).digest(own):
+            return own
+        return _stand_in(
+            f"The code uses {parts.name_of(*self.place)}, which was changed after its import, but {problem}."
+            " Make the value at the import or inside the function, or pass it as an argument"
+        )
+
+
+def pack(
+    selected: Iterable[tuple["Selected", int]], project: Path, modules: list[str], max_bytes: float = float("inf")
+) -> list[StoredChange]:
+    """Takes each value with its epoch. Leaves out, with a note, one that cannot travel and may be no setting at all."""
+    packer, stored = _Packer(project, modules), []
+    known: dict[int, tuple[str, bytes | None, list[bytes], str]] = {id(MISSING): ("deleted", None, [], "")}
+    for one, epoch in selected:
+        if id(one.value) not in known:
+            known[id(one.value)] = _, stream, arrays, _ = packer.pack(one, max_bytes)
+            max_bytes -= len(stream or b"") + sum(map(len, arrays))
+        change = StoredChange(one.place, epoch, one.is_inside, *known[id(one.value)])
+        if change.problem and not (one.is_certain or (one.is_assigned and change.digest)):
+            name = parts.name_of(*one.place)
+            print(f"mobula: Workers have {name} as its module defines it, because {change.problem}", file=sys.stderr)
+        else:
+            stored.append(change)
+    return stored
+
+
+class _Packer(NamedTuple):
+    project: Path
+    modules: list[str]
+    """The modules of the project that the code reaches."""
+
+    def pack(self, one: "Selected", max_bytes: float) -> tuple[str, bytes | None, list[bytes], str]:
+        try:
+            pickled = pickles.Pickle(one.value, external=lambda part: self._twin(part, one.place))
+        except Exception as error:
+            return "", None, [], f"it cannot be pickled ({summary(error)})"
+        digest = self.digest(one.value, one.place)
+        if len(pickled.stream) + sum(array.raw().nbytes for array in pickled.arrays) > max_bytes:
+            return digest, None, [], "it is too large to be stored with the code"
+        return digest, pickled.stream, [bytes(array.raw()) for array in pickled.arrays], ""
+
+    def digest(self, value: object, place: Place | None = None) -> str:
+        def identify(part: Any) -> str | None:
+            if twin := self._twin(part, place):
+                return ascii(twin)
+            if not callable(part):
+                return None
+            return target_of(part) if has_name(part) else own_code_hash(part, (self.project,))
+
+        try:
+            return digest_with(value, identify)
+        except Exception:  # only for the value of a worker's import
+            return ""
+
+    def _twin(self, part: object, place: Place | None) -> tuple[str, ...] | None:
+        """Names an object of which each worker has its own."""
+        if type(part) in (int, float):  # long lists mostly have these
+            return None
+        if isinstance(part, ModuleType):
+            return "module", part.__name__
+        if (type(part) is str or isinstance(part, PurePath)) and f"{part}/".startswith(f"{self.project}/"):
+            return "text" if isinstance(part, str) else "path", str(part)[len(str(self.project)) :]
+        if type(part) is object:  # a marker that code compares with `is`
+            for module in self.modules:
+                own = vars(sys.modules.get(module, sys.modules[MAIN]))
+                for name, value in own.items():
+                    if value is part and Place(module, (name,)) != place:
+                        return "global", module, name
+        return None
+
+
+class _Unpickler(pickle.Unpickler):
+    def persistent_load(self, twin: tuple[str, ...]) -> object:
+        kind, name, *rest = twin
+        if kind in ("text", "path"):
+            text = os.path.abspath(folder) + name
+            return text if kind == "text" else Path(text)
+        return Place(name, tuple(rest)).read() if rest else importlib.import_module(name)
+
+
+def _stand_in(message: str) -> object:
+    def fail(*_: object, **__: object) -> NoReturn:
+        raise RuntimeError(message)  # no AttributeError, which `getattr` with a default would swallow
+
+    methods = {f"__{name}__": fail for name in _OPERATIONS.split()}
+    return type("ValueThatHasNotArrived", (), {"__slots__": (), "__module__": __name__, **methods})()

@@ -1,0 +1,84 @@
+"""Follows a path such as `OPTIONS`, `['model']`, `depth` into a global, without running any code of its objects."""
+
+import ast
+import gc
+from types import ModuleType
+from typing import Any, NamedTuple
+
+from mobula._settings.outline import MISSING
+
+Steps = tuple[str, ...]
+
+ANY_KEY = "[]"
+"""The step for a computed key. The name of a method follows it if that changes the contents, as in `[]append`."""
+ANY_NAME = "__dict__"
+"""The step for the computed name that `setattr` or `globals()` writes."""
+
+
+class Part(NamedTuple):
+    path: Steps
+    value: Any
+    entries: list[tuple[dict[Any, Any], object]]
+    """For each step, the dictionary in which it looks, and its key."""
+
+
+def find(module: ModuleType, path: Steps) -> Part:
+    """Ends before a step that is no entry of a dictionary, an object or a class, such as a method."""
+    value: Any = module
+    entries: list[tuple[dict[Any, Any], object]] = []
+    for step in path:
+        own = _entries_of(value, step)
+        if own is None or (entries and issubclass(type(value), ModuleType)):
+            break
+        entries.append((own, _key_of(step)))
+        value = dict.get(own, entries[-1][1], MISSING)
+    return Part(path[: len(entries)], value, entries)
+
+
+def with_attributes(module: ModuleType, path: Steps) -> list[Part]:
+    """A pickle only names a class, so each of its attributes is a part of its own."""
+    part = find(module, path)
+    names = list(vars(part.value)) if len(part.path) == 1 and issubclass(type(part.value), type) else []
+    return [part, *(find(module, (*part.path, name)) for name in names if not name[0] == name[-1] == "_")]
+
+
+def replace(module: ModuleType, path: Steps, value: object) -> None:
+    """`MISSING` deletes the part."""
+    owner, key = find(module, path[:-1]), _key_of(path[-1])
+    if owner.path != path[:-1] or (path[-1].startswith("[") and not isinstance(owner.value, dict)):
+        raise RuntimeError(f"This worker's import has made {name_of(module.__name__, path[:-1])} in another form")
+    if isinstance(owner.value, type):
+        setattr(owner.value, key, value) if value is not MISSING else delattr(owner.value, key)
+        return
+    entries = owner.value if path[-1].startswith("[") else vars(owner.value)  # also of a frozen dataclass
+    if value is MISSING:
+        del entries[key]
+    else:
+        entries[key] = value
+
+
+def overlap(written: Steps, read: Steps) -> bool:
+    return all(one == other or is_any(one) for one, other in zip(written, read, strict=False))
+
+
+def is_any(step: str) -> bool:
+    return step.startswith(ANY_KEY) or step == ANY_NAME
+
+
+def name_of(module: str, path: Steps) -> str:
+    return module + "".join(step if step.startswith("[") else f".{step}" for step in path if step != ANY_KEY)
+
+
+def _key_of(step: str) -> Any:
+    return ast.literal_eval(step)[0] if step.startswith("[") else step
+
+
+def _entries_of(owner: Any, step: str) -> dict[Any, Any] | None:
+    if step.startswith("["):
+        return owner if step != ANY_KEY and issubclass(type(owner), dict) else None
+    try:
+        is_class = issubclass(type(owner), type)
+        own = gc.get_referents(vars(owner))[0] if is_class else object.__getattribute__(owner, "__dict__")
+    except AttributeError:
+        return None
+    return own if step in own else None

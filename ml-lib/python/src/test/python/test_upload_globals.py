@@ -1,0 +1,261 @@
+"""The globals and variables of a script reach the work that it uploads. Each case runs a program and a worker."""
+
+import json
+import os
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+import pytest
+
+import mobula
+from mobula._remote import received_settings
+
+STARTED = {"id": "job-1", "state": "succeeded", "run": "flow-1", "mistakes": [], "notes": [], "output": []}
+CONFIG = """
+import collections, dataclasses, os, pathlib, threading
+RATE = 0.1
+LIMITS = {"rows": 1}
+LOADED = dict(rows=1, process=os.getpid(), password=os.getenv("KEY"))
+COUNTS = collections.Counter()
+DEVICE = os.getpid()
+@dataclasses.dataclass
+class Options:
+    rate: float = 0.1
+    data: pathlib.Path = pathlib.Path(__file__).parent / "data"
+    def load(self, rate): self.rate = rate
+OPTIONS = Options()
+class Client:
+    def __init__(self): self.lock, self.calls = threading.Lock(), []
+    def call(self): return self.calls.append(1)
+CLIENT = Client()
+"""
+JOB = """
+import argparse, os, sys, threading, mobula, config
+from config import COUNTS, LIMITS, OPTIONS
+{top}
+def task(*_):
+    {task}
+@mobula.workflow
+def flow(w): return w.task("task", task)
+if __name__ == "__main__":
+    {main}
+    mobula.connect().{call}
+    print(repr(task()))
+"""
+WORKER = """
+import os
+from mobula._worker import targets
+from mobula._settings import start
+start.restore(os.getcwd())
+targets.set_folder(os.getcwd())
+targets.resolve("job:flow")
+print(repr(targets.resolve("job:task")()))
+"""
+PARSER = """
+parser = argparse.ArgumentParser()
+parser.add_argument("--rate", default="0.1")
+parser.add_argument("--password")
+args = parser.parse_args()
+"""
+SETTINGS = "import types\nsettings = types.SimpleNamespace(rate=0.1, verbose=False, process=os.getpid())"
+
+
+def python(folder, *arguments, **variables):
+    own = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parents[1])} | variables
+    return subprocess.run([sys.executable, "-B", *arguments], cwd=folder, env=own, capture_output=True, text=True)
+
+
+class Upload:
+    def __init__(self, program, files, folder):
+        self.printed, self.notes, self.files, self._folder = program.stdout, program.stderr, files, folder
+
+    def counted(self):
+        return json.loads(self.files.get(".mobula-globals.json", "{}"))
+
+    def in_worker(self, **variables):
+        for name, content in self.files.items():
+            (self._folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (self._folder / name).write_bytes(content)
+        return python(self._folder, "-c", WORKER, **variables)
+
+
+@pytest.fixture
+def upload(project, server, tmp_path):
+    server.answers["/definitions"] = STARTED
+
+    def upload(task, top="", main="pass", arguments="", call="start(flow)", **variables):
+        text = JOB.format(task=task, top=textwrap.dedent(top), main=main, call=call)
+        folder = project({"job.py": text, "config.py": CONFIG, "late.py": "from config import RATE", "data": "rows"})
+        program = python(folder, "job.py", *arguments.split(), **variables)
+        assert program.returncode == 0, program.stderr
+        return Upload(program, server.to("/definitions")[-1].files(), tmp_path / "worker")
+
+    return upload
+
+
+@pytest.mark.parametrize(
+    ("top", "task", "main"),
+    [
+        ("RATE = 0.1\ndef helper(): return RATE", "return helper()", "RATE = 0.5"),
+        ("RATE: float = 1 / 10\ndef parse():\n  global RATE; RATE = 1", "return RATE", "parse()"),
+        ("", "return RATE", "RATE = 0.5"),
+        ("RATE, SIZES = 0.1, []\nDEPTHS = [1]", "return DEPTHS", "globals().update(DEPTHS=[2])"),
+        ("RATE = 0.1\nDOUBLE = 2 * RATE", "return RATE, DOUBLE", "RATE = 0.5"),
+        ("class Net: depth = 1", "return Net().depth", "Net.depth = 2"),
+        ("class Net: depth = 1\nNET = None", "return NET.depth, type(NET) is Net", "NET = Net(); NET.depth = 2"),
+        (SETTINGS, "return settings.rate", "settings.rate = 0.5"),
+        ("def one(): return 1\ndef two(): return 2", "return one()", "one = two"),
+        ("act = lambda: 1", "return act()", "act = lambda: 2"),
+        ("UNSET = object()\nDEPTH = 1", "return DEPTH is UNSET", "DEPTH = UNSET"),
+        ("MODEL = None", "global MODEL; MODEL = MODEL or 1; return MODEL", "MODEL = 2"),
+        ("import numpy\nX = numpy.zeros(9999)", "X[0] += 0; return X.sum()", "X[1] = 2"),
+        ("", "from config import RATE; return RATE", "setattr(config, 'rate'.upper(), 0.5)"),
+        ("from config import RATE", "return RATE, config.RATE", "config.RATE = 0.5"),
+        ("", "import late; return late.RATE, config.RATE", "config.RATE = 0.5; import late; config.RATE = 0.7"),
+        ("", "return LIMITS['rows']", "other = LIMITS; other['rows'] = 2"),
+        ("", "return LIMITS.get('rows'), config.LIMITS", "del LIMITS['rows']"),
+        ("", "return COUNTS.most_common()", "COUNTS.update('aab')"),
+        ("", "return OPTIONS.rate", "OPTIONS.load(0.5)"),
+        ("", "return config.Options.rate", "config.Options.rate = 0.5"),
+        ("", "return config.OPTIONS.rate, config.OPTIONS.data.read_text()", "config.OPTIONS = config.Options(0.5)"),
+    ],
+)
+def test_a_worker_has_the_value_that_the_program_has_set(upload, top, task, main):
+    done = upload(task, top, main)
+    Path("data").unlink()
+    worker = done.in_worker()
+    assert (worker.stdout, worker.stderr) == (done.printed, "")
+    assert "are stored with the code" in done.notes and done.counted()["sent values"]
+
+
+@pytest.mark.parametrize(
+    ("top", "task", "main"),
+    [
+        ("RATE = 0.1", "return 1", "RATE = 0.5; config.RATE = 0.5"),
+        ("RATE = 0.1", "return RATE", "RATE = 0.1"),
+        ("rate = 0.1", "rate = 2; return rate", "rate = 0.5"),
+        ("", "return id(1)", "id = id"),
+        ("SEEN = {}", "SEEN[len(SEEN)] = 2; return SEEN", "task(); SEEN[len(SEEN)] = 1"),
+        ("MODEL = None", "global MODEL; MODEL = MODEL or 1", "task()"),
+        ("ALL = []\ndef known(f): ALL.append(f)\n@known\ndef other(): pass", "return ALL", "pass"),
+        ("config.DEVICE = os.getpid() + 1", "return config.DEVICE", "print(config.DEVICE)"),
+        ("OPTIONS.load(os.getpid())", "return OPTIONS.rate", "print(OPTIONS.rate)"),
+        ("", "return config.CLIENT.call()", "config.CLIENT.call()"),
+        ("", "return LIMITS['rows'], LIMITS.get('columns')", "LIMITS['verbose'] = True"),
+    ],
+)
+def test_code_that_a_worker_runs_alike_stores_nothing(upload, top, task, main):
+    done = upload(task, top, main)
+    assert (done.notes, done.counted()) == ("", {})
+    assert b"StoredChange" not in done.files[received_settings.FILE]
+
+
+@pytest.mark.parametrize(
+    ("top", "task", "main"),
+    [
+        ("", "config.LOADED['password']; return config.LOADED['process']", "config.LOADED.update(rows=2)"),
+        ("", "return config.DEVICE", "if not sys.argv: config.DEVICE = 0"),
+        (SETTINGS, "return settings.process", "settings.verbose = True"),
+        (PARSER + "DEVICE = os.getpid() if args.rate == '0.5' else None", "return DEVICE", "pass"),
+    ],
+)
+def test_a_value_that_each_import_computes_stays_that_of_the_node(upload, top, task, main):
+    done = upload(task + " == os.getpid()", top, main, "--rate 0.5", KEY="hunter2")
+    assert done.in_worker().stdout == "True\n"
+    assert not any(b"hunter2" in content for content in done.files.values())
+
+
+def test_a_task_gets_the_options_that_it_reads_and_no_others(upload):
+    done = upload("return args.rate", PARSER, arguments="--rate 0.5 --password hunter2")
+    assert done.in_worker().stdout == "'0.5'\n"
+    assert not any(b"hunter2" in content for content in done.files.values())
+
+
+def test_equal_values_have_equal_digests(upload):
+    def counted(letters, seed):
+        return upload(
+            "return NAMES", "NAMES = None", "NAMES = set(sys.argv[1])", letters, PYTHONHASHSEED=seed
+        ).counted()
+
+    assert counted("abcdef", "1") == counted("fedcba", "2") != counted("abcdeg", "1")
+
+
+def test_a_sweep_has_the_checksums_that_the_last_release_has_saved(upload):
+    """The expected text comes from release bab90e384."""
+    main = "settings.rate = 0.1; config.LOADED['other'] = 1"
+    task = "return args.rate, settings.rate, config.LOADED['rows']"
+    done = upload(task, PARSER + SETTINGS, main, "--password a", "sweep('fit', task)")
+    assert done.files[".mobula-globals.json"] == (
+        b'{"job:task": [["config", ["LOADED", "[\'rows\']"], "6b86"], ["job", ["args", "rate"], "b48e"],'
+        b' ["job", ["settings", "rate"], "14be"]]}'
+    )
+
+
+@pytest.mark.parametrize(
+    ("top", "main", "cause"),
+    [
+        ("DB = None", "DB = threading.Lock()", "cannot be pickled"),
+        ("DB = bytes(1)", "DB = bytes(17 << 20)", "too large"),
+        ("DB = None", "sys.path.append(os.environ['LAPTOP']); import only; DB = only.Here()", "No module named 'only'"),
+    ],
+)
+def test_a_value_that_cannot_arrive_fails_only_at_its_use(upload, tmp_path, top, main, cause):
+    (tmp_path / "only.py").write_text("class Here: pass")
+    done = upload("return 'USE' in os.environ and bool(DB)", top, main, LAPTOP=str(tmp_path))
+
+    assert done.in_worker().stdout == "False\n"
+    error = done.in_worker(USE="1").stderr.splitlines()[-1]
+    assert "The code uses job.DB, which was changed after its import" in error and cause in error
+
+
+def test_a_large_value_that_the_import_makes_too_is_no_error(upload):
+    done = upload("return len(ROWS)", "ROWS = bytes(17 << 20)", "if not sys.argv: ROWS = b''")
+    assert done.in_worker().stdout == done.printed
+
+
+def test_a_lock_that_the_program_may_have_replaced_is_named(upload):
+    done = upload("return LOCK.acquire()", "LOCK = threading.Lock()", "if not sys.argv: LOCK = threading.RLock()")
+    assert "Workers have job.LOCK as its module defines it" in done.notes
+    assert (done.in_worker().stdout, done.counted()) == ("True\n", {})
+
+
+@pytest.mark.parametrize(("checksum", "output"), [("14be", "0.1\n"), ("d2cb", "")])
+def test_an_upload_of_the_last_release_runs_unless_it_lacks_a_value(upload, checksum, output):
+    done = upload("return RATE", "RATE = 1 / 10")
+    del done.files[received_settings.FILE]
+    done.files[".mobula-globals.json"] = json.dumps({"job:flow": [["job", ["RATE"], checksum]]}).encode()
+
+    worker = done.in_worker()
+    assert worker.stdout == output
+    assert ("reads job.RATE, which had another value" in worker.stderr) != bool(output)
+
+
+def test_a_read_of_a_variable_on_a_cluster_that_was_started_by_hand_gets_a_note(upload):
+    task = "os.environ.copy(); return os.getenv('stage'.upper()), os.getenv('SAME')"
+    done = upload(task, STAGE="production", SAME="1", UNREAD="a")
+    worker = done.in_worker(SAME="1", UNREAD="b")
+
+    [note] = worker.stderr.splitlines()
+    assert "variable STAGE" in note and 'connect(env={"STAGE": value})' in note
+    assert (worker.stdout, done.notes) == ("(None, '1')\n", "")
+    assert not any(b"production" in content for content in done.files.values())
+
+
+@pytest.mark.parametrize(
+    ("task", "output"),
+    [
+        ("return os.getenv('STAGE')", ""),
+        ("return os.getenv('stage'.upper())", ""),
+        ("return os.environ.setdefault('STAGE', 'test')", ""),
+        ("return os.environ.setdefault('STAGE', 'prod')", "'prod'\n"),
+        ("if 'STAGE' not in os.environ: os.environ['STAGE'] = 'prod'", "None\n"),
+        ("return sys.argv and 1 or os.getenv('STAGE')", "1\n"),
+    ],
+)
+def test_a_read_of_a_variable_fails_on_a_cluster_that_another_program_has_started(upload, task, output):
+    starter = "mobula._client.cluster.starter_of = lambda _: mobula._settings.starter.Starter('python3', '', {})"
+    worker = upload(task, main=f"mobula.connect; {starter}", STAGE="prod").in_worker()
+    assert worker.stdout == output
+    assert ("WithheldVariableError: The code reads the environment variable STAGE" in worker.stderr) != bool(output)
