@@ -22,6 +22,9 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
     /** Ends the name of the old output between the two renames of a replacement. */
     static final String BEING_REPLACED = ".being-replaced";
 
+    /** Bounds the attempts for a folder that cannot be deleted. */
+    private static final int DELETE_ROUNDS = 10;
+
     static FolderDestination of(String location, IfExists ifExists) {
         Path folder = Path.of(InputFile.absolute(location)).normalize();
         Path work = folder.resolveSibling("." + folder.getFileName() + ".writing-" + Destination.writeId());
@@ -115,9 +118,11 @@ record FolderDestination(String folder, String work, IfExists ifExists) implemen
         return output.resolveSibling(output.getFileName() + BEING_REPLACED);
     }
 
+    /** A shard that still runs may add its draft while the folder is emptied. None can once the folder is gone. */
     @Override
     public void abort() {
-        Scratch.tryToDelete(Path.of(work));
+        Path drafts = Path.of(work);
+        for (int round = 0; round < DELETE_ROUNDS && Files.exists(drafts); round++) Scratch.tryToDelete(drafts);
     }
 
     @Override
