@@ -201,7 +201,11 @@ public final class ClusterDriver implements AutoCloseable {
                         runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
         JobRuntime.of(session.mobula()).setOutputWait(output::flush);
         var questions = new CapacityQuestions(
-                attachment::view, attachment::home, texts -> attachment.tell(new ToNode.Waits(texts)), target.access(), addresses::address);
+                attachment::view,
+                attachment::home,
+                texts -> attachment.tell(new ToNode.Waits(texts)),
+                target.access(),
+                addresses::address);
         files = settings.files()
                 .map(offer -> new OfferedFiles(self, settings.host(), addresses::view, bulk, questions)
                         .serve(

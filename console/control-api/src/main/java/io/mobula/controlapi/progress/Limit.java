@@ -59,12 +59,17 @@ record Limit(Kind kind, String evidence, String remedy) {
                 .filter(group -> group.submitted().repeats() >= MIN_REPEATS)
                 .max(Comparator.comparingLong(group -> group.submitted().repeatedBytes()))
                 .filter(group -> perSecond(group.submitted().repeatedBytes(), job) >= MIN_REPEATED_BYTES_PER_SECOND)
-                .map(group -> new Limit(Kind.REPEATED_VALUE, String.format(Locale.ROOT, "The same value is sent again and again: %,d tasks of %s have each brought %s, %s in all.",
-                        group.submitted().repeats(),
-                        group.name(),
-                        Figures.bytes(group.submitted().repeatedBytes()
-                                / group.submitted().repeats()),
-                        Figures.bytes(group.submitted().repeatedBytes())), "Store it once with put(), and give the tasks its ref."));
+                .map(group -> new Limit(
+                        Kind.REPEATED_VALUE,
+                        String.format(
+                                Locale.ROOT,
+                                "The same value is sent again and again: %,d tasks of %s have each brought %s, %s in all.",
+                                group.submitted().repeats(),
+                                group.name(),
+                                Figures.bytes(group.submitted().repeatedBytes()
+                                        / group.submitted().repeats()),
+                                Figures.bytes(group.submitted().repeatedBytes())),
+                        "Store it once with put(), and give the tasks its ref."));
     }
 
     /** A task that is far slower than all others, and has run alone for its second half. */
@@ -84,13 +89,18 @@ record Limit(Kind kind, String evidence, String remedy) {
         Load beside = job.load(end - halfMillis, end);
         if (beside.busy() > MAX_LOAD_OF_ONE || beside.queued() >= 1 || job.cpus() - beside.cpus() < 0.5)
             return Optional.empty();
-        return Optional.of(new Limit(Kind.STRAGGLER, String.format(Locale.ROOT, "One task %s the job: %s on %s %s %s, while the others took %s on average.",
-                runs ? "holds up" : "held up",
-                task.name(),
-                job.slowest().getFirst().node(),
-                runs ? "has run for" : "took",
-                time((double) nanos),
-                time((double) (job.ran().endedNanos() - (runs ? 0 : nanos)) / (double) others)), "Split it into smaller tasks, or submit it first."));
+        return Optional.of(new Limit(
+                Kind.STRAGGLER,
+                String.format(
+                        Locale.ROOT,
+                        "One task %s the job: %s on %s %s %s, while the others took %s on average.",
+                        runs ? "holds up" : "held up",
+                        task.name(),
+                        job.slowest().getFirst().node(),
+                        runs ? "has run for" : "took",
+                        time((double) nanos),
+                        time((double) (job.ran().endedNanos() - (runs ? 0 : nanos)) / (double) others)),
+                "Split it into smaller tasks, or submit it first."));
     }
 
     private static Optional<Limit> shortTasks(JobFigures job) {
@@ -103,9 +113,14 @@ record Limit(Kind kind, String evidence, String remedy) {
         Group most = job.groups().stream()
                 .max(Comparator.comparingLong(group -> group.ran().ended()))
                 .orElseThrow();
-        return Optional.of(new Limit(Kind.SHORT_TASKS, String.format(Locale.ROOT, "The tasks are too short: %s computes for %s on average, so most of the time goes into sending tasks.",
-                most.name(),
-                time(computedEach(most.ran()))), "Give each task more work, or use map(), which joins items into batches."));
+        return Optional.of(new Limit(
+                Kind.SHORT_TASKS,
+                String.format(
+                        Locale.ROOT,
+                        "The tasks are too short: %s computes for %s on average, so most of the time goes into sending tasks.",
+                        most.name(),
+                        time(computedEach(most.ran()))),
+                "Give each task more work, or use map(), which joins items into batches."));
     }
 
     private static double computedEach(Ran ran) {
@@ -119,9 +134,14 @@ record Limit(Kind kind, String evidence, String remedy) {
                 || load.queued() >= 0.5
                 || load.cpus() > job.cpus() / 2
                 || job.ran().ended() < MIN_OTHER_TASKS) return Optional.empty();
-        return Optional.of(new Limit(Kind.FEW_TASKS, String.format(Locale.ROOT, "CPUs are idle: the job keeps %s of %s busy, and no other task of it is ready to run.",
-                rounded(load.cpus()),
-                Figures.amount(job.cpus())), "Submit more tasks before you wait for a result, or let fewer tasks depend on each other."));
+        return Optional.of(new Limit(
+                Kind.FEW_TASKS,
+                String.format(
+                        Locale.ROOT,
+                        "CPUs are idle: the job keeps %s of %s busy, and no other task of it is ready to run.",
+                        rounded(load.cpus()),
+                        Figures.amount(job.cpus())),
+                "Submit more tasks before you wait for a result, or let fewer tasks depend on each other."));
     }
 
     /** The tasks hold most CPUs, and others wait for them, but their machines have little to do. */
@@ -139,9 +159,15 @@ record Limit(Kind kind, String evidence, String remedy) {
             busyCores += cores;
         }
         if (busyCores > load.cpus() / 3) return Optional.empty();
-        return Optional.of(new Limit(Kind.SLEEPING_TASKS, String.format(Locale.ROOT, "CPUs are idle: the tasks hold %s of them, but their machines use only %s, while more tasks wait.",
-                rounded(load.cpus()),
-                rounded(busyCores)), "If they wait for a disk or a server, let each ask for a fraction of a CPU, so that more run at once."));
+        return Optional.of(
+                new Limit(
+                        Kind.SLEEPING_TASKS,
+                        String.format(
+                                Locale.ROOT,
+                                "CPUs are idle: the tasks hold %s of them, but their machines use only %s, while more tasks wait.",
+                                rounded(load.cpus()),
+                                rounded(busyCores)),
+                        "If they wait for a disk or a server, let each ask for a fraction of a CPU, so that more run at once."));
     }
 
     private static double perSecond(long count, JobFigures job) {
