@@ -182,6 +182,35 @@ def test_trials_ranks_steps_and_replicas_have_the_whole_project_with_fixed_code(
 
 
 @on_cluster
+def test_an_editable_package_and_a_module_that_is_loaded_by_its_path_reach_a_copy(run):
+    finder = """
+        import importlib.machinery, pathlib, sys
+        MAPPING = {"edited": str(pathlib.Path(__file__).resolve().parents[2] / "elsewhere/edited")}
+
+        class Finder:
+            def find_spec(name, path=None, target=None):
+                if name in MAPPING:
+                    return importlib.machinery.PathFinder.find_spec(name, [str(pathlib.Path(MAPPING[name]).parent)])
+
+        sys.meta_path.append(Finder)
+    """
+    script = """
+        import __editable___edited_finder, edited, importlib.util, mobula
+        spec = importlib.util.spec_from_file_location("plugin", "plugins/my-plugin.py")
+        plugin = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(plugin)
+        print(*mobula.get([mobula.remote(one.name).remote() for one in (edited, plugin)]))
+    """
+    files = {
+        "scripts/__editable___edited_finder.py": finder,
+        "../elsewhere/edited/__init__.py": "def name(): return 'edited'",
+        "plugins/my-plugin.py": "def name(): return 'plugin'",
+    }
+    ended = run({"scripts/main.py": script} | files, "copy")
+    assert ended.stdout == "edited plugin\n", ended.stderr
+
+
+@on_cluster
 def test_fetch_collects_the_file_that_an_actor_has_written_after_its_program(run):
     script = """
         import os, pathlib, subprocess, sys, mobula

@@ -297,7 +297,8 @@ public enum ErrorCode {
      */
     CONTROL_REFUSED(ControlException.class),
     /**
-     * The submitted file is missing or is no jar. Remedy: Name the program's jar; add others with {@code --class-path}.
+     * The submitted file is missing or is no jar. Remedy: Name the program's jar, or its {@code .py} or {@code .java} file. Add
+     * other jars with {@code --class-path}.
      */
     JOB_FILE_INVALID(JobException.class),
     /** The jar has no main class. Remedy: Pass {@code --main}, or set {@code Main-Class}. */
@@ -329,6 +330,11 @@ public enum ErrorCode {
      * each task a file of its own, or name scratch files in {@code .mobulaignore}.
      */
     FILE_CONFLICT(JobException.class),
+    /**
+     * Java work has read an environment variable that its program has, but may not send to other machines. Remedy: Write
+     * {@code send = variables} in {@code .mobulaproject}, or remove the variable from the program.
+     */
+    VARIABLE_NOT_SENT(JobException.class),
     /**
      * No secret has this name. A cluster and embedded programs have separate secrets. Remedy: Run
      * {@code mobula secret set NAME}.

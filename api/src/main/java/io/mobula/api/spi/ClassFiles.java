@@ -37,6 +37,21 @@ public final class ClassFiles {
         return parsed.computeIfAbsent(internalName, this::parse);
     }
 
+    /**
+     * The start of the package name that all classes of the program share, {@code com/acme/}. Empty for a class without
+     * a package. Each module of Mobula counts as a program of its own.
+     */
+    public static String prefix(String name) {
+        int parts = name.startsWith("io/mobula/") ? 3 : 2;
+        int end = -1;
+        for (int i = 0; i < parts; i++) {
+            int next = name.indexOf('/', end + 1);
+            if (next < 0) break;
+            end = next;
+        }
+        return name.substring(0, end + 1);
+    }
+
     public static Optional<MethodModel> method(ClassModel type, String name, String descriptor) {
         return type.methods().stream()
                 .filter(method -> method.methodName().equalsString(name)

@@ -131,6 +131,53 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    void aJavaTaskThatReadsAVariableWhichHasStayedBehindFailsWithTheLineOfConsent() throws IOException {
+        lab.save("paint/Paint.java", """
+                static class Footer {
+                    static void write(String colour) throws IOException {
+                        Files.writeString(Path.of(System.getenv("HOME"), "footer"), "painted " + colour.length());
+                    }
+                }
+
+                void main() {
+                    try (var mobula = io.mobula.api.Mobula.connect()) {
+                        IO.println(mobula.task().onNode("a").submit(() -> {
+                            String colour = System.getenv().getOrDefault("COLOUR".strip(), "grey");
+                            Runtime.getRuntime().addShutdownHook(new Thread(new FutureTask<>(() -> {
+                                Footer.write(colour);
+                                return true;
+                            })));
+                            return colour;
+                        }).get());
+                    }
+                }
+                """);
+        lab.fails("cd paint; COLOUR=ultramarine mobula run Paint.java", "environment variable COLOUR", CONSENT);
+        assertEquals("grey\n", outputOf("paint", "mobula run Paint.java"));
+
+        lab.save("paint/.mobulaproject", CONSENT);
+        assertEquals("ultramarine\n", outputOf("paint", "COLOUR=ultramarine mobula run Paint.java"));
+        lab.await("grep -qs 'painted 11' $LAB/a/home/ada/footer"); // a hook can load classes after its job
+        assertEquals("", lab.succeeds("find $LAB/[ab]/home/ada -name '*.log' -exec grep -l ultramarine {} + || true"));
+    }
+
+    @Test
+    void aProgramOutlastsALostNetwork() throws IOException {
+        lab.save("walk/Walk.java", """
+                void main() throws Exception {
+                    try (var mobula = io.mobula.api.Mobula.connect()) {
+                        var notes = mobula.actor().start(() -> new StringBuilder("before"));
+                        notes.call(text -> text.length()).get();
+                        new ProcessBuilder("sh", "-c", "ip address del 10.78.0.100/24 dev switch; sleep 30; ip address add 10.78.0.100/24 dev switch")
+                                .inheritIO().start().waitFor();
+                        notes.call(text -> Files.writeString(Path.of("notes"), text + " after").toString()).get();
+                    }
+                }
+                """);
+        assertEquals("before after", outputOf("walk", "mobula run Walk.java; cat notes"));
+    }
+
+    @Test
     void lastingJavaWorkHasItsFilesAndVariablesOnEachHostAfterARestart() throws IOException {
         saveData("late");
         lab.save("late/Late.java", """

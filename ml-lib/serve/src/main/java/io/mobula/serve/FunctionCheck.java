@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.StaticState;
 import java.io.Serializable;
 import org.slf4j.Logger;
@@ -20,7 +21,9 @@ final class FunctionCheck {
     /** Logs a warning for each such use. In strict mode, a static field causes a {@link CaptureException} instead. */
     static void check(Mobula mobula, Serializable function) {
         Body body = Body.of(function);
-        if (!isEmbedded(mobula)) StaticState.warnOfSettings(body, LOG::warn);
+        if (!isEmbedded(mobula))
+            StaticState.warnOfSettings(
+                    body, (name, value) -> Providers.get().offersSetting(mobula, name, value), LOG::warn);
         else if (usesStatics(body)) refuseIfStrict(mobula, function);
         StaticState.warnOnce(body, LOG::warn);
     }

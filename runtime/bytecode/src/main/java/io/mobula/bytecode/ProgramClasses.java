@@ -59,7 +59,7 @@ final class ProgramClasses {
         return new ProgramClasses(files, name -> {
             Optional<String> entry = files.entry(name);
             if (entry.isEmpty() || isMobula(files, name)) return false;
-            if (ProgramCode.prefix(name).equals(ProgramCode.prefix(start))) return true;
+            if (ClassFiles.prefix(name).equals(ClassFiles.prefix(start))) return true;
             return entry.equals(files.entry(start)) && ofOtherPackages.getAndIncrement() < MOST_OF_OTHER_PACKAGES;
         });
     }

@@ -94,7 +94,7 @@ final class ProgramCode {
      */
     static ProgramCode of(Class<?> start, Collection<Class<?>> around) {
         String name = internal(start);
-        var code = new ProgramCode(new ClassFiles(start.getClassLoader()), prefix(name));
+        var code = new ProgramCode(new ClassFiles(start.getClassLoader()), ClassFiles.prefix(name));
         Set<String> seen = new LinkedHashSet<>(List.of(name));
         for (Class<?> each : around) if (code.isOwn(internal(each))) seen.add(internal(each));
         var waiting = new ArrayDeque<>(seen);
@@ -134,21 +134,6 @@ final class ProgramCode {
 
     private static String internal(Class<?> type) {
         return type.getName().replace('.', '/');
-    }
-
-    /**
-     * The start of the package name that all classes of the program share, {@code com/acme/}. Empty for a class without
-     * a package. Each module of Mobula counts as a program of its own.
-     */
-    static String prefix(String name) {
-        int parts = name.startsWith("io/mobula/") ? 3 : 2;
-        int end = -1;
-        for (int i = 0; i < parts; i++) {
-            int next = name.indexOf('/', end + 1);
-            if (next < 0) break;
-            end = next;
-        }
-        return name.substring(0, end + 1);
     }
 
     private boolean isOwn(String name) {

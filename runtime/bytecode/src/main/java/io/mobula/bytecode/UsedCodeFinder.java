@@ -128,7 +128,7 @@ final class UsedCodeFinder implements ReachedCode.Observer {
     private void root(String name) {
         if (ClassFiles.ofTheJdk(name) || isMobula(name)) return;
         files.entry(name).ifPresentOrElse(rootEntries::add, () -> widen(Extent.UNKNOWN));
-        rootPrefixes.add(ProgramCode.prefix(name));
+        rootPrefixes.add(ClassFiles.prefix(name));
     }
 
     /** Whether the class belongs to the program: it is in no jar, in the jar of a root, or has a root's package prefix. */
@@ -137,7 +137,7 @@ final class UsedCodeFinder implements ReachedCode.Observer {
         if (entry.isEmpty()) return false;
         boolean isOwn = !entry.get().startsWith("jar:")
                 || rootEntries.contains(entry.get())
-                || rootPrefixes.contains(ProgramCode.prefix(name));
+                || rootPrefixes.contains(ClassFiles.prefix(name));
         if (!isOwn || OutsideCall.isLogging(name) || ProgramClasses.isOptionalModule(files, name)) return false;
         homes.putIfAbsent(entry.get(), name + ".class");
         packages.add(name.substring(0, name.lastIndexOf('/') + 1));

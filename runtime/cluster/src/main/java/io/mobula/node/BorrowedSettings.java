@@ -1,10 +1,12 @@
 package io.mobula.node;
 
 import io.mobula.api.spi.JavaSettings;
-import io.mobula.api.spi.ProgramFiles;
+import io.mobula.folders.FileClient;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
@@ -13,15 +15,20 @@ import java.util.TimeZone;
 final class BorrowedSettings implements AutoCloseable {
     private final Deque<Runnable> undo = new ArrayDeque<>();
 
-    void take(ProgramFiles program) throws IOException {
+    void take(FileClient program) throws IOException {
         Map<String, String> own = JavaSettings.defaults();
         if (!program.settings().entrySet().containsAll(own.entrySet())) setDefaults(program.settings());
         program.settings().forEach((name, value) -> {
             if (!own.containsKey(name)) put(System.getProperties(), name, value);
         });
-        if (System.getenv().entrySet().containsAll(program.variables().entrySet())) return;
+        List<String> withheld = program.withheldVariables();
+        if (withheld.isEmpty()
+                && System.getenv().entrySet().containsAll(program.variables().entrySet())) return;
         Map<String, String> variables = changeableVariables();
         program.variables().forEach((name, value) -> put(variables, name, value));
+        if (withheld.isEmpty()) return;
+        replaceVariables(new GuardedVariables(variables, withheld, program.remedy()));
+        undo.push(() -> replaceVariables(variables));
     }
 
     private void setDefaults(Map<String, String> settings) {
@@ -50,11 +57,22 @@ final class BorrowedSettings implements AutoCloseable {
     @SuppressWarnings("unchecked")
     private static Map<String, String> changeableVariables() throws IOException {
         try {
-            return (Map<String, String>) new JdkFields()
-                    .get(System.getenv(), System.getenv().getClass().getDeclaredField("m"));
+            return (Map<String, String>) new JdkFields().get(System.getenv(), variablesField());
         } catch (ReflectiveOperationException otherJdk) {
             throw new IOException("the node's JVM cannot change its variables: " + otherJdk, otherJdk);
         }
+    }
+
+    private static void replaceVariables(Map<String, String> variables) {
+        try {
+            new JdkFields().set(System.getenv(), variablesField(), variables);
+        } catch (ReflectiveOperationException impossible) {
+            throw new IllegalStateException("This field was read before", impossible);
+        }
+    }
+
+    private static Field variablesField() throws NoSuchFieldException {
+        return System.getenv().getClass().getDeclaredField("m");
     }
 
     @Override

@@ -109,7 +109,7 @@ final class BodyWarnings {
         checks.add(StaticState.warnSoon(body, LOG::warn));
         if (onCluster)
             checks.add(CompletableFuture.runAsync(
-                    () -> StaticState.warnOfSettings(body, files.get()::sendsSetting, this::warnOfSetting)));
+                    () -> StaticState.warnOfSettings(body, files.get()::offersSetting, this::warnOfSetting)));
     }
 
     /** Warns once if the running actor has other code than the actor that this factory would create (ADR 142). */

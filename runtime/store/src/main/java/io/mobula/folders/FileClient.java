@@ -239,6 +239,16 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         return welcome.getVariablesMap();
     }
 
+    /** The names of a Java program's variables that have stayed behind. */
+    public List<String> withheldVariables() {
+        return welcome.getWithheldVariablesList();
+    }
+
+    /** Tells the user how to send them. */
+    public String remedy() {
+        return welcome.getRemedy();
+    }
+
     @Override
     public Map<String, String> settings() {
         return welcome.getSettingsMap();

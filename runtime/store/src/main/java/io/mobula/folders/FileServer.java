@@ -148,10 +148,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     }
 
     @Override
-    public boolean sendsSetting(String name, String value) {
+    public boolean offersSetting(String name, String value) {
         return value.equals(settings.offer.settings().get(name))
-                || (value.equals(settings.offer.variables().get(name))
-                        && remedyForVariables().isEmpty());
+                || value.equals(settings.offer.variables().get(name));
     }
 
     /** A copy follows only its own program. */
@@ -297,6 +296,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 .setRemedy(settings.folder.remedy());
         if (!settings.alwaysCopies) FileStatus.of(root).ifPresent(status -> welcome.setInode(status.inode()));
         if (sendsVariables(place.isSameMachine)) welcome.putAllVariables(offer.variables());
+        else if (welcome.getIsJava())
+            welcome.addAllWithheldVariables(offer.variables().keySet());
         return welcome;
     }
 

@@ -59,8 +59,8 @@ public interface JobFiles {
         return Optional.empty();
     }
 
-    /** In a program, tells whether its work gets this value of a variable or a property. */
-    default boolean sendsSetting(String name, String value) {
+    /** In a program, tells whether its work gets this value of a variable or a property, or else notices the lack itself. */
+    default boolean offersSetting(String name, String value) {
         return false;
     }
 

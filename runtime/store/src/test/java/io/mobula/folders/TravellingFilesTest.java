@@ -24,6 +24,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -326,5 +329,20 @@ class TravellingFilesTest {
                     .contains("MiB are free"));
             assertEquals(List.of(true, false), List.of(Files.exists(stays), Files.exists(goes)));
         }
+    }
+
+    @Test
+    void aCopyIsDeletedAfterAWeekWithoutUse() throws IOException {
+        var cache = new FileCache(base.resolve("cache"));
+        var copies = new ArrayList<Path>();
+        for (int days : List.of(6, 8)) {
+            try (var copy = cache.take(days + " days")) {
+                copies.add(write(copy.folder(), "a", "").getParent());
+            }
+            Files.setLastModifiedTime(
+                    copies.getLast(), FileTime.from(Instant.now().minus(Duration.ofDays(days))));
+        }
+        cache.makeRoom(0);
+        assertEquals(List.of(true, false), copies.stream().map(Files::exists).toList());
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.ShellWords;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,13 @@ final class SlurmLab implements AutoCloseable {
 
     SlurmLab() throws IOException {
         assertEquals("ready", lab.inputReader().readLine());
+    }
+
+    /** Copies a file or a folder of this machine to a path of the lab. */
+    void copy(Path source, String target) throws IOException, InterruptedException {
+        String root = "/proc/" + lab.children().findFirst().orElseThrow().pid() + "/root";
+        var copy = new ProcessBuilder("cp", "-r", source.toString(), root + target);
+        assertEquals(0, copy.inheritIO().start().waitFor());
     }
 
     /** A user on the login machine. */

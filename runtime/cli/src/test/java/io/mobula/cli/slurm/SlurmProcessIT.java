@@ -68,27 +68,6 @@ class SlurmProcessIT {
     }
 
     @Test
-    void aProgramReadsAndWritesItsFilesInPlace() throws Exception {
-        try (var lab = new SlurmLab()) {
-            var ann = lab.new User("ann");
-            ann.run("mkdir -p mill/data mill/results; echo data >mill/.gitignore; echo grain >mill/data/in");
-            ann.write("mill/Copy.java", """
-                    void main() {
-                        try (var mobula = io.mobula.api.Mobula.connect()) {
-                            for (String node : mobula.cluster().nodes().stream().map(one -> one.name()).toList())
-                                mobula.task().onNode(node).submit(() -> {
-                                    Files.copy(Path.of("data/in"), Path.of("results", node));
-                                }).get();
-                        }
-                    }
-                    """);
-            String job = ann.submit("--nodes=2", "cd mill; mobula slurm mobula run Copy.java; echo exit $?");
-            ann.await(job, "exit 0");
-            assertEquals("grain\ngrain", ann.run("cat mill/results/*"));
-        }
-    }
-
-    @Test
     void twoUsersShareAMachineAndTheAutoscalersJobsEndWithTheirCluster() throws Exception {
         try (var lab = new SlurmLab()) {
             var ann = lab.new User("ann");
