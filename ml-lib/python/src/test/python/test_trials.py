@@ -1,4 +1,4 @@
-"""The function of a sweep, as docs/python-sweeps.md describes it."""
+"""The function of a sweep, as docs/tune.md describes it."""
 
 import numpy as np
 import pytest

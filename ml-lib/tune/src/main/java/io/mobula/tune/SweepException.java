@@ -28,8 +28,8 @@ public final class SweepException extends CodedException {
         SWEEP_LOST,
         /**
          * The saved sweep has other code, data or settings, or more trials. Remedy: Choose
-         * <a href="{@docRoot}/../tune.html#when-a-saved-sweep-has-changed">{@code ifChanged}</a>, undo the change, or
-         * rename.
+         * <a href="{@docRoot}/../tune-saved.html#when-a-saved-sweep-has-changed">{@code ifChanged}</a>, undo the
+         * change, or rename.
          */
         SWEEP_CHANGED,
         /** The saved sweep is already running. Remedy: Read it with {@code find}, or use {@code mobula runs cancel}. */

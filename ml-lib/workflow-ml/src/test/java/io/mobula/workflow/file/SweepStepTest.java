@@ -227,7 +227,7 @@ class SweepStepTest extends FileTests {
 
     @Test
     void theManualShowsTheExample() throws IOException {
-        String manual = Files.readString(Path.of("../../docs/python-sweeps.md"));
+        String manual = Files.readString(Path.of("../../docs/tune.md"));
         for (String name : List.of("digits.py", "digits.yaml"))
             assertContains(Files.readString(EXAMPLE.resolve(name)), manual);
     }
