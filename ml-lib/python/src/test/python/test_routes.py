@@ -1,4 +1,4 @@
-"""Requests as arguments and results as answers, as docs/python-serving.md describes them."""
+"""Requests as arguments and results as answers, as docs/serve-http.md describes them."""
 
 import dataclasses
 import functools

@@ -30,7 +30,8 @@ class PagesTest {
         "tasks.md, examples/src/main/java/io/mobula/examples/basics/Main.java",
         "train.md, examples/src/main/java/io/mobula/examples/training/Main.java"
                 + " examples/src/main/java/io/mobula/examples/training/ShardedData.java",
-        "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java",
+        "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java"
+                + " ml-lib/python/src/test/java/io/mobula/python/serve/ServingPagesTest.java",
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Invoices.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Tenants.java"

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     .deploy(serve.deployment("digits", PythonModel.class).replicas(2));
  * }
  *
- * <p>Immutable: each method returns a new value. The manual describes the Python side in {@code docs/python-serving.md}.
+ * <p>Immutable: each method returns a new value. The manual describes the Python side in {@code docs/serve.md}.
  */
 public final class PythonService {
     private final ProjectSource source;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page about serving Python models, and its example. */
+/** The Python code of the pages about serving. {@code PagesTest} compares the page's Java code with this file. */
 @Timeout(600)
 class ServingPagesTest extends ServingFixture {
     private static final Path ROOT = Path.of("../..");
@@ -26,7 +26,7 @@ class ServingPagesTest extends ServingFixture {
     record Mood(String mood) {}
 
     private static String block(String language) throws IOException {
-        return block("python-serving.md", language);
+        return block("serve.md", language);
     }
 
     private static String block(String name, String language) throws IOException {
@@ -53,8 +53,6 @@ class ServingPagesTest extends ServingFixture {
         Mood mood = handle.call(model -> model.call(Mood.class, "classify", Map.of("text", "great")))
                 .get();
         assertEquals(new Mood("happy"), mood);
-        String source = Files.readString(Path.of("src/test/java/io/mobula/python/serve/ServingPagesTest.java"));
-        assertTrue(source.replaceAll("\\s", "").contains(block("java").replaceAll("\\s", "")));
     }
 
     @Test
