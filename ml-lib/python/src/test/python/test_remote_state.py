@@ -261,7 +261,7 @@ def test_mistakes_are_named(accounts):
 
 
 def test_the_programs_of_the_manual_run(pytestconfig, capsys):
-    page = (pytestconfig.rootpath / "docs/python-actors.md").read_text()
+    page = "".join((pytestconfig.rootpath / "docs" / name).read_text() for name in ("keys.md", "tasks.md"))
     cell("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)))["carts"].remove()
     assert "items: 1" in capsys.readouterr().out
 
