@@ -32,10 +32,10 @@ class PagesTest {
                 + " examples/src/main/java/io/mobula/examples/training/ShardedData.java",
         "serve.md, examples/src/main/java/io/mobula/examples/serving/Main.java"
                 + " ml-lib/python/src/test/java/io/mobula/python/serve/ServingPagesTest.java",
-        "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Invoices.java"
-                + " examples/src/main/java/io/mobula/examples/workflow/Main.java"
+        "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Tenants.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
+        "workflow-changes.md, examples/src/main/java/io/mobula/examples/workflow/Invoices.java",
         "notifications.md, examples/src/main/java/io/mobula/examples/workflow/Alerts.java",
         "triggers.md, examples/src/main/java/io/mobula/examples/workflow/Automation.java",
         "assets.md, examples/src/main/java/io/mobula/examples/workflow/Orders.java",

@@ -27,7 +27,7 @@ public final class PythonException extends CodedException implements RetryAdvice
         /** Python code has raised an exception. Remedy: Read the traceback in the message. */
         PYTHON_FAILED,
         /**
-         * A <a href="{@docRoot}/../python-client.html#the-rules-of-code-replay">workflow in Python</a> has asked for
+         * A <a href="{@docRoot}/../workflows.html#plain-code">workflow in Python</a> has asked for
          * another step when its function ran again in a new Python worker. Remedy: Use {@code w.now()} and
          * {@code w.random()}, sort sets, and read files and services inside tasks.
          */

@@ -29,7 +29,7 @@ public final class WorkflowException extends CodedException {
         STEP_OUTCOME_UNKNOWN,
         /**
          * A recorded step has other code or values, or is not reached. Remedy: Restore the code, or
-         * <a href="{@docRoot}/../workflows.html#the-check-before-a-run-continues">choose a retry</a>.
+         * <a href="{@docRoot}/../workflow-changes.html#the-check-before-a-run-continues">choose a retry</a>.
          */
         STEP_CODE_CHANGED,
         /** The run has no such step. Remedy: See {@code mobula runs show RUN --all}. */
