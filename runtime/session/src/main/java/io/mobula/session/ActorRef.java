@@ -103,7 +103,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
 
     @Override
     public void send(ActorAction<? super A> action) {
-        SendFailureLog.watch(submit(Body.of(action)));
+        SendFailureLog.watch(submit(Body.of(action)), () -> "An actor call made with send(…)");
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,8 +106,8 @@ public final class ActorRoute {
     }
 
     /** Logs the failure of a call whose ref the user does not get. */
-    public static void logFailure(CellRef<?> call) {
-        SendFailureLog.watch(call);
+    public static void logFailure(CellRef<?> call, Supplier<String> receiver) {
+        SendFailureLog.watch(call, () -> "A send to " + receiver.get());
     }
 
     /**

@@ -144,6 +144,17 @@ interface KeyFaultsContract extends ContractBase {
     }
 
     @Test
+    default void aKeyWhoseCallsAreUndoneSleepsButKeepsItsRate() {
+        ActorsByKey<Member> broken = mobula().byKey(Member.class, "broken").define(_ -> {
+            throw new IllegalStateException("a bug");
+        });
+        for (int i = 0; i < 6; i++) assertFails("a bug", broken.of("ada").call(member -> member.points));
+        until("its slot is free", () -> activity(broken, "ada").totals().awakeKeys() == 0);
+        assertTrue(activity(broken, "ada").busiest().getFirst().callsPerSecond() > 2 / 60.0);
+        broken.remove();
+    }
+
+    @Test
     default void failedWorkOfAKeyIsKeptUntilAnOperatorRepeatsOrDiscardsIt() {
         ActorsByKey<Member> members = members("kept", KeyOptions.DEFAULT.maxAttempts(2));
         Gate gate = gate();

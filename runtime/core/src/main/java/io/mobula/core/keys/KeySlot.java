@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A key that is awake or has calls. */
+/** A key that is awake, has calls, or has lost its object by a recent failure. */
 final class KeySlot<T, O> {
     /** The time in which a call loses about two thirds of its weight in the rate. */
     private static final double RATE_SECONDS = 60;
@@ -24,6 +24,9 @@ final class KeySlot<T, O> {
     /** Whether the object is being closed. Calls wait for that. */
     boolean isClosing;
 
+    /** Whether the last call was undone. The slot then stays without an object, so that a failing key shows its rate. */
+    boolean hasFailed;
+
     long usedNanos;
 
     /** Null while empty, because a million keys may be awake. */
@@ -38,6 +41,10 @@ final class KeySlot<T, O> {
 
     boolean isIdle() {
         return running == null && !isClosing;
+    }
+
+    boolean isAwake() {
+        return object != null || !isIdle();
     }
 
     ArrayDeque<T> queue() {

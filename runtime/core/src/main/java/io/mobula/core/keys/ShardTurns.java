@@ -130,7 +130,8 @@ public final class ShardTurns<T extends Turn<O>, O> {
             return Next.RUN_AGAIN;
         }
         turn.state = State.SAVING;
-        return ending == Ending.COMPLETED ? Next.SAVE : Next.FAIL;
+        turn.hasCompleted = ending == Ending.COMPLETED;
+        return turn.hasCompleted ? Next.SAVE : Next.FAIL;
     }
 
     /**
@@ -143,6 +144,7 @@ public final class ShardTurns<T extends Turn<O>, O> {
         if (!turn.equals(slot.running)) throw new InvariantViolation("KEY-12", "a turn has passed its key on twice");
         slot.running = null;
         slot.object = object;
+        slot.hasFailed = !turn.hasCompleted;
         slot.countCall(nowNanos);
         slots.putLast(slot.key, slot);
         if (life == Life.ENDED) sleep(slot);
@@ -156,7 +158,7 @@ public final class ShardTurns<T extends Turn<O>, O> {
         if (next != null) {
             begin(slot, next, nowNanos);
             out.start(next);
-        } else if (slot.object == null) slots.remove(slot.key);
+        } else if (slot.object == null && !slot.hasFailed) slots.remove(slot.key);
     }
 
     /** Returns false if the turn has an answer already. */
@@ -221,7 +223,10 @@ public final class ShardTurns<T extends Turn<O>, O> {
 
     private void sleep(KeySlot<T, O> slot) {
         O object = slot.object;
-        if (object == null) return;
+        if (object == null) {
+            if (slot.waiting().isEmpty()) slots.remove(slot.key);
+            return;
+        }
         slot.object = null;
         slot.isClosing = true;
         out.close(slot.key, object);
@@ -313,7 +318,7 @@ public final class ShardTurns<T extends Turn<O>, O> {
                 .flatMap(slot -> slot.waiting().stream().filter(wanted).findFirst());
     }
 
-    /** Empty if the key sleeps. */
+    /** Empty if the key sleeps, unless its last call has failed recently. */
     public Optional<KeyLoad<T>> load(String key, long nowNanos) {
         return Optional.ofNullable(slots.get(key)).map(slot -> KeyLoad.of(slot, nowNanos));
     }

@@ -58,6 +58,7 @@ public abstract class Turn<O> {
     /** The time of the start, the last progress or the interrupt. */
     long sinceNanos;
 
+    boolean hasCompleted;
     int sharedLosses;
     int ownLosses;
 

@@ -29,14 +29,14 @@ final class Activities {
     private Activities() {}
 
     static Activity of(KeyShard shard, Retries retries, Optional<String> key) {
-        List<KeyLoad<KeyTurn>> awake = shard.turns()
+        List<KeyLoad<KeyTurn>> used = shard.turns()
                 .ask(core -> key.isEmpty()
                         ? core.loads(System.nanoTime())
                         : core.load(key.get(), System.nanoTime()).stream().toList());
         Map<String, LastError> errors = shard.errors().copy();
         key.ifPresent(only -> errors.keySet().retainAll(Set.of(only)));
         var loads = new ArrayList<Load>();
-        for (KeyLoad<KeyTurn> each : awake)
+        for (KeyLoad<KeyTurn> each : used)
             loads.add(new Load(
                     each.key(),
                     each.running().map(KeyTurn::name),
@@ -46,7 +46,7 @@ final class Activities {
                     Optional.ofNullable(errors.remove(each.key()))));
         errors.forEach((asleep, error) -> loads.add(new Load(asleep, Optional.empty(), 0, 0, 0, Optional.of(error))));
         var totals = new Totals(
-                awake.size(),
+                used.stream().filter(KeyLoad::isAwake).count(),
                 loads.stream().mapToLong(Load::waitingCalls).sum(),
                 loads.stream().mapToDouble(Load::callsPerSecond).sum(),
                 loads.stream().mapToLong(Load::runningMillis).max().orElse(0),

@@ -7,6 +7,7 @@ import io.mobula.api.spi.KeyAdmin.Timer;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ValueOutline;
+import io.mobula.core.keys.KeyLoad;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
@@ -35,10 +36,12 @@ final class KeyInspection {
     private KeyInspection() {}
 
     static Optional<KeyAdmin.Key> of(KeyShard shard, EntryStore store, String key) {
-        KeyState state =
-                shard.turns().ask(core -> core.load(key, System.nanoTime())).isPresent()
-                        ? KeyState.AWAKE
-                        : KeyState.ASLEEP;
+        KeyState state = shard.turns()
+                        .ask(core -> core.load(key, System.nanoTime()))
+                        .filter(KeyLoad::isAwake)
+                        .isPresent()
+                ? KeyState.AWAKE
+                : KeyState.ASLEEP;
         MobulaSession session = shard.session();
         return of(session.runtime().runStorage(session.project()), store, key, state, Optional.of(shard.node()));
     }

@@ -238,9 +238,9 @@ final class KeyShard implements ShardRequest.Shard, CallScheduler {
     }
 
     /** For a call whose ref nobody has. After the end of this life, the next one sends it again. */
-    void logFailure(CellRef<?> call) {
+    void logFailure(CellRef<?> call, CalledKey receiver) {
         call.cell.onEnd(_ -> {
-            if (!turns.hasEnded()) ActorRoute.logFailure(call);
+            if (!turns.hasEnded()) ActorRoute.logFailure(call, receiver::describe);
         });
     }
 

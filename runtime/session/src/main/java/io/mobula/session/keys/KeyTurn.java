@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -147,9 +148,17 @@ final class KeyTurn extends Turn<AwakeKey> implements RunningTask.Actor, ShardCo
     /** Lets the key go on with a new object, although this turn's code still runs (KEY-12). */
     void abandon() {
         if (attempt != null) attempt().calls().undo();
-        fail(stopped(null));
         BodyRun run = body;
+        fail(stopped(run == null ? null : placeOf(run)));
         if (run != null) shard.process().overdue().abandoned(call, run);
+    }
+
+    private static @Nullable Throwable placeOf(BodyRun run) {
+        Thread thread = run.thread();
+        if (thread == null) return null;
+        var place = new TimeoutException("The call has ignored its interrupt, and still runs here");
+        place.setStackTrace(thread.getStackTrace());
+        return place;
     }
 
     private Throwable explain(Throwable thrown) {

@@ -185,7 +185,7 @@ final class Outbox {
                     entry.fields().getTimeoutNanos(),
                     ActorRoute::submit);
             CellRef<?> ref = shard.nestedCalls().send(entry, call, Levels.TASK);
-            if (!entry.isSavedSend()) shard.logFailure(ref);
+            if (!entry.isSavedSend()) shard.logFailure(ref, CalledKey.of(call));
             removeAtEnd(number, entry);
         });
     }

@@ -63,7 +63,7 @@ public final class RuntimeKeys implements KeyService {
             return;
         }
         CellRef<?> sent = submit(call.asStoredSend());
-        ActorRoute.logFailure(sent);
+        ActorRoute.logFailure(sent, CalledKey.of(call)::describe);
         call.from().runtime().root().lifecycle().awaitAtEnd(sent);
     }
 

@@ -83,10 +83,11 @@ final class ShardCommits {
     }
 
     /** Like {@link #decide}, without a result. */
-    synchronized void change(Consumer<Changes> change) {
-        var changes = new Changes();
-        change.accept(changes);
-        if (!changes.isEmpty()) log.apply(changes);
+    void change(Consumer<Changes> change) {
+        var _ = decide(changes -> {
+            change.accept(changes);
+            return true;
+        });
     }
 
     void removeLater(byte[] name) {

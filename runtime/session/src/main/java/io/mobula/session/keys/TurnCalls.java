@@ -57,7 +57,7 @@ final class TurnCalls {
     synchronized void send(KeyCall<?> call) {
         OutboxCall plain = describe(call);
         if (!plain.fields().hasRequest() || turn.hasRun()) {
-            shard.logFailure(sendNow(plain, call));
+            shard.logFailure(sendNow(plain, call), CalledKey.of(call));
             hasSentEarly = true;
             return;
         }
@@ -68,13 +68,11 @@ final class TurnCalls {
                 (ShardRequest.InTurn) EntryValues.decode(plain.fields().getRequest(), session));
         OutboxCall entry = outbox.asSavedSend(
                 plain.fields(), Receipts.hash(copy.request(), session), SavedLambdas.sourceOf(call.request()));
-        boolean isToItself =
-                call.group().equals(shard.group()) && call.request().key().equals(turn.key());
-        if (!isToItself && !held.containsKey(CalledKey.of(call)))
-            shard.nestedCalls().awaitRoom(CalledKey.of(call), turn);
+        CalledKey receiver = CalledKey.of(call);
+        boolean isToItself = receiver.equals(new CalledKey(shard.group(), turn.key()));
+        if (!isToItself && !held.containsKey(receiver)) shard.nestedCalls().awaitRoom(receiver, turn);
         calls.add(entry);
-        held.computeIfAbsent(CalledKey.of(call), _ -> new ArrayList<>())
-                .add(() -> outbox.sendHeld(entry, copy, turn.level()));
+        held.computeIfAbsent(receiver, _ -> new ArrayList<>()).add(() -> outbox.sendHeld(entry, copy, turn.level()));
     }
 
     private static void checkSize(OutboxCall entry, long maxBytes) {
