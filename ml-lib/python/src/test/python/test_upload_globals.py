@@ -30,6 +30,13 @@ class Client:
     def __init__(self): self.lock, self.calls = threading.Lock(), []
     def call(self): return self.calls.append(1)
 CLIENT = Client()
+MODELS, MODE = {}, None
+def register(function): return MODELS.setdefault(function.__name__, function)
+@register
+def linear(): return RATE
+def limits(): return LIMITS
+def set_mode(mode="default"): global MODE; MODE = mode
+def mode(): return MODE or set_mode() or MODE
 """
 JOB = """
 import argparse, os, sys, threading, mobula, config
@@ -128,6 +135,23 @@ def test_a_worker_has_the_value_that_the_program_has_set(upload, top, task, main
     worker = done.in_worker()
     assert (worker.stdout, worker.stderr) == (done.printed, "")
     assert "are stored with the code" in done.notes and done.counted()["sent values"]
+
+
+@pytest.mark.parametrize(
+    ("task", "main"),
+    [
+        ("return (lambda given: given.RATE)(config)", "config.RATE = 0.5"),
+        ("return config.MODELS['linear']()", "config.RATE = 0.5"),
+        ("return config.limits()['rows']", "config.limits()['rows'] = 2"),
+        ("LIMITS.update(seed=0); return LIMITS['rows']", "LIMITS.update(rows=2)"),
+        ("return config.mode()", "config.set_mode('fast')"),
+        ("return getattr(config, 'DEBUG', False)", "config.DEBUG = True"),
+    ],
+)
+def test_a_worker_has_a_value_that_its_code_reaches_indirectly(upload, task, main):
+    done = upload(task, main=main)
+    worker = done.in_worker()
+    assert (worker.stdout, worker.stderr) == (done.printed, "")
 
 
 @pytest.mark.parametrize(

@@ -87,7 +87,19 @@ class Project:
         for module, _, name in used:
             code.follow([*module.split("."), *name.split(".")])
         imports.scan_imports(self.imported_by(*(module for module, _, _ in used)))
+        if code.read.keys() & imports.written.keys():
+            self._follow_registered(code, imports.imported)
         return code, imports
+
+    def _follow_registered(self, code: "Walk", modules: list[str]) -> None:
+        """The code may call each function that a decorator has put into a global which the code reads."""
+        for module in modules:
+            for definition in (one for one in self.modules[module].body if isinstance(one, _DEFINITIONS)):
+                decorators = Walk(self)
+                for decorator in definition.decorator_list:
+                    decorators.scan(module, decorator)
+                if code.read.keys() & decorators.written.keys():
+                    code.follow([*module.split("."), definition.name])
 
     def walk_main(self, code: "Walk", imports: "Walk") -> "Walk | None":
         """The code that the main program runs, and its workers do not. None if the project lacks its source."""
@@ -102,6 +114,16 @@ class Project:
         walk.scan_imports(name for name in own if name not in imports.imported)
         walk.written = assigned  # a registry that workers fill too must not gain the program's own plugins
         return walk
+
+    def data_of(self, module: str) -> list[str]:
+        """The globals that are no functions, classes or imports, also those that the program has added."""
+        by_name = self.modules[module].by_name
+        own = vars(sys.modules[module]) if module in sys.modules else {}
+        names = {*by_name, *(name for name, value in own.items() if not isinstance(value, ModuleType))}
+        defined = {
+            name for name, ones in by_name.items() if any(isinstance(one, _DEFINITIONS + _IMPORTS) for one in ones)
+        }
+        return sorted(name for name in names - defined if not name.startswith("__"))
 
     def loaded(self, one: Global) -> ModuleType | None:
         """The module in this program, if it has the global."""
@@ -160,6 +182,9 @@ class Walk:
         return (one[0], ANY_NAME) in self.written or any(parts.overlap(own, path) for own in self.written.get(one, ()))
 
     def follow(self, path: list[str], writes: Steps | None = None) -> None:
+        if writes is None and self._project.read(".".join(path)):  # code that holds a module may read any of its data
+            for name in self._project.data_of(".".join(path)):
+                self.read[".".join(path), name].add((name,))
         for end in range(len(path) - 1, 0, -1):
             if self._project.read(module := ".".join(path[:end])):
                 self._use(module, path[end:], writes)
@@ -175,9 +200,11 @@ class Walk:
     def scan(self, module: str, node: ast.AST, *, assigns: bool = False) -> None:
         """`assigns` says that the assignments outside of functions are changes, and no definitions."""
         if node in self._scanned:
+            for name in _set_from_parameters(node):  # also if other code calls it too, because the values may differ
+                self.written.setdefault((module, name), set()).add((name,))
             return
         self._scanned.add(node)
-        declared = {name for one in ast.walk(node) if isinstance(one, ast.Global) for name in one.names}
+        declared = _declared_in(node)
         bound, uses = _bound_in(node), list(_uses(node))
         changed = declared & (bound | {path[0] for path, _ in uses if len(path) > 1})  # `global` may only read
         for name in changed | (bound if assigns else set()):
@@ -241,8 +268,12 @@ def _uses(code: ast.AST) -> Iterator[tuple[list[str], Steps | None]]:
                 path, writes = _path(owner), (ANY_KEY + method,)
             case ast.Call(ast.Name("setattr"), [owner, ast.Constant(str(name)), _]) if _path(owner):
                 path, writes = [*_path(owner), name], ()
+                covered.add(owner)
             case ast.Call(ast.Name("setattr"), [owner, *_]) if _path(owner):
                 path, writes = [*_path(owner), ANY_NAME], ()
+            case ast.Call(ast.Name("getattr" | "hasattr"), [owner, ast.Constant(str(name)), *_]) if _path(owner):
+                yield [*_path(owner), name], None
+                covered.add(owner)
             case ast.Call(ast.Attribute(owner, "get") as method, [key, *_]) if _path(owner) and _key(key) != ANY_KEY:
                 yield [*_path(owner), _key(key)], None
                 covered.add(method)
@@ -271,6 +302,20 @@ def _path(node: ast.AST) -> list[str]:
 
 def _key(node: ast.AST) -> str:
     return repr([node.value] if isinstance(node, ast.Constant) and isinstance(node.value, str | int) else [])
+
+
+def _declared_in(node: ast.AST) -> set[str]:
+    return {name for one in ast.walk(node) if isinstance(one, ast.Global) for name in one.names}
+
+
+def _set_from_parameters(node: ast.AST) -> Iterator[str]:
+    """The globals to which a function assigns one of its parameters."""
+    if isinstance(node, ast.FunctionDef) and (declared := set().union(*map(_declared_in, node.body[:2]))):
+        parameters = {one.arg for one in ast.walk(node.args) if isinstance(one, ast.arg)}
+        for one in ast.walk(node):
+            match one:
+                case ast.Assign([ast.Name(name)], ast.Name(value)) if name in declared and value in parameters:
+                    yield name
 
 
 def _bound_in(node: ast.AST) -> set[str]:

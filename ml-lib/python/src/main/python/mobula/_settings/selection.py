@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from mobula._settings import parts
 from mobula._settings.changes import Place, WatchedModule
 from mobula._settings.outline import SCALARS, UNCHANGED, UNKNOWN, Difference
-from mobula._settings.parts import ANY_NAME, Part, Steps
+from mobula._settings.parts import ANY_KEY, ANY_NAME, Part, Steps
 from mobula._settings.reads import Global, Project, Walk
 
 
@@ -77,7 +77,8 @@ class Selector(NamedTuple):
             is_wanted = bool(self.project.modules[one[0]].by_name[one[1]]) or not hasattr(builtins, one[1])
         else:
             is_of_sender = has_changed and not (is_own or self.is_repeated(one, part.path))
-            is_wanted = bool(is_of_sender) and (is_assigned or self._is_handled_by_sender(one, module))
+            is_plain = type(part.value) in (dict, list, set)  # it cannot change by itself, as a client can
+            is_wanted = bool(is_of_sender) and (is_assigned or is_plain or self._is_handled_by_sender(one, module))
         if not is_wanted:
             return None
         sent, is_assigned = parts.find(module, part.path[: replaced or None]), is_assigned and not is_own
@@ -96,7 +97,8 @@ class Selector(NamedTuple):
 
     def _writes_of_sender(self, one: Global, path: Steps) -> list[Steps]:
         """A call such as `LOG.append` is left out if the code makes it too: each process then has its own list."""
-        shared = {one for one in self.code.written.get(one, ()) if parts.is_any(one[-1])}
+        own = self.code.written.get(one, ())
+        shared = {one for one in own if parts.is_any(one[-1]) and one[-1] != ANY_KEY + "update"}
         written = self.sender.written.get(one, set()) if self.sender else set()
         return [one for one in written - shared if parts.overlap(one, path)]
 

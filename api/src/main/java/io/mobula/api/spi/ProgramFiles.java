@@ -41,6 +41,9 @@ public interface ProgramFiles {
     /** Keeps the folder and the settings on this machine, for work of the job that starts after the program's end. */
     void keep() throws IOException;
 
+    /** Brings the files that work has written after the end of a program into that program's folder on this machine. */
+    CollectedFiles collectInto(Path folder) throws IOException;
+
     /** Fills a new folder from one of {@link FileOffer#otherFolders}. Needs the program to run. */
     void copyFolder(Path original, Path target) throws IOException;
 

@@ -151,10 +151,10 @@ public interface RunStorage {
         return program();
     }
 
-    /** In a program, fetches the files that work of its folder has written after the end of an earlier program. Returns their paths. */
+    /** In a program, fetches the files that work of its folder has written after the end of an earlier program. */
     @CanIgnoreReturnValue
-    default List<String> collectFiles() {
-        return List.of();
+    default CollectedFiles collectFiles() {
+        return CollectedFiles.NONE;
     }
 
     /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */

@@ -57,7 +57,7 @@ public record SubmittedFolder(Path path) {
     public record Staged(String home, String top) {}
 
     /** Copies the project, unless this node sees it. */
-    public record Stage(String original, Map<String, String> variables) implements Task<Staged> {
+    public record Stage(String original, Map<String, String> variables, boolean hasOtherNodes) implements Task<Staged> {
         @Override
         public Staged call() throws IOException {
             ProgramFiles program = program();
@@ -72,6 +72,8 @@ public record SubmittedFolder(Path path) {
                 new SubmittedFolder(home).fill(copy);
             }
             var all = new TreeMap<>(program.variables());
+            // After the script's end, only copies get each other's files.
+            if (program.copy().isPresent() && hasOtherNodes) all.put("MOBULA_FILES", "copy");
             all.putAll(variables);
             String exports = all.entrySet().stream()
                     .filter(variable ->
@@ -86,8 +88,9 @@ public record SubmittedFolder(Path path) {
     /**
      * @param beside the paths that the user has changed too. The job's version has its id as a further ending
      * @param deleted the paths that the job has deleted. The user keeps them
+     * @param conflicts the messages about files that the job's lasting work has changed on two nodes
      */
-    public record Fetched(List<String> copied, List<String> beside, List<String> deleted) {}
+    public record Fetched(List<String> copied, List<String> beside, List<String> deleted, List<String> conflicts) {}
 
     /** Finds the top of a job's project on the user's machine. Empty if this node has no files of the job. */
     public record FindOriginal(String job) implements Task<Optional<String>> {
@@ -105,7 +108,11 @@ public record SubmittedFolder(Path path) {
     public record Fetch(String job) implements Task<Fetched> {
         @Override
         public Fetched call() throws IOException {
-            return of(job).deliver(program().workingFolder(), job);
+            SubmittedFolder folder = of(job);
+            CollectedFiles late = program().collectInto(folder.path.resolve(FILES));
+            Fetched fetched = folder.deliver(program().workingFolder(), job);
+            fetched.conflicts.addAll(late.conflicts());
+            return fetched;
         }
     }
 
@@ -157,7 +164,7 @@ public record SubmittedFolder(Path path) {
             index.load(in);
         }
         Path top = path.resolve(FILES);
-        var fetched = new Fetched(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var fetched = new Fetched(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (Path file : files(top)) {
             String name = top.relativize(file).toString();
             String known = index.getProperty(name, "");

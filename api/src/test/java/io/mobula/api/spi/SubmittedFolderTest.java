@@ -26,7 +26,7 @@ class SubmittedFolderTest {
         for (String text : List.of("1", "12")) {
             for (String name : List.of("both", "grüße")) Files.writeString(home.resolve("files/" + name), text);
             assertEquals(
-                    new SubmittedFolder.Fetched(List.of("grüße"), List.of("both"), List.of("gone")),
+                    new SubmittedFolder.Fetched(List.of("grüße"), List.of("both"), List.of("gone"), List.of()),
                     folder.deliver(project, "job-1"));
             for (String name : List.of("both.job-1", "grüße"))
                 assertEquals(text, Files.readString(project.resolve(name)));

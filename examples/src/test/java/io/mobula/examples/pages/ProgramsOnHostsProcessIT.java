@@ -232,7 +232,33 @@ class ProgramsOnHostsProcessIT {
                 mobula.map(["total", "notes"], add)
                 """);
         outputOf("night", "mobula submit count.py --detach -- '$HOME'; echo mine >notes; mobula logs count --follow");
-        assertEquals("6.0 $HOMEmine\n6.0 $HOME", outputOf("night", "mobula fetch count; cat total notes notes.job-*"));
+        assertEquals(
+                "6.0 $HOMEmine\n6.0 $HOME",
+                outputOf("night", "mobula fetch count || [ $? = 3 ]; cat total notes notes.job-*"));
+    }
+
+    @Test
+    void theFilesOfASubmittedScriptsLastingWorkFollowCallsAndComeHome() throws IOException {
+        lab.save("shift/Shift.java", """
+                import io.mobula.api.Mobula;
+
+                static class Clerk {
+                    String pass() {
+                        var onB = Mobula.current().task().onNode("b");
+                        Mobula.current().task().onNode("a").submit(() -> Files.writeString(Path.of("one"), "late").toString()).get();
+                        return onB.submit(() -> Files.copy(Path.of("one"), Path.of("two")).toString()).get();
+                    }
+                }
+
+                static void main(String[] words) {
+                    try (Mobula mobula = Mobula.connect()) {
+                        var clerk = mobula.actor().name("shift").detached().getOrStart(Clerk.class, Clerk::new);
+                        if (words.length > 0) clerk.call(Clerk::pass).get();
+                    }
+                }
+                """);
+        outputOf("shift", "mobula submit Shift.java --node a; MOBULA_FILES=off mobula run Shift.java pass");
+        assertEquals("latelate", outputOf("shift", "mobula fetch Shift; cat one two"));
     }
 
     private static void saveData(String project) throws IOException {

@@ -1,6 +1,9 @@
 package io.mobula.cli;
 
+import io.mobula.api.spi.PrintableText;
+import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.JobChoice;
+import io.mobula.cli.job.JobList;
 import io.mobula.report.Job;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,9 +24,11 @@ import picocli.CommandLine.Parameters;
             "  mobula submit train.py --detach",
             "  mobula fetch train       (the newest job with this name)",
             "",
-            "Exit codes: 0 the files are here, 1 not found or no answer, 2 wrong usage."
+            "Exit codes: 0 the files are here, 1 not found or no answer, 2 wrong usage, 3 a file has two versions."
         })
 final class FetchCommand extends ProjectTargetedCommand {
+    private static final int CONFLICTS = 3;
+
     @Parameters(
             paramLabel = "JOB",
             arity = "0..1",
@@ -35,13 +40,26 @@ final class FetchCommand extends ProjectTargetedCommand {
     public Integer call() {
         var scripts = new ScriptJobs(cluster, console);
         Path here = Path.of("").toAbsolutePath();
-        Optional<Job> job =
-                word.map(name -> JobChoice.submitted(services.jobs().get().jobs(cluster.target()), name));
-        if (job.isEmpty()) scripts.fetchLeft(here);
-        else if (!scripts.fetch(job.get(), job.get().node(), here))
+        if (word.isEmpty()) return codeOf(scripts.fetchLeft(here));
+        Job job = job(word.get());
+        ScriptJobs.Fetch outcome = scripts.fetch(job, job.node(), here);
+        if (outcome == ScriptJobs.Fetch.NO_FILES)
             console.line(
-                    job.get().id()
+                    job.id()
                             + " has no files to fetch. It has used your folder itself, is no script, or was fetched after its end.");
-        return Main.OK;
+        return codeOf(outcome);
+    }
+
+    private Job job(String name) {
+        JobList jobs = services.jobs().get().jobs(cluster.target());
+        if (JobChoice.find(jobs, name).isEmpty() && jobs.silent().isEmpty())
+            throw new CommandFailed(PrintableText.of(
+                    "No job has the name or id %s. For the files of runs and detached actors, use `mobula fetch` without a name. A sweep keeps the files of its trials for copy_files or copyFiles."
+                            .formatted(name)));
+        return JobChoice.submitted(jobs, name);
+    }
+
+    private static int codeOf(ScriptJobs.Fetch outcome) {
+        return outcome == ScriptJobs.Fetch.WITH_CONFLICTS ? CONFLICTS : Main.OK;
     }
 }

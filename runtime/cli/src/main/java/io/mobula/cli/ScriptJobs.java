@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.JavaSettings;
 import io.mobula.api.spi.PrintableText;
@@ -67,8 +68,8 @@ record ScriptJobs(TargetOption cluster, Console console) {
     private Job stageAndSubmit(JobService jobs, SubmitRequest request) throws IOException, InterruptedException {
         if (!Files.isRegularFile(request.jar())) throw new CommandFailed("There is no file " + request.jar() + ".");
         Path script = request.jar().toRealPath();
-        JobList.Node node =
-                node(jobs.jobs(cluster.target()).nodes(), request.jvm().node());
+        List<JobList.Node> nodes = jobs.jobs(cluster.target()).nodes();
+        JobList.Node node = node(nodes, request.jvm().node());
         FileOffer offer =
                 offer(Optional.empty(), script.resolveSibling(""), Path.of("").toAbsolutePath());
         Path top = ProgramRoot.of(offer);
@@ -79,7 +80,7 @@ record ScriptJobs(TargetOption cluster, Console console) {
         variables.putAll(request.jvm().environment());
         SubmittedFolder.Staged staged;
         try (Mobula session = Providers.get().connectWithStore(cluster.connectOptions(), offer)) {
-            staged = run(session, node.name(), new SubmittedFolder.Stage(top.toString(), variables));
+            staged = run(session, node.name(), new SubmittedFolder.Stage(top.toString(), variables, nodes.size() > 1));
         }
         var words = new ArrayList<>(isPython(script) ? python(script, node, top, staged) : JAVA);
         request.jvm().heapBytes().ifPresent(bytes -> words.add("-Xmx" + bytes));
@@ -132,17 +133,20 @@ record ScriptJobs(TargetOption cluster, Console console) {
         return List.of("sh", staged.home() + "/python");
     }
 
-    /**
-     * Returns false if the node has no files of the job.
-     *
-     * @param within a path in the project. The node must not choose the folder that this machine offers
-     */
-    boolean fetch(Job job, String node, Path within) {
+    enum Fetch {
+        NO_FILES,
+        DONE,
+        /** Some files of the work are not under their own names. */
+        WITH_CONFLICTS
+    }
+
+    /** @param within a path in the project. The node must not choose the folder that this machine offers */
+    Fetch fetch(Job job, String node, Path within) {
         Optional<Path> top;
         try (Mobula session = Mobula.connect(cluster.connectOptions())) {
             top = run(session, node, new SubmittedFolder.FindOriginal(job.id())).map(Path::of);
         }
-        if (top.isEmpty()) return false;
+        if (top.isEmpty()) return Fetch.NO_FILES;
         if (!within.startsWith(top.get()) || ProgramRoot.isShared(top.get()))
             throw new CommandFailed(PrintableText.of(
                     "The files of %s belong in %s. Run `mobula fetch` there.".formatted(job.id(), top.get())));
@@ -166,8 +170,10 @@ record ScriptJobs(TargetOption cluster, Console console) {
             if (job.hasEnded() && missing.isEmpty()) {
                 var _ = run(session, node, new SubmittedFolder.Discard(job.id()));
             }
+            fetched.conflicts().forEach(console.err()::println);
+            if (!job.hasEnded()) console.err().println(job.id() + " still runs, so more files may follow");
+            return fetched.beside().isEmpty() && fetched.conflicts().isEmpty() ? Fetch.DONE : Fetch.WITH_CONFLICTS;
         }
-        return true;
     }
 
     /** A file that {@code .mobulaignore} names may be here in an old version. */
@@ -182,11 +188,13 @@ record ScriptJobs(TargetOption cluster, Console console) {
     }
 
     /** Fetches the files that lasting work of this project has written after the end of its program. */
-    void fetchLeft(Path within) {
+    Fetch fetchLeft(Path within) {
         try (Mobula session =
                 Providers.get().connectWithStore(cluster.connectOptions(), offer(Optional.empty(), within, within))) {
-            if (RunStorage.of(session).collectFiles().isEmpty())
+            CollectedFiles collected = RunStorage.of(session).collectFiles();
+            if (collected.equals(CollectedFiles.NONE))
                 console.err().println("No work has new files for this project. For a submitted script, name its job");
+            return collected.conflicts().isEmpty() ? Fetch.DONE : Fetch.WITH_CONFLICTS;
         }
     }
 

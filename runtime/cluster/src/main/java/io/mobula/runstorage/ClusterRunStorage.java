@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
@@ -186,7 +187,7 @@ public final class ClusterRunStorage extends JobRunStorage {
     }
 
     @Override
-    public List<String> collectFiles() {
+    public CollectedFiles collectFiles() {
         return ofJob.files().collect();
     }
 

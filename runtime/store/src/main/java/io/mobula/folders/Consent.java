@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -52,17 +51,25 @@ public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
         return last;
     }
 
-    /** Asks at the terminal, and saves the answer. Empty if the user gives none. */
-    static Optional<Consent> ask(Path root, Path terminal) throws IOException {
+    /**
+     * Asks at the terminal, and saves the answer. Empty if the user gives none.
+     *
+     * @param ignored some of the paths that need consent
+     */
+    static Optional<Consent> ask(Path root, List<String> ignored, Path terminal) throws IOException {
         try (Writer out = Files.newBufferedWriter(terminal, WRITE);
                 var in = new BufferedReader(new FileReader(terminal.toFile(), UTF_8))) {
+            String examples = ignored.isEmpty() ? "" : " (" + String.join(", ", ignored) + ")";
             out.append("mobula: The files of " + PrintableText.of(root.toString()) + " go to other machines.\n")
-                    .append(
-                            "Also send those that Git ignores, and your environment variables? They may hold passwords. [y/n] ")
-                    .flush();
-            String answer =
-                    Objects.requireNonNullElse(in.readLine(), "").strip().toLowerCase(Locale.ROOT);
-            if (!answer.matches("y|yes|n|no")) return Optional.empty();
+                    .append("Also send those that Git ignores" + PrintableText.of(examples))
+                    .append(", and your environment variables? They may hold passwords. ");
+            String answer = "";
+            while (!answer.matches("y|yes|n|no")) {
+                out.append("[y/n] ").flush();
+                String typed = in.readLine();
+                if (typed == null) return Optional.empty();
+                answer = typed.strip().toLowerCase(Locale.ROOT);
+            }
             String line = answer.startsWith("y") ? LINE : REFUSAL;
             Path file = root.resolve(FILE);
             Files.writeString(file, (Files.exists(file) ? "\n" : "") + line + "\n", CREATE, APPEND);

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The authority of a folder after the end of its program: the changes that the job's copies have saved (FILE-6). */
 final class EndedProgram implements FolderAuthority {
@@ -23,8 +24,11 @@ final class EndedProgram implements FolderAuthority {
 
     private final SavedChanges shared;
 
-    /** The logs of this copy and its refused changes, which only the program's folder gets. */
+    /** The refused changes of this copy, which only the program's folder gets. */
     private final SavedChanges own;
+
+    /** The logs to which another copy has appended too. From then on, this copy neither gives nor takes their lines. */
+    private @Nullable Set<String> ownLogs;
 
     private final FolderIndex index;
     private final String node;
@@ -46,8 +50,19 @@ final class EndedProgram implements FolderAuthority {
                 .map(SavedChanges.Saved::header)
                 .filter(saved -> !isOutdated(saved))
                 .map(saved -> saved.getChange().getAfter())
+                .filter(entry -> !ownLogs().contains(entry.getPath()))
                 .toList();
         return new Listing(entries, FIRST_VERSION + listedTransaction);
+    }
+
+    private Set<String> ownLogs() {
+        if (ownLogs == null)
+            ownLogs = own.since(0).changes().stream()
+                    .map(saved -> saved.header().getChange())
+                    .filter(Change::getIsAppended)
+                    .map(change -> change.getAfter().getPath())
+                    .collect(Collectors.toCollection(HashSet::new));
+        return ownLogs;
     }
 
     /** Whether the copy has got this change, or a later one, from the program. */
@@ -64,19 +79,24 @@ final class EndedProgram implements FolderAuthority {
 
     @Override
     public Outcome commit(List<Change> changes) throws IOException {
-        Map<Boolean, List<Change>> byIsLog = changes.stream().collect(Collectors.partitioningBy(Change::getIsAppended));
+        Map<Boolean, List<Change>> byIsOwn = changes.stream()
+                .collect(Collectors.partitioningBy(
+                        change -> ownLogs().contains(change.getAfter().getPath())));
         SavedChanges.Result first = shared.save(
-                byIsLog.get(false),
+                byIsOwn.get(false),
                 index.root(),
                 (change, present) ->
                         present.map(other -> replaces(change, other)).orElse(true)
                                 ? Optional.of(following(change, present))
                                 : Optional.empty());
-        List<Change> conflicts = first.refused().stream()
-                .filter(one -> !Entries.haveSameContent(one.getBefore(), one.getAfter()))
-                .toList();
-        var aside = new ArrayList<>(byIsLog.get(true));
-        aside.addAll(conflicts);
+        var aside = new ArrayList<>(byIsOwn.get(true));
+        var conflicts = new ArrayList<Change>();
+        for (Change refused : first.refused()) {
+            if (Entries.haveSameContent(refused.getBefore(), refused.getAfter())) continue;
+            aside.add(refused);
+            if (refused.getIsAppended()) ownLogs().add(refused.getAfter().getPath());
+            else conflicts.add(refused);
+        }
         SavedChanges.Result second =
                 own.save(aside, index.root(), (change, present) -> Optional.of(following(change, present)));
         var unread = new HashSet<>(first.unread());
@@ -89,7 +109,8 @@ final class EndedProgram implements FolderAuthority {
     private boolean replaces(Change change, SavedChange present) {
         FileEntry other = present.getChange().getAfter();
         long beforeBytes = change.getBefore().getSizeBytes();
-        boolean mayAppend = beforeBytes > 0 && change.getAfter().getSizeBytes() > beforeBytes;
+        boolean mayAppend =
+                (beforeBytes > 0 || change.getIsAppended()) && change.getAfter().getSizeBytes() > beforeBytes;
         return isOutdated(present)
                 || Entries.haveSameContent(other, change.getBefore())
                 || (Entries.haveSameContent(other, change.getAfter()) && !mayAppend);

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -252,6 +254,26 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     @Override
     public Map<String, String> settings() {
         return welcome.getSettingsMap();
+    }
+
+    @Override
+    public CollectedFiles collectInto(Path folder) throws IOException {
+        Path root = folder.toRealPath();
+        var source = new ServedFolder.Source(
+                root,
+                () -> Selection.byRules(root, Selection.Choice.SEND),
+                FolderScan.Links.FOLLOW_OUTWARD,
+                cache.index("collected\0" + root));
+        var returned = new ReturnedFiles(
+                new ServedFolder(source, FolderWatch.blind(), link.program()),
+                root.resolveSibling("kept-files").resolve(UUID.randomUUID().toString()),
+                "");
+        return new LateDelivery(
+                        SavedChanges.ofFolder(storage, System.getProperty("user.name"), root),
+                        (node, from, changes) ->
+                                returned.apply(new ReturnedFiles.Sender(link.program(), node, from::fetch), changes),
+                        kept::isOver)
+                .deliver();
     }
 
     @Override

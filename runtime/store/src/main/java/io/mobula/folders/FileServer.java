@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.EachNode;
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
@@ -18,6 +19,7 @@ import io.mobula.folders.proto.FileQuestion;
 import io.mobula.folders.proto.FileReply;
 import io.mobula.folders.proto.ListPage;
 import io.mobula.folders.proto.Welcome;
+import io.mobula.system.Threads;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,6 +103,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final Map<ProcessId, LastCommit> commits = new ConcurrentHashMap<>();
     private final Set<String> noted = ConcurrentHashMap.newKeySet();
 
+    private final AtomicBoolean isGreeted = new AtomicBoolean();
     private final AtomicBoolean hasLastingWork = new AtomicBoolean();
     private volatile Optional<OwnFolder> own = Optional.empty();
     private volatile boolean hasOtherWriters;
@@ -174,6 +177,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 : List.of(session.task().name(name).cpus(0).<Boolean>submit(keep)); // all nodes have one cache
         return Optional.of(() -> {
             try {
+                if (hasCopies && hasOtherWriters)
+                    settings.notes.accept(
+                            "From now on, the nodes that use this folder itself and the other nodes do not see each other's files. MOBULA_FILES=copy avoids that");
                 long version = publish();
                 if (EachNode.await(hasCopies ? EachNode.submit(session, name, keep) : first, settings.notes)
                         && !commits.isEmpty()) late.forget(saved.ofJob(self, start), version);
@@ -189,13 +195,13 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     }
 
     @Override
-    public List<String> collect() {
+    public CollectedFiles collect() {
         try {
-            List<String> paths = late.deliver();
-            if (!paths.isEmpty())
-                settings.notes.accept(
-                        "Fetched the files that work has written after the end of its program: " + listed(paths));
-            return paths;
+            CollectedFiles collected = late.deliver();
+            if (!collected.paths().isEmpty())
+                settings.notes.accept("Fetched the files that work has written after the end of its program: "
+                        + listed(collected.paths()));
+            return collected;
         } catch (IOException | UncheckedIOException failure) {
             throw FileFailures.notSent(failure);
         }
@@ -238,7 +244,11 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private void fill(FileReply.Builder reply, ReturnedFiles.Sender from, Place place, FileQuestion question)
             throws Exception {
         switch (question.getQuestionCase()) {
-            case HELLO -> reply.setWelcome(welcome(place));
+            case HELLO -> {
+                reply.setWelcome(welcome(place));
+                if (hasCopies && !isGreeted.getAndSet(true))
+                    Threads.virtual("mobula-files").start(this::noteUnfetched);
+            }
             case MAKE_PROBE -> {
                 if (Files.isWritable(root))
                     reply.setProbe(
@@ -264,6 +274,15 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
             case LOCATE -> reply.setLocations(folderOf(question).holders.locate(from.process(), question.getLocate()));
             case PROGRESS -> noteProgress(question, place);
             case QUESTION_NOT_SET -> throw new IOException("the program's Mobula is older than the node's");
+        }
+    }
+
+    private void noteUnfetched() {
+        try {
+            if (late.isDue())
+                settings.notes.accept("Work of an earlier program has files for this folder. `mobula fetch` gets them");
+        } catch (RuntimeException noJournal) {
+            // The program's own work reports that, if it needs the journal.
         }
     }
 

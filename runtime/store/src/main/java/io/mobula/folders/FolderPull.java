@@ -153,11 +153,13 @@ final class FolderPull {
 
     private LongConsumer reporter(long totalBytes) {
         var receivedBytes = new AtomicLong();
-        var reportedNanos = new AtomicLong(System.nanoTime());
+        long startNanos = System.nanoTime();
+        var reportedNanos = new AtomicLong(startNanos);
         return bytes -> {
             long sum = receivedBytes.addAndGet(bytes);
             long last = reportedNanos.get();
-            if (System.nanoTime() - last < PROGRESS_INTERVAL.toNanos()
+            boolean endsReport = last != startNanos && sum >= totalBytes && sum - bytes < totalBytes;
+            if ((System.nanoTime() - last < PROGRESS_INTERVAL.toNanos() && !endsReport)
                     || !reportedNanos.compareAndSet(last, System.nanoTime())) return;
             try {
                 source.reportProgress(sum, totalBytes);

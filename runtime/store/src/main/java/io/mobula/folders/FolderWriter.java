@@ -70,7 +70,8 @@ record FolderWriter(FolderIndex index) {
         boolean isReplaced = draft.isPresent()
                 && (present.getKind() != FileKind.FILE
                         || present.getIdentity() != wanted.getIdentity()
-                        || !Files.isWritable(place));
+                        || !Files.isWritable(place)
+                        || hasOtherNames(place));
         if (isReplaced) {
             setAttributes(draft.get(), wanted);
             move(draft.get(), place);
@@ -81,6 +82,11 @@ record FolderWriter(FolderIndex index) {
         IndexedFile.Builder file = IndexedFile.newBuilder().setEntry(wanted);
         FileStatus.of(place).ifPresent(status -> file.setInode(status.inode()).setChangedNanos(status.changedNanos()));
         return file.build();
+    }
+
+    /** A new file may have got the identity of a deleted one, and must not change that one's hard links. */
+    private static boolean hasOtherNames(Path file) throws IOException {
+        return (Integer) Files.getAttribute(file, "unix:nlink") > 1;
     }
 
     /** Writes the new end first, so that a full disk destroys nothing, and a line that is appended meanwhile stays. */

@@ -1,9 +1,9 @@
 package io.mobula.folders;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.core.message.Message;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,9 +30,9 @@ public interface JobFiles {
         return Optional.empty();
     }
 
-    /** In a program, fetches the files that work has written after the end of an earlier one. Returns their paths. */
-    default List<String> collect() {
-        return List.of();
+    /** In a program, fetches the files that work has written after the end of an earlier one. */
+    default CollectedFiles collect() {
+        return CollectedFiles.NONE;
     }
 
     /** Whether {@link #awaitKnown} would block now. */

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.Transaction;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.SavedChanges.Saved;
@@ -50,26 +51,31 @@ final class LateDelivery {
         this.endedJobs = endedJobs;
     }
 
-    /** Returns the paths of the files that have arrived. */
-    synchronized List<String> deliver() throws IOException {
+    /** Whether a delivery would change anything. */
+    boolean isDue() {
+        return saved.since(0).changes().stream().anyMatch(one -> !one.header().getIsDelivered());
+    }
+
+    synchronized CollectedFiles deliver() throws IOException {
         SavedChanges.News news = saved.since(seenTransaction);
         List<Group> groups = news.changes().stream().collect(Collectors.groupingBy(saved::around)).entrySet().stream()
                 .map(group -> new Group(group.getKey(), group.getValue()))
                 .sorted(Comparator.comparingLong(Group::rank))
                 .toList();
-        var arrived = new ArrayList<String>();
+        var outcome = new CollectedFiles(new ArrayList<>(), new ArrayList<>());
         Predicate<ProcessId> isOver = groups.isEmpty() ? _ -> false : endedJobs.get();
         for (Group group : groups) {
             boolean hasReaders = !group.source.isOfCopy()
                     && group.source.job().filter(isOver).isEmpty();
             if (!hasReaders) delete(group.changes, SavedChange::getIsDelivered);
-            deliver(group, hasReaders, arrived);
+            deliver(group, hasReaders, outcome);
         }
         seenTransaction = news.lastTransaction();
-        return arrived.stream().sorted().distinct().toList();
+        return new CollectedFiles(
+                outcome.paths().stream().sorted().distinct().toList(), List.copyOf(outcome.conflicts()));
     }
 
-    private void deliver(Group group, boolean hasReaders, List<String> arrived) throws IOException {
+    private void deliver(Group group, boolean hasReaders, CollectedFiles outcome) throws IOException {
         List<Saved> due = group.changes;
         for (int round = 1; !due.isEmpty(); round++) {
             if (round > FolderPull.MAX_ROUNDS)
@@ -94,7 +100,8 @@ final class LateDelivery {
                         .filter(entry -> entry.getKind() == FileKind.FILE)
                         .map(FileEntry::getPath)
                         .filter(path -> !result.getRefusedList().contains(path))
-                        .forEach(arrived::add);
+                        .forEach(outcome.paths()::add);
+                outcome.conflicts().addAll(result.getConflictsList());
             }
             due = unread;
         }

@@ -2,10 +2,14 @@ package io.mobula.folders;
 
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
+import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The top of a program's files, and the user's consent for them.
@@ -13,6 +17,8 @@ import java.util.Optional;
  * @param consent empty if the user has not decided
  */
 public record OfferedFolder(Path root, Optional<Consent> consent) {
+    private static final int MAX_EXAMPLES = 8;
+
     public static OfferedFolder of(FileOffer offer) throws IOException {
         Path root = ProgramRoot.of(offer);
         return new OfferedFolder(root, ProgramRoot.isShared(root) ? Optional.of(Consent.NONE) : Consent.read(root));
@@ -22,10 +28,26 @@ public record OfferedFolder(Path root, Optional<Consent> consent) {
     public OfferedFolder afterQuestion(Optional<Path> terminal) {
         if (consent.isPresent() || terminal.isEmpty() || !Files.isWritable(root)) return this;
         try {
-            return new OfferedFolder(root, Consent.ask(root, terminal.get()));
+            return new OfferedFolder(root, Consent.ask(root, ignoredAtTop(), terminal.get()));
         } catch (IOException noTerminal) {
             return this;
         }
+    }
+
+    /** Reading the whole folder would delay the question, so "…" stands for the rest. */
+    private List<String> ignoredAtTop() throws IOException {
+        Selection selection = selection(root);
+        var names = new ArrayList<String>();
+        try (Stream<Path> entries = Files.list(root)) {
+            for (Path entry : entries.sorted().toList()) {
+                boolean isFolder = Files.isDirectory(entry);
+                if (names.size() < MAX_EXAMPLES
+                        && selection.choose(entry, isFolder ? FileKind.FOLDER : FileKind.FILE)
+                                == Selection.Choice.WITHHOLD) names.add(entry.getFileName() + (isFolder ? "/" : ""));
+            }
+        }
+        if (!names.isEmpty()) names.add("…");
+        return names;
     }
 
     boolean sendsVariables() {

@@ -78,9 +78,9 @@ class LateFilesTest {
         assertTrue(written.equals(contents(nodes.getLast().workingFolder())));
         SmallCluster later = start();
         assertEquals(Map.of(), contents(later.node(3).workingFolder()));
-        assertEquals(List.of("large", "small"), later.server.collect());
+        assertEquals(List.of("large", "small"), later.server.collect().paths());
         assertTrue(written.equals(contents(project)));
-        assertEquals(List.of(), start().server.collect());
+        assertEquals(List.of(), start().server.collect().paths());
     }
 
     @Test
@@ -95,7 +95,7 @@ class LateFilesTest {
         nodes.getLast().await(version);
         assertEquals(Map.of("a", "1"), contents(nodes.getLast().workingFolder()));
         Files.delete(project.resolve("a"));
-        assertEquals(List.of(), start().server.collect());
+        assertEquals(List.of(), start().server.collect().paths());
     }
 
     @Test
@@ -110,7 +110,7 @@ class LateFilesTest {
         node.awaitNewest();
         assertEquals(Map.of("a", "program"), contents(node.workingFolder()));
         write(node, "a", "late");
-        assertEquals(List.of("a"), start().server.collect());
+        assertEquals(List.of("a"), start().server.collect().paths());
         assertEquals(Map.of("a", "late"), contents(project));
     }
 
@@ -126,7 +126,7 @@ class LateFilesTest {
         assertEquals(ErrorCode.FILES_NOT_SENT, failure.code());
         assertTrue(failure.getMessage().contains("large did not arrive. Start the nodes"), failure.getMessage());
         Files.move(away, later.values.folder());
-        assertEquals(List.of("large"), later.server.collect());
+        assertEquals(List.of("large"), later.server.collect().paths());
     }
 
     @Test
@@ -137,7 +137,7 @@ class LateFilesTest {
         Files.writeString(project.resolve("a"), "mine");
 
         SmallCluster later = start();
-        assertEquals(List.of(), later.server.collect());
+        assertEquals(1, later.server.collect().conflicts().size());
         assertEquals(Map.of("a", "mine"), contents(project));
         assertEquals(List.of("work"), keptTexts());
         assertTrue(later.notes.getFirst().startsWith("Work on node-1 has changed a"), later.notes.toString());
@@ -153,7 +153,7 @@ class LateFilesTest {
         assertEquals(ErrorCode.FILE_CONFLICT, failure.code());
         nodes.getLast().awaitKnown();
         assertEquals(Map.of("a", "1"), contents(nodes.getLast().workingFolder()));
-        assertEquals(List.of("a"), start().server.collect());
+        assertEquals(List.of("a"), start().server.collect().paths());
         assertEquals(Map.of("a", "1"), contents(project));
         assertEquals(List.of("2"), keptTexts());
     }
@@ -170,9 +170,36 @@ class LateFilesTest {
             }
         first.endExecutors();
 
-        assertEquals(List.of("log"), start().server.collect());
-        assertEquals(List.of(), start().server.collect());
+        assertEquals(List.of("log"), start().server.collect().paths());
+        assertEquals(List.of(), start().server.collect().paths());
         assertEquals(Map.of("log", "start\nline\nline\n"), contents(project));
+    }
+
+    @Test
+    void theLogOfOneNodeReachesTheOthersWhichMayReplaceIt() throws IOException {
+        List<FileClient> nodes = List.of(first.node(1), first.node(2));
+        first.hasEnded = true;
+        try (Writer log =
+                Files.newBufferedWriter(nodes.getFirst().workingFolder().resolve("log"), CREATE, APPEND)) {
+            log.append("raw").flush();
+            nodes.getFirst().publishResult();
+        }
+        nodes.getFirst().publishResult();
+        nodes.getLast().awaitNewest();
+        assertEquals(Map.of("log", "raw"), contents(nodes.getLast().workingFolder()));
+
+        write(nodes.getLast(), "log", "final");
+        assertEquals(List.of("log"), start().server.collect().paths());
+        assertEquals(Map.of("log", "final"), contents(project));
+    }
+
+    @Test
+    void aNodeCollectsThemIntoAFolderThatItHas() throws IOException {
+        FileClient node = first.node(1);
+        first.hasEnded = true;
+        write(node, "a", "late");
+        assertEquals(List.of("a"), start().node(2).collectInto(project).paths());
+        assertEquals(Map.of("a", "late"), contents(project));
     }
 
     @Test
@@ -184,11 +211,11 @@ class LateFilesTest {
         assertEquals(1, streams.size());
         assertTrue(streams.getFirst().sizeBytes() < 101_000);
 
-        assertEquals(List.of("a"), start().server.collect());
+        assertEquals(List.of("a"), start().server.collect().paths());
         write(node, "a", "last");
         SmallCluster later = start();
         later.areOthersOver = true;
-        assertEquals(List.of("a"), later.server.collect());
+        assertEquals(List.of("a"), later.server.collect().paths());
         assertEquals(Map.of("a", "last"), contents(project));
         assertEquals(List.of(), later.journal.listAll("files/"));
     }
@@ -200,9 +227,9 @@ class LateFilesTest {
         write(node, "late", "1");
         Path rule = Files.writeString(project.resolve(".mobulaignore"), "late");
 
-        assertEquals(List.of(), start().server.collect());
+        assertEquals(List.of(), start().server.collect().paths());
         Files.delete(rule);
-        assertEquals(List.of("late"), start().server.collect());
+        assertEquals(List.of("late"), start().server.collect().paths());
     }
 
     @Test
@@ -224,7 +251,7 @@ class LateFilesTest {
         Files.copy(late.workingFolder().resolve("a"), late.workingFolder().resolve("b"));
         late.publishResult();
         ended.endExecutors();
-        assertEquals(List.of("b", "unsaved"), later.server.collect());
+        assertEquals(List.of("b", "unsaved"), later.server.collect().paths());
         assertEquals("old", Files.readString(project.resolve("b")));
 
         SmallCluster last = start();

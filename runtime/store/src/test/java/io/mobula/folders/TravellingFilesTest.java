@@ -332,6 +332,18 @@ class TravellingFilesTest {
     }
 
     @Test
+    void aChangeOfAFileLeavesItsHardLinkInACopyAlone() throws IOException {
+        write(project, "last", "epoch 1");
+        FileClient node = cluster.node(1);
+        Files.createLink(
+                node.workingFolder().resolve("best"), node.workingFolder().resolve("last"));
+        node.publishResult();
+        write(project, "last", "epoch 2");
+        node.await(cluster.server.publish());
+        assertEquals(Map.of("best", "epoch 1", "last", "epoch 2"), contents(node.workingFolder()));
+    }
+
+    @Test
     void aCopyIsDeletedAfterAWeekWithoutUse() throws IOException {
         var cache = new FileCache(base.resolve("cache"));
         var copies = new ArrayList<Path>();

@@ -134,6 +134,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
     private Class<?> define(String name, byte[] bytes, Part part) throws IOException {
         definePackageOf(name, part);
         JvmState.inspect(name, bytes);
+        JvmState.definedForJob(name);
         if (!mayHaveHooks && PoolTexts.has(bytes, Set.of("addShutdownHook"))) mayHaveHooks = true;
         byte[] checked = ExitCalls.refused(bytes);
         try {

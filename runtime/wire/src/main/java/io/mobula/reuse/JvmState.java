@@ -1,12 +1,15 @@
 package io.mobula.reuse;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +28,15 @@ import org.jspecify.annotations.Nullable;
 public final class JvmState {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
 
+    /** The libraries whose classes the AOT cache of executors has in a form for the loader of a job (ADR 69). */
+    private static final Pattern CACHED_LIBRARY = Pattern.compile(
+            "(io\\.mobula\\.(run|workflow|trigger|tune|train|serve|python|json|yaml)|io\\.netty|tools\\.jackson|com\\.fasterxml|org\\.slf4j|ch\\.qos)\\.");
+
     private static volatile @Nullable JvmState recorded;
 
     private record Garbage(String name, WeakReference<Object> reference) {}
 
+    private final boolean hasCachedProfiles = hasCachedProfiles();
     private final JdkDefaults defaults = JdkDefaults.now();
     private final PlatformThreads threads = PlatformThreads.now();
     private final ProcessResources resources;
@@ -40,6 +48,12 @@ public final class JvmState {
         resources = ProcessResources.now();
         System.gc();
         memory = UsedMemory.now();
+    }
+
+    private static boolean hasCachedProfiles() {
+        List<String> flags = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        return flags.stream().anyMatch(flag -> flag.startsWith("-XX:AOTCache="))
+                && !flags.contains("-XX:-AOTReplayTraining");
     }
 
     /**
@@ -68,6 +82,17 @@ public final class JvmState {
         JvmState state = recorded;
         if (state == null || state.lastingChange.isPresent()) return;
         LastingCalls.firstIn(classFile).ifPresent(call -> changedForGood(className + " uses " + call));
+    }
+
+    /**
+     * Notes a class that a job's loader defines. The cached profiles of the JDK's methods name classes of the libraries.
+     * Java 25 crashes if it first reads such a profile after it has unloaded that class.
+     */
+    public static void definedForJob(String className) {
+        JvmState state = recorded;
+        if (state == null || !state.hasCachedProfiles || state.lastingChange.isPresent()) return;
+        if (CACHED_LIBRARY.matcher(className).lookingAt())
+            changedForGood("Java cannot safely unload " + className + ", which is in the AOT cache");
     }
 
     /** Notes a change that no check would find. Does nothing before {@link #record}. */

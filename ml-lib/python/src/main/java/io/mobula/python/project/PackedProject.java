@@ -152,7 +152,8 @@ public record PackedProject(String code, Environment environment, List<String> p
                             .filter(files::containsKey)
                             .orElse(wanted.get().name())
                     + place;
-            System.err.println("Resolving the packages of " + file + " with uv");
+            if (Uv.onPath("uv", variables).isPresent())
+                System.err.println("Resolving the packages of " + file + " with uv");
             try {
                 var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
                 return Optional.of(wanted.get().resolve(files, uv));

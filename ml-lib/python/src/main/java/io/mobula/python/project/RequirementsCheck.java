@@ -40,7 +40,7 @@ public final class RequirementsCheck {
         Path shown = lock.map(one -> file.resolveSibling(one.name()))
                 .filter(Files::exists)
                 .orElse(file);
-        if (Uv.onPath("uv", System.getenv()).isEmpty()) {
+        if (!hasUv()) {
             if (System.getenv("MOBULA_JOB") == null)
                 System.err.println(
                         "mobula: Workers get this program's packages. To compare them with " + shown + ", install uv");
@@ -64,6 +64,10 @@ public final class RequirementsCheck {
                     + ", so workers get only those that it names. To send your own, install or correct that file");
             return lock.isPresent() ? Outcome.OTHER_LOCK_NOT_MET : Outcome.NOT_MET;
         }
+    }
+
+    public static boolean hasUv() {
+        return Uv.onPath("uv", System.getenv()).isPresent();
     }
 
     private static Optional<Found> findIn(Path folder) throws IOException {

@@ -12,6 +12,7 @@ import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProgramSettings;
 import io.mobula.python.project.ProgramSetup;
 import io.mobula.python.project.ProjectLayout;
+import io.mobula.python.project.RequirementsCheck;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import java.io.IOException;
@@ -87,9 +88,8 @@ public record Program(
             return files.pack(isEmbedded() ? Optional.of(interpreter) : Optional.empty(), own);
         } catch (PythonException noLock) {
             if (installation.isEmpty()) throw noLock;
-            System.err.println(
-                    "mobula: The work goes on with this program's packages, but a node that joins after its end will lack them. "
-                            + noLock.getMessage());
+            System.err.println("mobula: A node that joins after this program's end will lack its packages"
+                    + (RequirementsCheck.hasUv() ? ". " + noLock.getMessage() : ", unless you install uv here"));
             return files.pack(Optional.of("python3"), own);
         }
     }

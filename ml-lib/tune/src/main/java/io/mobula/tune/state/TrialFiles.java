@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -82,8 +83,11 @@ public final class TrialFiles {
             Path fetched = Files.createTempDirectory(Files.createDirectories(folder), ".mobula-");
             try {
                 fetch(sweep, slot, fetched);
-                for (Map.Entry<String, Path> file : LocalFiles.list(fetched).entrySet())
-                    copied.add(moveKeepingOther(file.getValue(), folder.resolve(file.getKey())));
+                for (Map.Entry<String, Path> file : LocalFiles.list(fetched).entrySet()) {
+                    Path target = folder.resolve(file.getKey());
+                    Optional<Path> other = moveKeepingOther(file.getValue(), target);
+                    if (!copied.add(target)) other.ifPresent(copied::add);
+                }
             } finally {
                 LocalFiles.delete(fetched);
             }
@@ -91,14 +95,17 @@ public final class TrialFiles {
         return List.copyOf(copied);
     }
 
-    private static Path moveKeepingOther(Path file, Path target) throws IOException {
+    /** Returns the new name of the file that was in the way. */
+    private static Optional<Path> moveKeepingOther(Path file, Path target) throws IOException {
         Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
+        Optional<Path> other = Optional.empty();
         if (Files.exists(target) && (Files.isDirectory(target) || Files.mismatch(file, target) >= 0)) {
             int number = 1;
             while (Files.exists(Path.of(target + ".~" + number + "~"))) number++;
-            Files.move(target, Path.of(target + ".~" + number + "~"));
+            other = Optional.of(Files.move(target, Path.of(target + ".~" + number + "~")));
         }
-        return Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(file, target, StandardCopyOption.REPLACE_EXISTING);
+        return other;
     }
 
     private static void fetch(RunData sweep, String slot, Path folder) throws IOException {
