@@ -116,9 +116,9 @@ public record SubmittedFolder(Path path) {
         }
     }
 
-    /** Notes that work which outlasts its program needs the project around this folder, if that was submitted. */
+    /** Notes that work which outlasts its program needs this folder, if it was submitted to this node. */
     public static void keep(Path folder) throws IOException {
-        if (UserCache.folder().isEmpty() || !folder.startsWith(root())) return;
+        if (UserCache.folder().isEmpty() || !folder.startsWith(root()) || !Files.isDirectory(folder)) return;
         Files.writeString(root().resolve(root().relativize(folder).getName(0)).resolve(IN_USE), "");
     }
 

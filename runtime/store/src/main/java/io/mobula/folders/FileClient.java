@@ -227,7 +227,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
                         .build());
         if (copy.isPresent()) copy.get().slot.reserveFor(kept.fileOf(link.program()));
         else kept.forgetEnded();
-        SubmittedFolder.keep(workingFolder());
+        SubmittedFolder.keep(original);
     }
 
     @Override
