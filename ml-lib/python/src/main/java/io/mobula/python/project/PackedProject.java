@@ -149,7 +149,7 @@ public record PackedProject(String code, Environment environment, List<String> p
             String file = wanted.get()
                             .otherLock()
                             .map(OtherLock::name)
-                            .filter(files::containsKey)
+                            .filter(name -> files.containsKey(name))
                             .orElse(wanted.get().name())
                     + place;
             if (Uv.onPath("uv", variables).isPresent())

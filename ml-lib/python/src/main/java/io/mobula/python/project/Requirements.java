@@ -55,7 +55,7 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
     static Optional<Requirements> find(Path project, SortedMap<String, Archive.File> files) {
         Optional<String> declared = declaringFile(project, files);
         if (declared.filter(file -> file.endsWith(".py")).isPresent()) return declared.map(Requirements::new);
-        Optional<OtherLock> lock = OtherLock.find(declared, text(files, PYPROJECT), files::containsKey);
+        Optional<OtherLock> lock = OtherLock.find(declared, text(files, PYPROJECT), name -> files.containsKey(name));
         return declared.or(() -> lock.map(OtherLock::name)).map(file -> new Requirements(file, lock));
     }
 

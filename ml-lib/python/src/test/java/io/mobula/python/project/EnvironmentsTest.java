@@ -51,15 +51,6 @@ class EnvironmentsTest extends ProjectFolders {
 
     private static final String POETRY = "[tool.poetry.dependencies]\npython = \"^3.10\"\ngreet = \"%s\"\n";
     private static final String POETRY_LOCK = "[[package]]\nname = \"greet\"\nversion = \"%s\"\n";
-    private static final String STANDARD_LOCK = """
-            lock-version = "1.0"
-            created-by = "pip"
-            [[packages]]
-            name = "greet"
-            version = "1.0"
-            wheels = [{ path = "wheels/greet-1.0-py3-none-any.whl", hashes = { sha256 = "%s" } }]
-            """;
-
     private final Map<String, String> variables = new HashMap<>(System.getenv());
     private final List<String> progress = new CopyOnWriteArrayList<>();
 
@@ -177,7 +168,17 @@ class EnvironmentsTest extends ProjectFolders {
     void aStandardLockDecidesWithAndWithoutRequirements() throws Exception {
         wheel("2.0");
         String hash = Digests.sha256Hex(folder.resolve("ml/wheels/greet-1.0-py3-none-any.whl"));
-        write("ml/pylock.toml", STANDARD_LOCK.formatted(hash) + "[[packages]]\nname = \"mobula\"\nversion = \"1\"");
+        write("ml/pylock.toml", """
+                lock-version = "1.0"
+                created-by = "pip"
+                [[packages]]
+                name = "greet"
+                version = "1.0"
+                wheels = [{ path = "wheels/greet-1.0-py3-none-any.whl", hashes = { sha256 = "%s" } }]
+                [[packages]]
+                name = "mobula"
+                version = "1"
+                """.formatted(hash));
         PackedProject locked = pack("ml");
         assertEquals("1.0", installed(locked));
         assertEquals(Outcome.MET, check(locked));
