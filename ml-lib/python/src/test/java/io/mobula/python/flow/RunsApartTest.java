@@ -107,7 +107,7 @@ class RunsApartTest {
     }
 
     @Test
-    void aTaskFailsIfItWouldMissAGlobalThatItsWorkflowHasChanged() throws IOException {
+    void aTaskHasTheGlobalsThatItsWorkflowHasChanged() throws IOException {
         Path project = Files.createDirectory(folder.resolve("project"));
         Files.writeString(project.resolve("config.py"), "RATE = 1\nSIZE = 1");
         Files.writeString(project.resolve("tasks.py"), """
@@ -119,20 +119,17 @@ class RunsApartTest {
                 import config, mobula, tasks
                 config.RATE = 5
                 def own_rate(): return config.RATE
-                def outcome(w, name, task):
-                    try: return w.options(retry=0).task(name, task)
-                    except mobula.StepFailed as failure: return str(failure).partition("reads ")[2].partition(",")[0]
                 @mobula.workflow
                 def flow(w):
-                    before = [outcome(w, "rate", tasks.rate), outcome(w, "own", own_rate), outcome(w, "a", tasks.size)]
+                    before = [w.task("rate", tasks.rate), w.task("own", own_rate), w.task("a", tasks.size)]
                     config.SIZE = 7
-                    return before + [outcome(w, "b", tasks.size)]
+                    return before + [w.task("b", tasks.size)]
                 """);
         try (Mobula mobula = connect("home")) {
             var run = Workflows.on(mobula)
                     .start(Python.project(project, "python3").workflow("job:flow"), Map.of());
 
-            assertEquals(List.of("config.RATE", 5L, 1L, "config.SIZE"), run.result());
+            assertEquals(List.of(5L, 5L, 1L, 7L), run.result());
         }
     }
 
