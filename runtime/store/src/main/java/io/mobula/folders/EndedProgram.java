@@ -112,8 +112,8 @@ final class EndedProgram implements FolderAuthority {
         boolean mayAppend =
                 (beforeBytes > 0 || change.getIsAppended()) && change.getAfter().getSizeBytes() > beforeBytes;
         return isOutdated(present)
-                || Entries.haveSameContent(other, change.getBefore())
-                || (Entries.haveSameContent(other, change.getAfter()) && !mayAppend);
+                || Entries.haveSameContent(change.getBefore(), other)
+                || (Entries.haveSameContent(change.getAfter(), other) && !mayAppend);
     }
 
     /** Joins a change with an earlier one that the program's folder still lacks. */
