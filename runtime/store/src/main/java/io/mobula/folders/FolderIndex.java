@@ -190,7 +190,7 @@ final class FolderIndex implements BlobSource {
     }
 
     private static long roomAfter(int firstBytes) {
-        return firstBytes / 8 + MIN_APPENDED_BYTES;
+        return firstBytes / 8L + MIN_APPENDED_BYTES;
     }
 
     /** Each record follows its length and its checksum. */
