@@ -32,12 +32,12 @@ def chosen(project, monkeypatch):
 
     def chosen(files, version, build=lambda job: job["lock"], tool="/bin/true"):
         names = (f"rows-{version}-h1_0", "tz-1!2-0", OF_PYTHON) if version else ()
-        folder = project({".git": "", "app/job.py": ""} | {f"env/conda-meta/{one}.json": "" for one in names} | files)
+        folder = project({"app/job.py": ""} | {f"env/conda-meta/{one}.json": "" for one in names} | files)
         monkeypatch.setattr(sys, "prefix", str(folder / "env"))
         monkeypatch.setattr(conda_locks, "_platform", lambda: "linux-64")
         for name, value in {"MAMBA_EXE": tool, "CONDA_EXE": "", "PATH": str(folder)}.items():
             monkeypatch.setenv(name, value)
-        return conda_locks.interpreter_for(folder / "app", build)
+        return conda_locks.interpreter_for([folder / "app", folder], build)
 
     return chosen
 
@@ -53,7 +53,7 @@ def test_a_lock_decides_only_for_a_conda_environment_that_does_not_meet_it(chose
     assert chosen({}, "2.0") == sys.executable
     (note,) = capsys.readouterr().err.splitlines()
     assert "lacks rows-2.0-h1_0, so workers get the packages of" in note
-    assert note.endswith(name)
+    assert f"{name}. To send only your own" in note
 
 
 def test_the_locks_of_other_platforms_and_environments_do_not_count(chosen):
@@ -62,18 +62,38 @@ def test_the_locks_of_other_platforms_and_environments_do_not_count(chosen):
     assert chosen({"new.lock": EXPLICIT, "old.lock": EXPLICIT.replace("rows-2.0", "rows-1.0")}, "1.0") == sys.executable
 
 
+@pytest.mark.parametrize("name", ["conda-lock.yml", "conda-linux-64.lock"])
+@pytest.mark.parametrize(
+    ("address", "is_met"),
+    [
+        (f"https://example.com/pytest-{pytest.__version__}-py3-none-any.whl", True),
+        (f"https://example.com/pytest-{pytest.__version__}.tar.gz#sha256=5a1f", True),
+        ("https://example.com/pytest-1.0-1-cp38-abi3-linux_x86_64.whl#sha256=5a1f", False),
+        ("git+https://example.com/pytest@5a1f", False),
+    ],
+)
+def test_the_packages_of_pip_in_a_lock_count_too(chosen, name, address, is_met):
+    packages = {"pytest": address, "ray": "https://example.com/ray-2.0.tar.gz"}
+    entry = "- name: {}\n  manager: pip\n  platform: linux-64\n  dependencies: {{}}\n  url: {}\n  optional: false\n"
+    text, form = (UNIFIED, entry) if name.endswith(".yml") else (EXPLICIT, "# pip {} @ {}\n")
+    lock = text + "".join(form.format(*one) for one in packages.items())
+    assert chosen({name: lock}, "2.0", lambda job: job["pip"]) == (
+        sys.executable if is_met else f"pytest @ {address}\n"
+    )
+
+
+def test_the_lock_of_another_python_leaves_the_own_packages(chosen, capsys):
+    assert chosen({"a.lock": EXPLICIT.replace(OF_PYTHON, "python-3.7.1-0")}, "1.0") == sys.executable
+    assert f"a.lock is not for its Python {PYTHON}" in capsys.readouterr().err
+
+
 def fail(job):
     raise MobulaError("PYTHON_ENVIRONMENT_FAILED", "there is no network")
 
 
 @pytest.mark.parametrize(
-    ("lock", "options", "cause"),
-    [
-        (EXPLICIT.replace(OF_PYTHON, "python-3.7.1-0"), {}, f"it does not have Python {PYTHON}"),
-        (EXPLICIT, {"tool": ""}, "neither conda, mamba nor micromamba"),
-        (EXPLICIT, {"build": fail}, "there is no network"),
-    ],
+    ("options", "cause"), [({"tool": ""}, "needs conda, mamba or micromamba"), ({"build": fail}, "there is no network")]
 )
-def test_a_lock_that_cannot_be_built_leaves_the_own_packages_and_names_the_cause(chosen, capsys, lock, options, cause):
-    assert chosen({"a.lock": lock}, "1.0", **options) == sys.executable
-    assert f"own packages after all, because {cause}" in capsys.readouterr().err
+def test_a_lock_that_cannot_be_built_stops_the_program(chosen, options, cause):
+    with pytest.raises(MobulaError, match=cause):
+        chosen({"a.lock": EXPLICIT}, "1.0", **options)

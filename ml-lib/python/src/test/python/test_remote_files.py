@@ -458,7 +458,7 @@ def test_workers_get_the_packages_of_an_unmet_conda_lock_before_those_of_the_pro
             tool.write("cd $4/lib/*/site-packages && echo 'LOCKED = 1' > joblib.py && mkdir joblib-0.dist-info")
         os.chmod("conda", 0o755)
         lock = {f"python-{conda_locks.PYTHON}.0-0": os.getcwd()}
-        conda_locks._find_unmet = lambda _: ("conda-lock.yml", lock, ["joblib-0-0"])
+        conda_locks._find_unmet = lambda _: conda_locks._Lock("conda-lock.yml", lock, {}, ["joblib-0-0"])
         print(mobula.get(mobula.remote(lambda: (__import__("joblib").LOCKED, __import__("numpy").__name__)).remote()))
     """
     ended = run({"scripts/main.py": script} | CONSENT, mode, MAMBA_EXE="{project}/conda")

@@ -232,7 +232,8 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
         from mobula._remote import offer  # slow to import, and an embedded start does not need it
         from mobula._snapshot import conda_locks
 
-        interpreter = conda_locks.interpreter_for(Path(settings["folder"]), lambda job: opened.ask("build_conda", job))
+        folders = map(Path, opened.ask("folders_with_locks", settings))
+        interpreter = conda_locks.interpreter_for(folders, lambda job: opened.ask("build_conda", job))
         return settings | {
             "interpreter": interpreter,
             "ownInterpreter": sys.executable,

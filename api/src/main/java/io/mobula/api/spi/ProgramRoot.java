@@ -18,11 +18,15 @@ public final class ProgramRoot {
 
     private ProgramRoot() {}
 
-    /** The search begins at the working folder if the code lies within it, and otherwise at the code. */
     public static Path of(FileOffer offer) throws IOException {
-        if (offer.folder().isPresent()) return offer.folder().get().toRealPath();
-        Path code = offer.codeFolder().toRealPath();
-        Path working = offer.workingFolder().toRealPath();
+        return of(offer.folder(), offer.codeFolder(), offer.workingFolder());
+    }
+
+    /** The search begins at the working folder if the code lies within it, and otherwise at the code. */
+    public static Path of(Optional<Path> named, Path codeFolder, Path workingFolder) throws IOException {
+        if (named.isPresent()) return named.get().toRealPath();
+        Path code = codeFolder.toRealPath();
+        Path working = workingFolder.toRealPath();
         Path start = code.startsWith(working) && !isShared(working) ? working : code;
         return nearest(start, List.of(FILE)).or(() -> nearest(start, MARKS)).orElse(start);
     }

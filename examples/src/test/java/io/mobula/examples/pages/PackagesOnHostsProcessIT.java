@@ -112,14 +112,13 @@ class PackagesOnHostsProcessIT {
     }
 
     @Test
-    void theLockOfPoetryDecidesUnlessItCannotBeBuilt() throws IOException {
+    void theLockOfPoetryDecidesUnlessItHasNoSolution() throws IOException {
         lab.save(
                 "poem/scripts/main.py",
                 "def probe():\n    import greet, unlisted\n    return greet.VERSION\n" + ON_EACH_HOST);
         lab.save("poem/pyproject.toml", "[tool.poetry.dependencies]\ngreet = \"^1.0\"\n");
         lab.save("poem/poetry.lock", "[[package]]\nname = \"greet\"\nversion = \"1.1\"\n");
         lab.succeeds(TOOLS + """
-                git init -q poem
                 environment newer
                 package newer/lib/*/site-packages greet 1.2
                 package newer/lib/*/site-packages unlisted 1.0
@@ -129,6 +128,7 @@ class PackagesOnHostsProcessIT {
                 """);
         String run = "cd poem; UV_OFFLINE=1 UV_FIND_LINKS=~/wheels ../newer/bin/python scripts/main.py";
         lab.succeeds(run, "do not meet", "a 1.1, b 1.1");
-        lab.succeeds("rm wheels/*; " + run, "own packages after all", "a 1.2, b 1.2");
+        lab.fails("rm wheels/*; " + run, "install or correct that file", "network was disabled");
+        lab.succeeds("echo 'no-index = true' >poem/uv.toml; " + run, "own packages after all", "a 1.2, b 1.2");
     }
 }

@@ -8,9 +8,12 @@ import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Builds a lock of conda on the program's machine. Nodes use or copy the result, as they do the program's own environment. */
 public final class CondaEnvironment {
+    private static final String PYTHON = "bin/python";
     private static final int MAX_REASON_CHARS = 600;
 
     private CondaEnvironment() {}
@@ -20,21 +23,37 @@ public final class CondaEnvironment {
      *
      * @param tool conda, mamba or micromamba
      * @param lock in the format {@code @EXPLICIT}
+     * @param forPip the lock's other packages, as in a {@code requirements.txt}
      */
-    public static Path build(String tool, String lock) throws IOException, InterruptedException {
-        String hash = new HashInput().text(lock).sha256();
-        return NodeCache.ofUser().get("environment", hash, "bin/python", folder -> create(tool, lock, folder));
+    public static Path build(String tool, String lock, String forPip) throws IOException, InterruptedException {
+        String hash = new HashInput().text(lock).text(forPip).sha256();
+        return NodeCache.ofUser().get("environment", hash, PYTHON, folder -> {
+            System.err.println("mobula: Building that environment once with " + tool);
+            install(tool, lock, tool, "create", "-y", "-p", folder.toString(), "--file");
+            if (!forPip.isEmpty())
+                install(
+                        "pip",
+                        forPip,
+                        folder.resolve(PYTHON).toString(),
+                        "-I",
+                        "-m",
+                        "pip",
+                        "install",
+                        "--no-deps",
+                        "-r");
+        });
     }
 
-    private static void create(String tool, String lock, Path folder) throws IOException, InterruptedException {
-        System.err.println("mobula: Building that environment once with " + tool);
+    /** Gives the command a file with the packages as its last argument. */
+    private static void install(String tool, String packages, String... command)
+            throws IOException, InterruptedException {
         try (var group = ProcessGroup.open()) {
-            Path file = Files.writeString(group.folder().resolve("lock.txt"), lock);
+            var words = new ArrayList<>(List.of(command));
+            words.add(Files.writeString(group.folder().resolve("lock.txt"), packages)
+                    .toString());
             Path output = group.folder().resolve("output");
             Process process = group.start(
-                    new ProcessBuilder(tool, "create", "-y", "-p", folder.toString(), "--file", file.toString())
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile()));
+                    new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile()));
             process.getOutputStream().close();
             if (process.waitFor() == 0) return;
             String text = new String(Files.readAllBytes(output), UTF_8)

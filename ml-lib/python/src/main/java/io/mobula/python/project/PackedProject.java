@@ -159,7 +159,7 @@ public record PackedProject(String code, Environment environment, List<String> p
                 var uv = new Uv(variables, "Could not resolve the packages of " + file, System.err::println);
                 return Optional.of(wanted.get().resolve(files, uv));
             } catch (PythonException unfit) {
-                if (!wanted.get().worksWithoutOtherLock(files)) throw unfit;
+                if (Uv.lackedAccess(unfit) || !wanted.get().worksWithoutOtherLock(files)) throw unfit;
                 System.err.println("mobula: The work goes on without its lock. " + unfit.getMessage());
                 return resolve(wanted.get().withoutOtherLock(), files, place, variables);
             }

@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.ProgramRoot;
+import io.mobula.python.PythonException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -109,6 +110,26 @@ public final class ProgramPack {
         } catch (NoSuchFileException deleted) {
             // Running work has removed it since the listing.
         }
+    }
+
+    /**
+     * Packs the project with the lock of its requirements. Empty if they have no solution for this minor version of
+     * Python, and so cannot be meant for the program.
+     */
+    public Optional<PackedProject> packRequired(String python, Map<String, byte[]> own)
+            throws IOException, InterruptedException {
+        try {
+            PackedProject project = pack(Optional.empty(), own);
+            if (project.environment().lock().isPresent()
+                    && project.environment().mayBe(python)) return Optional.of(project);
+        } catch (PythonException unfit) {
+            if (Uv.lackedAccess(unfit)) throw unfit;
+            System.err.println("mobula: " + unfit.getMessage());
+        }
+        System.err.println(
+                "mobula: Workers get this program's own packages after all, because those do not exist for Python "
+                        + python);
+        return Optional.empty();
     }
 
     /**

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,14 +23,25 @@ public final class RequirementsCheck {
     /** @param file the requirements, or the lock if they have none of their own */
     private record Found(Path file, Optional<OtherLock> otherLock) {}
 
-    /** Also true if the project names none, and without uv, which could not build another environment either. */
-    public static boolean areMet(Path folder, Optional<Path> script, String interpreter)
+    /** The folders whose files may name a script's packages, from its own to the top of its project or repository. */
+    public static List<Path> folders(Path code, Path top) throws IOException {
+        var folders = new LinkedHashSet<>(List.of(code));
+        for (Path outer = code; outer != null && outer.startsWith(top); outer = outer.getParent()) folders.add(outer);
+        folders.addAll(Surroundings.of(code, System.getenv()).folders());
+        return List.copyOf(folders);
+    }
+
+    /**
+     * Also true if the project names none, and without uv, which could not build another environment either.
+     *
+     * @param folders from {@link #folders}
+     */
+    public static boolean areMet(List<Path> folders, Optional<Path> script, String interpreter)
             throws IOException, InterruptedException {
-        Optional<Found> found = findIn(folder);
+        Optional<Found> found = findIn(folders.getFirst());
         if (found.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get()))
             found = Optional.of(new Found(script.get(), Optional.empty()));
-        for (Path outer : Surroundings.of(folder, System.getenv()).folders())
-            if (found.isEmpty()) found = findIn(outer);
+        for (Path outer : folders.subList(1, folders.size())) if (found.isEmpty()) found = findIn(outer);
         if (found.isEmpty()) return true;
         Path file = found.get().file;
         Optional<OtherLock> lock = found.get().otherLock;

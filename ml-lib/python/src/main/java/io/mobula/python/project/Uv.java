@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Runs uv, which ends with this JVM. It downloads no Python unless the user has set {@code UV_PYTHON_DOWNLOADS}.
@@ -29,6 +30,10 @@ record Uv(Map<String, String> variables, String aim, Consumer<String> progress, 
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final int MAX_REASON_CHARS = 4_000;
+
+    /** uv has no exit code of its own for these causes. */
+    private static final Pattern UNREACHED = Pattern.compile("Failed to fetch|Git operation failed|network was disabled"
+            + "|Network connectivity is disabled|401 Unauthorized|403 Forbidden");
 
     Uv(Map<String, String> variables, String aim, Consumer<String> progress) {
         this(variables, aim, progress, new PackageLogins("", _ -> Optional.empty()), "");
@@ -121,6 +126,11 @@ record Uv(Map<String, String> variables, String aim, Consumer<String> progress, 
                 ? ""
                 : ". The requirements name a variable that has no value here: " + String.join(", ", names) + ". "
                         + remedy;
+    }
+
+    /** Whether an index has not answered or has refused the login. Such a failure says nothing about the requirements. */
+    static boolean lackedAccess(PythonException failure) {
+        return UNREACHED.matcher(failure.toString()).find();
     }
 
     PythonException failure(String why) {

@@ -73,9 +73,13 @@ public final class ProgramMain implements Connection.Requests {
     public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
         if (name.equals("address")) return Providers.get().runningCluster().orElse(null);
         if (name.equals("describe_cluster")) return Providers.get().describeRunningCluster();
+        if (name.equals("folders_with_locks"))
+            return ProgramStart.foldersWithLocks(new Fields(arguments.getFirst())).stream()
+                    .map(Object::toString)
+                    .toList();
         if (name.equals("build_conda")) {
             var given = new Fields(arguments.getFirst());
-            return CondaEnvironment.build(given.text("tool"), given.text("lock"))
+            return CondaEnvironment.build(given.text("tool"), given.text("lock"), given.text("pip"))
                     .toString();
         }
         if (!name.equals("connect")) return peer.answer(name, arguments);

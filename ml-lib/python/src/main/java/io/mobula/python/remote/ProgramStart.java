@@ -7,7 +7,6 @@ import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ThisProgram;
-import io.mobula.python.PythonException;
 import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramEnvironment;
@@ -39,7 +38,7 @@ final class ProgramStart implements AutoCloseable {
         folder = Path.of(settings.text("folder"));
         ProgramSetup told = ProgramSetup.ofThisMachine(settings.mapOf("setup", String.class));
         Path working = path("workingFolder").orElseThrow();
-        setup = told.withFolders(ProgramRoot.of(offer(told)), working.toRealPath());
+        setup = told.withFolders(top(settings), working.toRealPath());
         LiveProgram live = LiveProgram.register(setup);
         Optional<String> address = settings.findText("address");
         boolean followsFiles =
@@ -69,22 +68,24 @@ final class ProgramStart implements AutoCloseable {
                                 Bytes.of(settings.number("storeBytes")));
     }
 
+    /** The nearest first. */
+    static List<Path> foldersWithLocks(Fields settings) throws IOException {
+        return RequirementsCheck.folders(Path.of(settings.text("folder")), top(settings));
+    }
+
+    private static Path top(Fields settings) throws IOException {
+        return ProgramRoot.of(
+                settings.findText("namedFolder").map(Path::of),
+                Path.of(settings.text("folder")),
+                Path.of(settings.text("workingFolder")));
+    }
+
     /** Empty if workers get the program's own packages. */
     private Optional<PackedProject> withRequiredPackages(LiveProgram live) throws IOException, InterruptedException {
-        if (RequirementsCheck.areMet(folder, path("script"), settings.text("ownInterpreter"))) return Optional.empty();
-        var files = new ProgramPack(live.places(folder, setup.ownFolders()), Set.of());
-
-        try {
-            PackedProject project = files.pack(Optional.empty(), setup.files());
-            if (project.environment().lock().isPresent()
-                    && project.environment().mayBe(settings.text("python"))) return Optional.of(project);
-        } catch (PythonException unfit) {
-            System.err.println("mobula: " + unfit.getMessage());
-        }
-        System.err.println(
-                "mobula: Workers get this program's own packages after all, because those cannot be built for Python "
-                        + settings.text("python"));
-        return Optional.empty();
+        if (RequirementsCheck.areMet(foldersWithLocks(settings), path("script"), settings.text("ownInterpreter")))
+            return Optional.empty();
+        return new ProgramPack(live.places(folder, setup.ownFolders()), Set.of())
+                .packRequired(settings.text("python"), setup.files());
     }
 
     /** Empty if every node may have the program's environment variables. */

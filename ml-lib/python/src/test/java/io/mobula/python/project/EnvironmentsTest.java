@@ -197,7 +197,7 @@ class EnvironmentsTest extends ProjectFolders {
     /** Checks the environment of a packed project against the present files. */
     private boolean check(PackedProject project) throws Exception {
         return RequirementsCheck.areMet(
-                folder.resolve("ml"),
+                RequirementsCheck.folders(folder.resolve("ml/scripts"), folder.resolve("ml")),
                 Optional.empty(),
                 prepare(project).interpreter().toString());
     }

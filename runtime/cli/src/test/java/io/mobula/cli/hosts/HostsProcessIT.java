@@ -143,8 +143,27 @@ class HostsProcessIT {
 
     @Test
     @Order(8)
+    void aHostThatWasAskedToStartsItsNodeAfterAReboot() throws IOException {
+        lab.succeeds("""
+                for host in a b d; do
+                  mkdir -p $LAB/$host/var/spool/cron/crontabs
+                  install -m 4755 /bin/busybox $LAB/$host/bin/crontab
+                done""");
+        lab.succeeds("mobula cluster up --at-boot", "after a reboot");
+        String starts = "$(cat $LAB/b/home/ada/.mobula-hosts/*/b/logs/b.log | grep -c ' is up at ')";
+        String before = lab.succeeds("echo " + starts).strip();
+
+        lab.succeeds("restart-host b");
+
+        lab.await("[ " + starts + " -gt " + before + " ]");
+        lab.succeeds("mobula cluster up --wait 0s", "3 nodes");
+    }
+
+    @Test
+    @Order(9)
     void stopsAndStartsAgainWithoutALostHost() throws IOException {
         lab.succeeds("mobula cluster down", "The cluster has stopped (3 nodes)");
+        assertEquals("", lab.succeedsOn("b", "crontab -l"));
         lab.succeeds("rm -rf $XDG_RUNTIME_DIR/mobula-warm-*"); // ends the warm JVM of `mobula status`
         lab.await("! grep -sxE 'java|ssh' /proc/[0-9]*/comm");
         lab.fails("mobula status", "is not up");
