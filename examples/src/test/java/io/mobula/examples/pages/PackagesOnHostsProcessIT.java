@@ -112,7 +112,7 @@ class PackagesOnHostsProcessIT {
     }
 
     @Test
-    void theLockOfPoetryDecidesUnlessItHasNoSolution() throws IOException {
+    void theLockOfPoetryDecidesUnlessItDoesNotFitThePython() throws IOException {
         lab.save(
                 "poem/scripts/main.py",
                 "def probe():\n    import greet, unlisted\n    return greet.VERSION\n" + ON_EACH_HOST);
@@ -129,6 +129,10 @@ class PackagesOnHostsProcessIT {
         String run = "cd poem; UV_OFFLINE=1 UV_FIND_LINKS=~/wheels ../newer/bin/python scripts/main.py";
         lab.succeeds(run, "do not meet", "a 1.1, b 1.1");
         lab.fails("rm wheels/*; " + run, "install or correct that file", "network was disabled");
-        lab.succeeds("echo 'no-index = true' >poem/uv.toml; " + run, "own packages after all", "a 1.2, b 1.2");
+        lab.succeeds("echo 'no-index = true' >poem/uv.toml; " + run, "No solution", "a 1.2, b 1.2");
+
+        lab.save("greet-1.1/PKG-INFO", "Metadata-Version: 2.2\nName: greet\nVersion: 1.1\n");
+        lab.save("greet-1.1/pyproject.toml", "[build-system]\nrequires = []\nbuild-backend = \"too_old\"\n");
+        lab.succeeds("tar -czf wheels/greet-1.1.tar.gz greet-1.1; " + run, "Failed to build", "a 1.2, b 1.2");
     }
 }

@@ -75,8 +75,8 @@ record OtherLock(String name) {
             words.addAll(List.of(wanted, "-c", lists.pins.toString(), "--python", python, "-o", Environment.LOCK));
             var _ = uv.run(folder, words.toArray(String[]::new));
             if (Files.exists(folder.resolve(name))) {
-                Set<String> missing = namesIn(result, entry -> !entry.contains("\nmarker = "));
-                missing.removeAll(namesIn(folder.resolve(name), _ -> true));
+                Set<String> missing = namesIn(Files.readString(result), entry -> !entry.contains("\nmarker = "));
+                missing.removeAll(namesIn(Files.readString(folder.resolve(name)), _ -> true));
                 if (!missing.isEmpty())
                     throw uv.failure(name + " lacks " + String.join(", ", missing) + ". Update the lock");
             }
@@ -102,15 +102,29 @@ record OtherLock(String name) {
                 Environment.LOCK);
     }
 
-    private static Set<String> namesIn(Path lock, Predicate<String> counts) throws IOException {
+    /**
+     * Whether a lock that uv has resolved has only the source of one of these packages.
+     *
+     * @param packages as in {@link ProgramSetup#packages}
+     */
+    static boolean lacksWheelOfAny(String lock, List<String> packages) {
+        Set<String> sources = namesIn(lock, entry -> entry.contains("\nsdist = ") && !entry.contains("\nwheels = "));
+        return packages.stream().map(one -> normal(one.split("-", 2)[0])).anyMatch(sources::contains);
+    }
+
+    private static Set<String> namesIn(String lock, Predicate<String> counts) {
         var names = new TreeSet<String>();
-        for (Matcher entry = PACKAGE.matcher(Files.readString(lock)); entry.find(); )
+        for (Matcher entry = PACKAGE.matcher(lock); entry.find(); )
             if (counts.test(entry.group())) names.add(nameIn(entry.group()));
         return names;
     }
 
     private static String nameIn(String entry) {
         Matcher name = NAME.matcher(entry);
-        return name.find() ? name.group(1).toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "-") : "";
+        return name.find() ? normal(name.group(1)) : "";
+    }
+
+    private static String normal(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "-");
     }
 }

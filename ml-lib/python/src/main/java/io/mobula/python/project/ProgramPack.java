@@ -113,15 +113,20 @@ public final class ProgramPack {
     }
 
     /**
-     * Packs the project with the lock of its requirements. Empty if they have no solution for this minor version of
-     * Python, and so cannot be meant for the program.
+     * Packs the project with the lock of its requirements. Empty if they cannot be meant for the program, because they
+     * have no solution or no build for its minor version of Python.
      */
-    public Optional<PackedProject> packRequired(String python, Map<String, byte[]> own)
+    public Optional<PackedProject> packRequired(String python, ProgramSetup setup)
             throws IOException, InterruptedException {
         try {
-            PackedProject project = pack(Optional.empty(), own);
-            if (project.environment().lock().isPresent()
-                    && project.environment().mayBe(python)) return Optional.of(project);
+            PackedProject project = pack(Optional.empty(), setup.files());
+            Optional<String> lock = project.lock();
+            if (lock.isPresent() && project.environment().mayBe(python)) {
+                if (OtherLock.lacksWheelOfAny(lock.get(), setup.packages())) {
+                    var _ = project.prepare(); // only a build shows whether the old source fits this Python
+                }
+                return Optional.of(project);
+            }
         } catch (PythonException unfit) {
             if (Uv.lackedAccess(unfit)) throw unfit;
             System.err.println("mobula: " + unfit.getMessage());

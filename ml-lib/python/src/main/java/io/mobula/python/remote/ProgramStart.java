@@ -85,7 +85,7 @@ final class ProgramStart implements AutoCloseable {
         if (RequirementsCheck.areMet(foldersWithLocks(settings), path("script"), settings.text("ownInterpreter")))
             return Optional.empty();
         return new ProgramPack(live.places(folder, setup.ownFolders()), Set.of())
-                .packRequired(settings.text("python"), setup.files());
+                .packRequired(settings.text("python"), setup);
     }
 
     /** Empty if every node may have the program's environment variables. */
