@@ -144,7 +144,7 @@ class HostsProcessIT {
     @Test
     @Order(8)
     void aHostThatWasAskedToStartsItsNodeAfterAReboot() throws IOException {
-        lab.succeeds("for host in a b d; do install -m 4755 /bin/busybox $LAB/$host/bin/crontab; done");
+        lab.succeeds("for host in a b d; do install-cron $host; done");
         lab.succeeds("mobula cluster up --at-boot", "after a reboot");
         String starts = "$(cat $LAB/b/home/ada/.mobula-hosts/*/b/logs/b.log | grep -c ' is up at ')";
         String before = lab.succeeds("echo " + starts).strip();
