@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.TaskFailedException;
@@ -112,9 +113,14 @@ abstract class RequestContract extends ServeFixture {
         assertEquals(400, answers.get(7).get(20, TimeUnit.SECONDS).statusCode());
     }
 
+    private Handle<Adder> withBatchesOf(int size) {
+        assumeFalse(mobula instanceof LocalMobula, "Its actors have no object store for the copy of a batch");
+        return adder().batch(size, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
+    }
+
     @Test
     void itemsOfOneMethodShareABatch() {
-        Handle<Adder> handle = adder().batch(3, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
+        Handle<Adder> handle = withBatchesOf(3);
         var refs = new ArrayList<ObjectRef<Sum>>();
         for (int i = 0; i < 3; i++) refs.add(handle.callBatched(Adder::addAll, new Point(i, 0)));
         for (int i = 0; i < 3; i++) assertEquals(new Sum(i, 3), refs.get(i).get(Duration.ofSeconds(20)));
@@ -128,7 +134,7 @@ abstract class RequestContract extends ServeFixture {
 
     @Test
     void theRepeatOfABatchGetsItsItemsUnchanged() {
-        Handle<Adder> handle = adder().batch(4, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
+        Handle<Adder> handle = withBatchesOf(4);
         var refs = new ArrayList<ObjectRef<Integer>>();
         for (int number : List.of(1, 2, 3, -4))
             refs.add(handle.callBatched(RequestContract::doubleInPlace, new int[] {number}));
@@ -138,7 +144,7 @@ abstract class RequestContract extends ServeFixture {
 
     @Test
     void anItemThatFailsInABatchFailsAlone() {
-        Handle<Adder> handle = adder().batch(4, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
+        Handle<Adder> handle = withBatchesOf(4);
         var refs = new ArrayList<ObjectRef<Sum>>();
         for (int i = 0; i < 4; i++) refs.add(handle.callBatched(Adder::addPositive, new Point(i == 2 ? -2 : i, 0)));
         for (int i = 0; i < 4; i++) {
