@@ -4,7 +4,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 
 /** Tests serving on an embedded node. */
-class EmbeddedServeTest extends ServeContract {
+class EmbeddedServeTest extends RuntimeServeContract {
     @Override
     Mobula connect() {
         return Mobula.connect(ConnectOptions.embedded());

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.mobula.api.ObjectRef;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.serve.Adder.Point;
 import io.mobula.serve.Adder.Sum;
@@ -18,7 +16,6 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -111,54 +108,6 @@ abstract class RequestContract extends ServeFixture {
                     answers.get(i).get(20, TimeUnit.SECONDS).body());
         }
         assertEquals(400, answers.get(7).get(20, TimeUnit.SECONDS).statusCode());
-    }
-
-    private Handle<Adder> withBatchesOf(int size) {
-        assumeFalse(mobula instanceof LocalMobula, "Its actors have no object store for the copy of a batch");
-        return adder().batch(size, Duration.ofSeconds(20)).deploy(() -> new Adder(1));
-    }
-
-    @Test
-    void itemsOfOneMethodShareABatch() {
-        Handle<Adder> handle = withBatchesOf(3);
-        var refs = new ArrayList<ObjectRef<Sum>>();
-        for (int i = 0; i < 3; i++) refs.add(handle.callBatched(Adder::addAll, new Point(i, 0)));
-        for (int i = 0; i < 3; i++) assertEquals(new Sum(i, 3), refs.get(i).get(Duration.ofSeconds(20)));
-    }
-
-    private static List<Integer> doubleInPlace(Adder unused, List<int[]> items) {
-        for (int[] item : items) item[0] *= 2;
-        if (items.stream().anyMatch(item -> item[0] < 0)) throw new IllegalArgumentException("negative");
-        return items.stream().map(item -> item[0]).toList();
-    }
-
-    @Test
-    void theRepeatOfABatchGetsItsItemsUnchanged() {
-        Handle<Adder> handle = withBatchesOf(4);
-        var refs = new ArrayList<ObjectRef<Integer>>();
-        for (int number : List.of(1, 2, 3, -4))
-            refs.add(handle.callBatched(RequestContract::doubleInPlace, new int[] {number}));
-        for (int i = 0; i < 3; i++) assertEquals(2 * i + 2, refs.get(i).get(Duration.ofSeconds(20)));
-        assertThrows(TaskFailedException.class, () -> refs.getLast().get(Duration.ofSeconds(20)));
-    }
-
-    @Test
-    void anItemThatFailsInABatchFailsAlone() {
-        Handle<Adder> handle = withBatchesOf(4);
-        var refs = new ArrayList<ObjectRef<Sum>>();
-        for (int i = 0; i < 4; i++) refs.add(handle.callBatched(Adder::addPositive, new Point(i == 2 ? -2 : i, 0)));
-        for (int i = 0; i < 4; i++) {
-            ObjectRef<Sum> ref = refs.get(i);
-            if (i != 2) {
-                assertEquals(i, ref.get(Duration.ofSeconds(20)).sum());
-                continue;
-            }
-            Throwable cause = assertThrows(TaskFailedException.class, () -> ref.get(Duration.ofSeconds(20)))
-                    .getCause();
-            assertEquals(
-                    "x is -2",
-                    assertInstanceOf(IllegalArgumentException.class, cause).getMessage());
-        }
     }
 
     @Test

@@ -133,7 +133,17 @@ class RolloutProcessIT {
                 Mobula mobula = again.connect();
                 Serve serve = Serve.on(mobula)) {
             Handle<Model> model = serve.handle("model", Model.class);
-            assertEquals(before, rollout(mobula));
+            RolloutDetails after = rollout(mobula);
+            // A further line may report the replica that has ended with its node.
+            var earlier = after.decisions().subList(0, before.decisions().size());
+            assertEquals(
+                    before,
+                    new RolloutDetails(
+                            after.autoscaling(),
+                            after.candidate(),
+                            after.rollbackVersion(),
+                            after.errorLimit(),
+                            earlier));
             Run<?> run = Workflows.on(mobula).find("rollout.model-1").orElseThrow();
             assertEquals(RunStatus.State.RUNNING, run.status().state());
             run.cancel();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests serving on a cluster of processes. The tests share a session, because each new one starts a JVM. */
 @ExtendWith(SharedTestCluster.class)
-class ServeContractProcessIT extends ServeContract {
+class ServeContractProcessIT extends RuntimeServeContract {
     private static Mobula session;
 
     @BeforeAll

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests serving in strict mode, which behaves like a cluster: each job loads its own classes, and all values are encoded. */
 @Tag("slow")
-class StrictServeTest extends ServeContract {
+class StrictServeTest extends RuntimeServeContract {
     @Override
     Mobula connect() {
         return Mobula.connect(ConnectOptions.strict());
