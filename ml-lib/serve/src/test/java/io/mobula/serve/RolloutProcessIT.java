@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class RolloutProcessIT {
+    /** After a restart, the controller may report the replica that has ended with its node. */
+    private static final String ENDED_WITH_NODE = "Faults of replicas: 1\\. .* died: it came back as .*";
+
     static final class Model {
         private final String text = Files.readString(ReplicaContext.current().file("model.txt"));
 
@@ -134,8 +137,9 @@ class RolloutProcessIT {
                 Serve serve = Serve.on(mobula)) {
             Handle<Model> model = serve.handle("model", Model.class);
             RolloutDetails after = rollout(mobula);
-            // A further line may report the replica that has ended with its node.
-            var earlier = after.decisions().subList(0, before.decisions().size());
+            var earlier = after.decisions().stream()
+                    .filter(line -> !line.text().matches(ENDED_WITH_NODE))
+                    .toList();
             assertEquals(
                     before,
                     new RolloutDetails(
