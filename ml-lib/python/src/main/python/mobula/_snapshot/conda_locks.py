@@ -7,7 +7,6 @@ import re
 import shutil
 import sys
 from collections.abc import Callable, Iterable
-from importlib import metadata
 from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import unquote
@@ -97,6 +96,8 @@ def _read(file: Path, installed: set[str]) -> _Lock | None:
 
 def _has(name: str, address: str) -> bool:
     """An address without a version, as of Git, must have the commit from which pip has installed the package."""
+    from importlib import metadata  # each start on a cluster imports this module, and few have such a lock
+
     try:
         package = metadata.distribution(name)
     except metadata.PackageNotFoundError:
