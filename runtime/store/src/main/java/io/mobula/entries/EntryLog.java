@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Keeps an {@link EntryStore} in one stream of the journal. The header names the files of an image, the first record has
  * its recent changes, and each further record has the changes of one commit. A new image replaces the whole stream.
  *
- * <p>Thread safety: one lock of the owner guards {@link #apply} and {@link #beginCommit}. Only one commit may be
+ * <p>Thread safety: one lock of the owner guards {@link #apply}, {@link #replaceRecordsNext} and {@link #beginCommit}. Only one commit may be
  * unfinished at a time, and none may follow one that has failed.
  */
 public final class EntryLog {
@@ -38,6 +38,7 @@ public final class EntryLog {
     private Changes uncommitted = new Changes();
     private List<DurableValue> named;
     private long loggedBytes;
+    private boolean replacesRecords;
 
     /**
      * Reads the stream.
@@ -78,6 +79,14 @@ public final class EntryLog {
     }
 
     /**
+     * Makes the next commit write an image, after which no record has a removed value. A store with files then has all
+     * its removals in files, where {@link EntryStore#mergeAll} finds them.
+     */
+    public void replaceRecordsNext() {
+        replacesRecords = true;
+    }
+
+    /**
      * Takes the changes so far for a commit, without blocking.
      *
      * @return commits them, and says whether this is still the owner. It blocks, and fails as {@link Journal#write} does
@@ -86,9 +95,11 @@ public final class EntryLog {
         Changes changes = uncommitted;
         uncommitted = new Changes();
         loggedBytes += RECORD_BYTES + changes.sizeBytes();
-        if (loggedBytes <= MAX_LOGGED_BYTES && store.files().equals(named))
+        if (!replacesRecords && loggedBytes <= MAX_LOGGED_BYTES && store.files().equals(named))
             return () -> write(new Transaction().add(ownership).append(stream, changes.encode()));
-        Supplier<Image> image = store.beginImage(MAX_RECENT_BYTES);
+        Supplier<Image> image =
+                store.beginImage(replacesRecords && !store.files().isEmpty() ? 0 : MAX_RECENT_BYTES);
+        replacesRecords = false;
         return () -> write(image.get());
     }
 

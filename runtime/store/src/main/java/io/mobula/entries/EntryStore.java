@@ -153,18 +153,35 @@ public final class EntryStore implements AutoCloseable {
                 0, MergeRule.count(free.stream().map(SortedFile::sizeBytes).toList()));
         if (chosen.isEmpty()) return;
         merging.addAll(chosen);
-        merges.execute(() -> merge(chosen));
+        merges.execute(() -> {
+            try {
+                merge(chosen);
+            } catch (RuntimeException failure) {
+                if (!closed)
+                    LOG.warn("Files with the state of an actor could not be merged. They stay as they are", failure);
+            }
+        });
+    }
+
+    /** Replaces all files by one without their hidden values. Blocks, and throws {@code ObjectStoreFullException} without room. */
+    public void mergeAll() throws InterruptedException {
+        List<SortedFile> all;
+        synchronized (this) {
+            while (!merging.isEmpty()) wait();
+            all = sortedFiles();
+            if (all.size() < 2) return;
+            merging.addAll(all);
+        }
+        merge(all);
     }
 
     private void merge(List<SortedFile> chosen) {
         try {
             replace(chosen, write(chosen));
-        } catch (RuntimeException failure) {
-            if (!closed)
-                LOG.warn("Files with the state of an actor could not be merged. They stay as they are", failure);
         } finally {
             synchronized (this) {
                 chosen.forEach(merging::remove);
+                notifyAll();
             }
         }
     }

@@ -42,6 +42,7 @@ final class FolderWriter {
 
     // Used by the thread alone.
     private long freeBytes = Long.MAX_VALUE;
+    private long firstErasureMillis;
     private long nextUpkeepNanos = System.nanoTime();
 
     private FolderWriter(Path folder, SpaceRule rule) {
@@ -94,6 +95,7 @@ final class FolderWriter {
                 store.recover();
             }
             FileStore disk = Files.getFileStore(folder);
+            firstErasureMillis = lock.createdMillis() + Erasure.INTERVAL.toMillis();
             opened.complete(store);
             while (!stopping || !queue.isEmpty()) {
                 int committedBytes = queue.isEmpty() ? 0 : commit(store, lock, disk);
@@ -150,10 +152,15 @@ final class FolderWriter {
         if (System.nanoTime() - nextUpkeepNanos < 0) return false;
         try {
             if (committedBytes == 0) store.catchUp();
-            if (!rule.shouldReclaim(store, freeBytes)) return false;
+            var mark = new Erasure(System.currentTimeMillis(), 0);
+            if (!rule.shouldReclaim(store, freeBytes) && !store.isErasing() && !mark.isDue(store, firstErasureMillis))
+                return false;
             try (var _ = acquire(lock)) {
                 store.takeOver();
-                if (rule.shouldReclaim(store, freeBytes)) store.reclaim(rule.stepBytes(committedBytes));
+                if (mark.isDue(store, firstErasureMillis)) {
+                    var _ = store.commit(List.of(mark.transaction()));
+                } else if (store.isErasing()) store.erase(rule.stepBytes(committedBytes));
+                else if (rule.shouldReclaim(store, freeBytes)) store.reclaim(rule.stepBytes(committedBytes));
             }
             return true;
         } catch (IOException | MobulaException e) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * One node's copy of a cluster's journal: the sum of the entries of a replicated log.
@@ -20,6 +21,9 @@ import java.util.Optional;
  * <p>Thread safety: any thread that is not interrupted. The monitor's owner is the writer of the store.
  */
 public final class JournalReplica implements Closeable {
+    /** The latest snapshot keeps the erased segments on the disk. After so many, erasing waits for the next snapshot. */
+    private static final int MAX_ERASED_PER_SNAPSHOT = 4;
+
     private final Path folder;
     private final SpaceRule rule;
     private final SegmentStore store;
@@ -86,7 +90,23 @@ public final class JournalReplica implements Closeable {
 
     /** Takes one short step to reclaim the space of deleted streams. Returns false if none was due. */
     public synchronized boolean reclaim() throws IOException {
-        return reclaim(0);
+        if (reclaim(0)) return true;
+        if (closed || !store.isErasing() || store.firstSegment() - firstSegmentOfSnapshot >= MAX_ERASED_PER_SNAPSHOT)
+            return false;
+        store.erase(rule.stepBytes(0));
+        return true;
+    }
+
+    public Optional<Erasure> lastErasure() {
+        return Erasure.lastIn(store);
+    }
+
+    /** The entry of the log that sets this mark. Empty unless it {@link Erasure#isDue is due}. */
+    public Optional<byte[]> entryIfDue(Erasure mark, long firstMillis) {
+        if (!mark.isDue(store, firstMillis)) return Optional.empty();
+        return Optional.of(
+                new WriteBatch(UUID.randomUUID(), 1, store.lastTransaction(), List.of(Optional.of(mark.transaction())))
+                        .encode());
     }
 
     /** Reclaims the space of a journal that is smaller than a segment, if most of it is dead. */

@@ -51,6 +51,8 @@ final class Segment implements Closeable {
     /** The size of the file after this process last changed it. */
     private long allocatedBytes;
 
+    private long transactionBefore;
+
     private Segment(int number, Path path) throws IOException {
         this.number = number;
         this.path = path;
@@ -116,7 +118,13 @@ final class Segment implements Closeable {
             throw JournalErrors.damaged(path, "has a damaged header");
         int format = header.getInt();
         if (format != FORMAT) throw JournalErrors.tooNew(path, format);
-        return header.getLong();
+        transactionBefore = header.getLong();
+        return transactionBefore;
+    }
+
+    /** Call it after {@link #readHeader}. */
+    boolean beginsBefore(long transaction) {
+        return transactionBefore < transaction;
     }
 
     /** Reads bytes of the file; fewer than requested only if the file ends. */

@@ -311,6 +311,17 @@ final class SegmentStore implements Closeable {
         Files.delete(Segment.path(folder, number));
     }
 
+    /** Whether a segment from before the last {@link Erasure} is left. */
+    synchronized boolean isErasing() {
+        return segments.firstEntry().getValue().beginsBefore(Erasure.lastTransaction(this));
+    }
+
+    /** Takes one step while the store {@link #isErasing}. */
+    void erase(int bytes) throws IOException {
+        if (active().beginsBefore(Erasure.lastTransaction(this))) seal();
+        else reclaim(bytes);
+    }
+
     /**
      * Adds the live items of one frame of the oldest segment to {@code copies}. Returns the length of the frame's
      * contents.

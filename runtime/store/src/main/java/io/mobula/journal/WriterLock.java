@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,11 @@ final class WriterLock implements Closeable {
     WriterLock(Path folder) throws IOException {
         file = folder.resolve("writer.lock");
         channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** The age of the journal, because nothing is ever written into the file. */
+    long createdMillis() throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
     }
 
     FileLock acquire() throws IOException {

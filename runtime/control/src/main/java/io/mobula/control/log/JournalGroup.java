@@ -45,6 +45,7 @@ final class JournalGroup implements JournalLog {
     private final Path folder;
     private final Control control;
     private final GroupWriter writer;
+    private final ErasureWriter erasures;
     private final JournalAdmin admin;
     private final JournalCoordinator coordinator;
     private final ConfirmationBatcher confirmations = new ConfirmationBatcher(() -> append(NOTHING));
@@ -64,6 +65,7 @@ final class JournalGroup implements JournalLog {
         this.folder = folderIn(control.settings().folder());
         this.control = control;
         this.writer = new GroupWriter(server, ID, health, "journal of runs in " + folder);
+        this.erasures = new ErasureWriter(writer);
         this.admin = new JournalAdmin(server, control.group(), control.settings());
         this.coordinator = new JournalCoordinator(admin, control.log()::status);
     }
@@ -232,6 +234,9 @@ final class JournalGroup implements JournalLog {
             var _ = confirmations.next();
         }
         machine(division).freeSpace(RECLAIM_LIMIT);
+        leading()
+                .ifPresent(
+                        leader -> erasures.check(leader, division.getRaftLog().getNextIndex()));
     }
 
     /** The future completes when the server has closed the group's files. */

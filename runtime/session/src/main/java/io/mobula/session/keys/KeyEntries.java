@@ -26,6 +26,7 @@ import java.util.Optional;
  *   <li>{@code C} and an id: the {@link CrashMarks}.
  *   <li>{@code E}, a time and an id: the calls to other keys that have ended, for {@link ReceiptReleases}.
  *   <li>{@code R} and an id: the {@link Receipts}.
+ *   <li>{@code X} and a time: the marks of {@link DeletedKeys}.
  * </ul>
  */
 final class KeyEntries {
@@ -37,6 +38,7 @@ final class KeyEntries {
     static final byte[] CRASH_MARKS = {'C'};
     static final byte[] ENDED_CALLS = {'E'};
     static final byte[] RECEIPTS = {'R'};
+    static final byte[] DELETION_MARKS = {'X'};
     private static final byte[] ROOT = {};
 
     private KeyEntries() {}
@@ -85,6 +87,10 @@ final class KeyEntries {
 
     static byte[] receipt(String id) {
         return EntryNames.leaf(ROOT, 'R', id);
+    }
+
+    static byte[] deletionMark(long millis) {
+        return numbered(DELETION_MARKS, millis);
     }
 
     private static byte[] numbered(byte[] letter, long number) {
@@ -136,6 +142,7 @@ final class KeyEntries {
     /** Adds the changes that delete everything of a key. */
     static void addRemoval(EntryStore store, String key, Changes changes) {
         changes.remove(state(key));
+        DeletedKeys.addMark(System.currentTimeMillis(), changes);
         store.withPrefix(timer(key, ""))
                 .flatMap(timer -> findTimer(store, key, EntryNames.text(parts(key), timer.name())).stream())
                 .forEach(timer -> changes.remove(due(timer)));

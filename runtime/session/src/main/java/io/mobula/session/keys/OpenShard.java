@@ -19,6 +19,7 @@ final class OpenShard {
     final Outbox outbox;
     final Receipts receipts;
     final CrashMarks crashes;
+    private final DeletedKeys deleted;
     private final KeyShard shard;
     private final AtomicBoolean isSending = new AtomicBoolean();
 
@@ -32,6 +33,7 @@ final class OpenShard {
         outbox = new Outbox(shard, commits, retries);
         receipts = new Receipts(shard, commits);
         crashes = new CrashMarks(shard, commits);
+        deleted = new DeletedKeys(definition.group(), commits);
     }
 
     EntryStore store() {
@@ -42,6 +44,7 @@ final class OpenShard {
     void tend() {
         answers.dropThoseOf(shard.life().isDead());
         receipts.removeExpired();
+        if (!shard.isLeaving()) deleted.tend();
         boolean hasWork = !shard.isLeaving() && (outbox.hasDueWork() || !retries.isEmpty());
         if (hasWork && isSending.compareAndSet(false, true)) Outbox.THREADS.execute(this::sendDue);
     }

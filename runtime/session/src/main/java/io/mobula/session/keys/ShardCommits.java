@@ -94,6 +94,11 @@ final class ShardCommits {
         change(changes -> changes.remove(name));
     }
 
+    /** See {@link EntryLog#replaceRecordsNext}. */
+    synchronized void replaceRecordsNext() {
+        log.replaceRecordsNext();
+    }
+
     private void writeAll() {
         while (true) {
             List<Held> answers;
@@ -130,6 +135,10 @@ final class ShardCommits {
             answers.addAll(waiting);
         }
         answers.forEach(answer -> answer.refused(cause));
+    }
+
+    synchronized boolean isClosed() {
+        return closed;
     }
 
     /** Starts no further commit. */

@@ -8,7 +8,7 @@
  * core.keys.ShardTurns} says so. Its changes go to {@code ShardCommits}. A call to another key passes {@code TurnCalls} and the {@code Outbox}, and
  * leaves an entry in the {@code Receipts} of the called shard.
  *
- * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-15 in
+ * <p>May depend on the other packages of {@code session}, and on {@code entries}. Rules: KEY-1 to KEY-16 in
  * {@code docs/protocols.md}.
  */
 @NullMarked
