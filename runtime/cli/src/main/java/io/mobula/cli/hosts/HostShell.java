@@ -96,7 +96,7 @@ final class HostShell {
             return cause; // the next copy deletes the part
         }
         return new CommandFailed(
-                "%s%nIf your disk quota is full, make ~/.mobula-hosts a link to a larger disk. Each host needs its own copy, also in a shared home folder."
+                "%s%nIf your disk quota is full, make ~/.mobula-hosts a link to a larger disk."
                         .formatted(cause.getMessage()),
                 cause);
     }

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,6 +40,10 @@ final class Installer {
 
     private final Installation own = Installation.ofThisProcess();
     private final Map<Bundle, Future<Path>> archives = new ConcurrentHashMap<>();
+
+    /** Hosts with one home folder take turns, so that the later ones can link the files of the first. */
+    private final Map<String, Lock> homes = new ConcurrentHashMap<>();
+
     private final Console console;
 
     Installer(Console console) {
@@ -59,6 +65,16 @@ final class Installer {
 
     /** Copies the bundles that the host lacks. */
     void install(HostShell host, Plan plan) throws IOException, InterruptedException {
+        Lock home = homes.computeIfAbsent(host.ask(List.of("first_in_home")).get("first"), _ -> new ReentrantLock());
+        home.lockInterruptibly();
+        try {
+            copyMissing(host, plan);
+        } finally {
+            home.unlock();
+        }
+    }
+
+    private void copyMissing(HostShell host, Plan plan) throws IOException, InterruptedException {
         Map<String, String> found = host.ask(
                 Stream.concat(Stream.of("keep_bundles"), plan.bundles.stream().map(Bundle::name))
                         .toList());

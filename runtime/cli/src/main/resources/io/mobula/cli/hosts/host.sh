@@ -45,8 +45,25 @@ describe_java() {
   done
 }
 
+# Hosts with one home folder see each other's folders, and so give the same answer.
+first_in_home() {
+  set -- ../*/bundles
+  answer first "$1"
+}
+
+# link_bundle NAME: makes hard links to the files of a host with the same home folder, which need no space or quota.
+link_bundle() {
+  for other in ../*/bundles/"$1"; do
+    if [ -d "$other" ] && [ ! -d "bundles/$1" ]; then
+      discard_bundle "$1"
+      if cp -al "$other" "bundles/$1.part" 2>/dev/null; then finish_bundle "$1"; fi
+    fi
+  done
+}
+
 # keep_bundles NAME...: deletes unfinished copies, and the other bundles from which neither node nor supervisor runs.
 keep_bundles() {
+  for wanted; do link_bundle "$wanted"; done
   used=$*
   if runs; then used="$used $(cat installation) $(tr '\0' ' ' <"/proc/$pid/cmdline")"; fi
   for bundle in bundles/*; do
@@ -75,6 +92,13 @@ put() {
   (umask 077 && printf %s "$2" >"$1.new") || fail "Cannot write $PWD/$1. Check that the disk is not full."
   mv "$1.new" "$1"
   answer changed "$1"
+}
+
+# Without lingering, systemd deletes a user's shared memory at the last logout, and may end the user's processes.
+linger() {
+  lingers=$(loginctl show-user "$(id -u)" --property Linger 2>/dev/null) || return 0
+  [ "$lingers" = Linger=no ] || return 0
+  if loginctl --no-ask-password enable-linger "$(id -u)" 2>/dev/null; then answer linger enabled; else answer linger refused; fi
 }
 
 # start ARGUMENT...: starts the supervisor's JVM, unless it runs. It gets the variables that the script `mobula` sets.

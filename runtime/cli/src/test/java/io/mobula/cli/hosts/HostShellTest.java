@@ -28,6 +28,9 @@ class HostShellTest {
     /** Keeps the table in the test's folder. */
     private static final String CRONTAB = "crontab() { if [ $1 = -l ]; then cat table; else cat >table; fi; }\n";
 
+    private static final String LOGINCTL =
+            "loginctl() { if [ $1 = show-user ]; then cat login; else [ -f allowed ] && echo Linger=yes >login; fi; }\n";
+
     @TempDir
     private Path dir;
 
@@ -52,6 +55,31 @@ class HostShellTest {
                 Set.of("java-1", "free-kib"),
                 call("keep_bundles", "java-1", "mobula-2").keySet());
         assertEquals(List.of("java-1"), List.of(dir.resolve("bundles").toFile().list()));
+    }
+
+    @Test
+    void hostsWithOneHomeShareTheFilesOfABundleAndDeleteOnlyTheirOwn() throws Exception {
+        Path ofFirst = Files.createDirectories(dir.resolve("a/bundles/java-1")).resolve("release");
+        Files.writeString(ofFirst, "25");
+        Path ofSecond = dir.resolve("b/bundles/java-1/release");
+
+        assertEquals(callIn("a", "first_in_home"), callIn("b", "first_in_home"));
+        assertEquals("present", callIn("b", "keep_bundles", "java-1").get("java-1"));
+        assertTrue(Files.isSameFile(ofFirst, ofSecond));
+
+        callIn("a", "keep_bundles", "java-2");
+        assertFalse(Files.exists(ofFirst));
+        assertEquals("25", Files.readString(ofSecond));
+    }
+
+    @Test
+    void letsTheUserLingerOnceOrSaysThatItIsRefused() throws Exception {
+        assertEquals(Map.of(), call("linger"), "the host has no systemd");
+        Files.writeString(dir.resolve("login"), "Linger=no");
+        assertEquals(Map.of("linger", "refused"), call("linger"));
+        Files.createFile(dir.resolve("allowed"));
+        assertEquals(Map.of("linger", "enabled"), call("linger"));
+        assertEquals(Map.of(), call("linger"));
     }
 
     @Test
@@ -114,10 +142,18 @@ class HostShellTest {
         return HostShell.answers(run(words));
     }
 
+    private Map<String, String> callIn(String node, String... words) throws IOException, InterruptedException {
+        return HostShell.answers(runIn(dir.resolve(node), words));
+    }
+
     private String run(String... words) throws IOException, InterruptedException {
+        return runIn(dir, words);
+    }
+
+    private String runIn(Path folder, String... words) throws IOException, InterruptedException {
         Path script = Files.writeString(
                 dir.resolve("script"),
-                CRONTAB + "printf Welcome\n" + HostShell.script(dir.toString(), List.of(List.of(words))));
+                CRONTAB + LOGINCTL + "printf Welcome\n" + HostShell.script(folder.toString(), List.of(List.of(words))));
         Process shell = new ProcessBuilder("env", "HOME=" + dir, "sh")
                 .redirectInput(script.toFile())
                 .redirectErrorStream(true)
