@@ -11,12 +11,15 @@ FROM $KUBECTL AS kubectl
 FROM $BASE AS node
 # As process 1, tini passes signals on and removes the ended processes of jobs.
 # XGBoost needs OpenMP, libgomp1. The versions are not pinned, because the distributions keep only the latest.
+# OpenShift runs the image as a user of its own choice, in group 0.
 # hadolint ignore=DL3008
 RUN apt-get update \
     && apt-get install -y --no-install-recommends libgomp1 tini \
     && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 mobula \
-    && useradd --no-log-init --uid 10001 --gid 10001 --create-home --home-dir /var/lib/mobula mobula
+    && useradd --no-log-init --uid 10001 --gid 10001 --create-home --home-dir /var/lib/mobula mobula \
+    && chgrp 0 /var/lib/mobula \
+    && chmod 775 /var/lib/mobula
 COPY --from=kubectl /bin/kubectl /usr/local/bin/kubectl
 
 ARG VERSION=0.5.0-SNAPSHOT

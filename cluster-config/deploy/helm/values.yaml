@@ -7,6 +7,9 @@ secretName: mobula
 
 clusterDomain: cluster.local
 
+# The number of the user and group of all pods. With "auto", the platform gives them one, as OpenShift demands.
+user: 10001
+
 # Longest time that a pod waits for its work to move before it stops.
 drainSeconds: 300
 # In an upgrade, the time for which a new pod must be ready before the next one stops.

@@ -61,13 +61,24 @@ resources:
     {{- merge (dict) (.Values.helperLimits | default dict) (dict "memory" "384Mi") | toYaml | nindent 4 }}
 {{- end }}
 
+{{/* The number of the pods' user, or nothing. The values of an earlier release lack it. */}}
+{{- define "mobula.user" -}}
+{{- $user := ternary .Values.user 10001 (hasKey .Values "user") -}}
+{{- if ne (toString $user) "auto" -}}
+{{- if lt (int64 $user) 1 }}{{ fail (printf "user is %v, but must be a number above 0, or auto" $user) }}{{ end -}}
+{{- int64 $user -}}
+{{- end -}}
+{{- end }}
+
 {{/* The fields that the pods of the operator and the autoscaler share. */}}
 {{- define "mobula.commandPod" -}}
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
+  {{- with include "mobula.user" . }}
+  runAsUser: {{ . }}
+  runAsGroup: {{ . }}
+  {{- end }}
   seccompProfile:
     type: RuntimeDefault
 imagePullSecrets: {{ toJson .Values.imagePullSecrets }}

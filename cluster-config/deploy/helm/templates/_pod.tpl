@@ -35,9 +35,11 @@ spec:
   terminationGracePeriodSeconds: {{ add $root.Values.drainSeconds 30 }}
   securityContext:
     runAsNonRoot: true
-    runAsUser: 10001
-    runAsGroup: 10001
-    fsGroup: 10001
+    {{- with include "mobula.user" $root }}
+    runAsUser: {{ . }}
+    runAsGroup: {{ . }}
+    fsGroup: {{ . }}
+    {{- end }}
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile:
       type: RuntimeDefault
@@ -110,6 +112,10 @@ spec:
               fieldPath: metadata.name
         - name: MOBULA_NODE_HOST
           value: $(MOBULA_NODE_NAME).{{ include "mobula.domain" $root }}
+        {{- if ne (include "mobula.user" $root) "10001" }}
+        # The image knows the home folder only for its own user.
+        - { name: HOME, value: /var/lib/mobula }
+        {{- end }}
         {{- with $steps }}
         # kubectl starts the pods of steps there.
         - { name: POD_NAMESPACE, value: {{ quote . }} }
