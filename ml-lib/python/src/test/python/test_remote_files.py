@@ -278,6 +278,31 @@ def test_a_search_in_a_folder_that_has_stayed_behind_names_the_line_of_consent(r
 
 
 @on_cluster
+def test_output_and_errors_of_a_copy_have_the_programs_paths(run):
+    script = """import joblib, mobula, os
+def show(name):
+    print(os.getcwd(), "is the folder of", joblib.func_inspect.get_func_name(show)[0])
+    open(name)
+for name in os.path.abspath("absent"), "/absent":
+    try:
+        mobula.get(mobula.remote(show).remote(name))
+    except FileNotFoundError as error:
+        print(error.filename == name, "outside the program's folder" in str(error), __file__ in str(error), flush=True)
+"""
+    lines = [line.rpartition(") ")[2] for line in run({"scripts/main.py": script}, "copy").stdout.splitlines()]
+    assert [line for line in lines if line.startswith(("True", "False"))] == ["True False True", "True True True"]
+    folder = next(line for line in lines if line.startswith("/")).partition(" ")[0]
+    assert Path(folder, ".gitignore").exists()
+    assert "/mobula/files/" not in folder
+    assert (
+        lines.count(
+            f"{folder} is the folder of {('__main__-' + folder.replace('/', '-') + '-scripts-main').split('.')}"
+        )
+        == 2
+    )
+
+
+@on_cluster
 def test_generated_programs_see_and_leave_the_folder_of_a_plain_run(run):
     script = """
         import contextlib, os, random, shutil, tempfile, mobula

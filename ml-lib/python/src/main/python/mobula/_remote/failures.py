@@ -9,6 +9,7 @@ from mobula import _raised
 from mobula._protocol import refusals
 from mobula._raised import summary
 from mobula._snapshot import by_value
+from mobula._values import moved_paths
 from mobula.exceptions import RayTaskError
 
 _OWN_FOLDERS = tuple(
@@ -17,6 +18,10 @@ _OWN_FOLDERS = tuple(
 _of_both_classes = refusals.of_both_classes
 """Pickles name it here."""
 _MAX_ITEM_CHARS = 80
+_OUTSIDE = (
+    "\nThis path lies outside the program's folder, so it means a file of that host."
+    " To send your own, move it into the folder, or use a link to it from there"
+)
 
 
 def pack(error: BaseException, *, names_line: bool = False) -> tuple[str, bytes]:
@@ -27,12 +32,15 @@ def pack(error: BaseException, *, names_line: bool = False) -> tuple[str, bytes]
     report = traceback.TracebackException.from_exception(error)
     report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDERS)]
     text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
+    if isinstance(error, FileNotFoundError) and moved_paths.is_outside_copy(str(error.filename)):
+        text += _OUTSIDE
     cause = error.cause if isinstance(error, RayTaskError) else error
     place = ""
     if names_line and report.stack:
         frame = [each for each in report.stack if each.filename == report.stack[0].filename][-1]
         place = f" ({os.path.basename(frame.filename)}, line {frame.lineno}, in {frame.name})"
-    return summary(cause) + place, pickle.dumps((summary(cause), text, _raised.pickled(cause, by_value.dumps)))
+    line, pickled = moved_paths.there(summary(cause)), moved_paths.leaving(_raised.pickled(cause, by_value.dumps))
+    return line + place, pickle.dumps((line, moved_paths.there(text), pickled))
 
 
 def of_item(name: str, index: int, item: object, raised: bytes) -> BaseException:

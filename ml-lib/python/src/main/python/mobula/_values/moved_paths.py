@@ -36,6 +36,11 @@ def there(text: str) -> str:
     return text if _folders is None else text.replace(_folders[1], _folders[0])
 
 
+def is_outside_copy(path: str) -> bool:
+    """Whether the path names a file of this node, although the program's folder is on another machine."""
+    return _folders is not None and os.path.isabs(path) and there(path) == path
+
+
 def arriving(stream: memoryview) -> memoryview | bytes:
     if _folders is None or not re.search(re.escape(_folders[0].encode()), stream):
         return stream

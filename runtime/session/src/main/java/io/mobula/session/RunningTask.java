@@ -358,7 +358,8 @@ public final class RunningTask implements TaskContext {
 
     private synchronized @Nullable TaskOutputStream openOutput(TaskOutputs outputs) {
         if (output == null)
-            output = outputs.openStream(subject.job.toString(), label()).orElse(null);
+            output = outputs.openStream(subject.job.toString(), label(), PrintedPaths.of(runtime.files()))
+                    .orElse(null);
         return output;
     }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Output stream of one task or actor call. Collects whole lines for each thread, so that the lines of two threads do not mix.
@@ -19,12 +20,14 @@ public final class TaskOutputStream {
 
     private final long number;
     private final String label;
+    private final UnaryOperator<String> shown;
     private final Consumer<Printed.Line> listener;
     private final ConcurrentHashMap<Place, Lines> lines = new ConcurrentHashMap<>();
 
-    TaskOutputStream(long number, String label, Consumer<Printed.Line> listener) {
+    TaskOutputStream(long number, String label, UnaryOperator<String> shown, Consumer<Printed.Line> listener) {
         this.number = number;
         this.label = label;
+        this.shown = shown;
         this.listener = listener;
     }
 
@@ -34,7 +37,7 @@ public final class TaskOutputStream {
     }
 
     private void printed(Std std, String text) {
-        listener.accept(new Printed.Line(std, number, label, text));
+        listener.accept(new Printed.Line(std, number, label, shown.apply(text)));
     }
 
     /** Call this when the task has ended: passes on unfinished lines as whole lines. */

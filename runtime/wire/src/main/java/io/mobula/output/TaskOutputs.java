@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -89,9 +90,14 @@ public final class TaskOutputs implements AutoCloseable {
      * @param label description of the task or actor, which is printed before each line
      */
     public Optional<TaskOutputStream> openStream(String job, String label) {
+        return openStream(job, label, UnaryOperator.identity());
+    }
+
+    /** @param shown makes the text of each line */
+    public Optional<TaskOutputStream> openStream(String job, String label, UnaryOperator<String> shown) {
         return output(job)
                 .map(output -> new TaskOutputStream(
-                        lastStreamNumber.incrementAndGet(), PrintableText.of(label), output::printed));
+                        lastStreamNumber.incrementAndGet(), PrintableText.of(label), shown, output::printed));
     }
 
     private synchronized Optional<JobOutput> output(String job) {
