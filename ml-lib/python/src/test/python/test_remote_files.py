@@ -281,7 +281,7 @@ def test_a_search_in_a_folder_that_has_stayed_behind_names_the_line_of_consent(r
 def test_output_and_errors_of_a_copy_have_the_programs_paths(run):
     script = """import joblib, mobula, os
 def show(name):
-    print(os.getcwd(), "is the folder of", joblib.func_inspect.get_func_name(show)[0])
+    print(os.getcwd(), "is the folder of", ".".join(joblib.func_inspect.get_func_name(show)[0]))
     open(name)
 for name in os.path.abspath("absent"), "/absent":
     try:
@@ -294,12 +294,7 @@ for name in os.path.abspath("absent"), "/absent":
     folder = next(line for line in lines if line.startswith("/")).partition(" ")[0]
     assert Path(folder, ".gitignore").exists()
     assert "/mobula/files/" not in folder
-    assert (
-        lines.count(
-            f"{folder} is the folder of {('__main__-' + folder.replace('/', '-') + '-scripts-main').split('.')}"
-        )
-        == 2
-    )
+    assert lines.count(f"{folder} is the folder of __main__-{folder.replace('/', '-')}-scripts-main") == 2
 
 
 @on_cluster
