@@ -38,7 +38,7 @@ def there(text: str) -> str:
 
 def is_outside_copy(path: str) -> bool:
     """Whether the path names a file of this node, although the program's folder is on another machine."""
-    return _folders is not None and os.path.isabs(path) and there(path) == path
+    return _folders is not None and os.path.isabs(path) and not f"{there(path)}/".startswith(f"{_folders[0]}/")
 
 
 def arriving(stream: memoryview) -> memoryview | bytes:

@@ -163,8 +163,14 @@ public final class EntryStore implements AutoCloseable {
         });
     }
 
+    /** Throws {@code ObjectStoreFullException} if an image would now fail for lack of room. Blocks. */
+    public void requireRoomForImage() {
+        files.requireRoom(EntryLog.MAX_LOGGED_BYTES);
+    }
+
     /** Replaces all files by one without their hidden values. Blocks, and throws {@code ObjectStoreFullException} without room. */
     public void mergeAll() throws InterruptedException {
+        LayerFiles.deleteAbandonedDrafts();
         List<SortedFile> all;
         synchronized (this) {
             while (!merging.isEmpty()) wait();

@@ -4,17 +4,26 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.code.Blob;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.DurableValues;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /** Saves layers as durable values, and sees to it that each exists until a log names it (MAP-3). Thread safety: any thread. */
 final class LayerFiles {
+    private static final String DRAFT_PREFIX = "mobula-state-";
+
+    /** No merge that still runs leaves its draft unchanged for so long. */
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(12);
+
     private final DurableValues values;
 
     /** The files that this object has saved, and that no log names yet. Only a claim protects them, for a limited time. They are in the order in which they became layers. */
@@ -30,7 +39,7 @@ final class LayerFiles {
 
     SortedFile save(Stream<Entry> sorted) {
         try {
-            Path file = Files.createTempFile("mobula-state-", ".tmp");
+            Path file = Files.createTempFile(DRAFT_PREFIX, ".tmp");
             try {
                 SortedFile.write(sorted.iterator(), file);
                 return open(values.save(new Blob.InFile(file, Files.size(file))));
@@ -43,6 +52,22 @@ final class LayerFiles {
                             + ". Free space there",
                     failure);
         }
+    }
+
+    /** Throws {@code ObjectStoreFullException} unless a file of this size can be saved now. */
+    void requireRoom(int sizeBytes) {
+        var unique = new byte[sizeBytes];
+        ThreadLocalRandom.current().nextBytes(unique);
+        values.unclaim(values.save(new Blob.InSegment(MemorySegment.ofArray(unique))));
+    }
+
+    /** Deletes the drafts that killed processes of this user have left. */
+    static void deleteAbandonedDrafts() {
+        long before = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+        File[] drafts = new File(System.getProperty("java.io.tmpdir"))
+                .listFiles((_, name) -> name.startsWith(DRAFT_PREFIX) && name.endsWith(".tmp"));
+        if (drafts != null)
+            Stream.of(drafts).filter(one -> one.lastModified() < before).forEach(File::delete);
     }
 
     /** Call it in one step with making the saved file a layer. */

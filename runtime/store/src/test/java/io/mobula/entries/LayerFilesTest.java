@@ -1,10 +1,15 @@
 package io.mobula.entries;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.error.ObjectLostException;
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.core.message.DurableValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +30,30 @@ class LayerFilesTest {
     private void logNames(Image image) {
         store.named(image.files());
         values.deleteUnless(image.files()::contains);
+    }
+
+    @Test
+    void theTestOfRoomLeavesNoFileAndFailsBeforeAnImageWould() {
+        store.requireRoomForImage();
+        values.deleteUnless(_ -> false);
+        assertEquals(0, values.count());
+
+        values.isFull = true;
+        assertThrows(ObjectStoreFullException.class, store::requireRoomForImage);
+    }
+
+    @Test
+    void mergingAllLeavesOneFileAndNoAbandonedDraft() throws Exception {
+        Path abandoned = Files.createTempFile("mobula-state-", ".tmp");
+        Files.setLastModifiedTime(abandoned, FileTime.fromMillis(0));
+        for (int name = 0; name < 3; name++) logNames(imageWithNewFile(name));
+
+        store.mergeAll();
+        logNames(store.beginImage(0).get());
+
+        assertEquals(1, values.count());
+        assertEquals(3, store.withPrefix(new byte[0]).count());
+        assertFalse(Files.exists(abandoned));
     }
 
     @Test

@@ -58,6 +58,10 @@ final class MemoryValues implements DurableValues {
         return MemorySegment.ofArray(bytes);
     }
 
+    int count() {
+        return files.size();
+    }
+
     void expireClaims() {
         claimed.clear();
     }

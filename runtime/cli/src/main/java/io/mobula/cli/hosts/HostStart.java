@@ -23,7 +23,6 @@ final class HostStart {
     private final Inventory.Host host;
     private HostFacts.State state;
     private boolean hasNewSettings;
-    private String linger = "";
 
     /** Looks at the host, and fails if it cannot have a node. */
     HostStart(HostShell shell, Installer installer, Inventory before) throws IOException, InterruptedException {
@@ -69,7 +68,6 @@ final class HostStart {
         call.addAll(List.of(HostSupervisor.class.getName(), NodeMain.class.getName(), host.name()));
         String script = HostShell.script(facts.folder().toString(), List.of(call));
         shell.put(Map.of(HostSupervisor.INSTALLATION, plan.installation().text(), START_SCRIPT, script));
-        linger = shell.ask(List.of("linger")).getOrDefault("linger", "");
         shell.run(List.of("sh", START_SCRIPT));
     }
 
@@ -91,16 +89,8 @@ final class HostStart {
         return state == HostFacts.State.JOINED;
     }
 
-    /** A change of the user's account, or a command that the user must still run. */
+    /** The command that the user must still run, because the node was left running. */
     Optional<String> advice() {
-        if (linger.equals("enabled"))
-            return Optional.of(
-                    host.name()
-                            + " now keeps your processes and their shared memory after a logout. `loginctl disable-linger` there undoes this.");
-        if (linger.equals("refused"))
-            return Optional.of(
-                    host.name()
-                            + " may end the node, or delete the shared memory of tasks, at your last logout. Ask its administrator for `loginctl enable-linger` for your user.");
         if (!facts.runs()) return Optional.empty();
         if (!facts.installation().equals(Optional.of(plan.installation())))
             return Optional.of(

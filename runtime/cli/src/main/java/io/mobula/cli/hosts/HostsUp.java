@@ -102,6 +102,7 @@ public final class HostsUp {
     }
 
     private void start(HostGroup group, Inventory inventory) throws InterruptedException {
+        step(group, "keep the node after a logout", this::linger);
         step(group, "start the node", host -> starts.get(host).start(settings, inventory));
         long startNanos = System.nanoTime();
         if (!haveJoined(group)) console.line("  Waiting for the nodes to join the cluster");
@@ -110,6 +111,16 @@ public final class HostsUp {
             Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
             step(group, "start the node", host -> starts.get(host).poll(waited, JOIN_LIMIT));
         }
+    }
+
+    private void linger(HostShell host) throws InterruptedException {
+        String outcome = host.ask(List.of("linger")).get("linger");
+        if (outcome == null) return;
+        console.line(
+                "  " + host.name() + ": "
+                        + (outcome.equals("enabled")
+                                ? "your processes and their shared memory now outlast a logout. `loginctl disable-linger` there undoes this"
+                                : "your last logout may end the node, or delete the shared memory of tasks. Ask its administrator to run `loginctl enable-linger` for your user"));
     }
 
     /** A new cluster needs all its hosts. An existing one must be able to start without a lost host, so it needs only a majority of its control nodes. */

@@ -72,6 +72,7 @@ final class Installer {
         } finally {
             home.unlock();
         }
+        requireJavaRuns(host, plan.installation);
     }
 
     private void copyMissing(HostShell host, Plan plan) throws IOException, InterruptedException {
@@ -95,7 +96,6 @@ final class Installer {
         long sentBytes = 0;
         for (Bundle bundle : missing) sentBytes += send(host, bundle);
         console.line("  " + host.name() + ": copied " + Figures.bytes(sentBytes));
-        requireJavaRuns(host, plan.installation);
     }
 
     /** @param settings the output of {@code java -XshowSettings:properties} for each Java of the host */

@@ -6,8 +6,10 @@ import io.mobula.journal.Erasure;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -23,10 +25,17 @@ final class DeletedKeys {
     private static final byte[] NO_VALUE = {};
 
     /** A rewrite needs room for a second copy of its shard, so a process does one at a time. */
-    private static final AtomicBoolean IS_REWRITING = new AtomicBoolean();
+    private static final Executor REWRITER = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            Threads.daemon("mobula-erase").factory());
 
     private final GroupName group;
     private final ShardCommits commits;
+    private volatile long pausedUntilMillis;
 
     DeletedKeys(GroupName group, ShardCommits commits) {
         this.group = group;
@@ -40,38 +49,40 @@ final class DeletedKeys {
 
     /** Starts a rewrite on another thread, if one is due. */
     void tend() {
-        long dueMillis = System.currentTimeMillis() - Erasure.INTERVAL.toMillis();
-        boolean isDue = marks().limit(1).anyMatch(mark -> KeyEntries.numberIn(mark.name()) <= dueMillis);
-        if (isDue && IS_REWRITING.compareAndSet(false, true))
-            Threads.daemon("mobula-erase").start(() -> rewrite(KeyEntries.deletionMark(dueMillis + HOUR_MILLIS)));
+        long nowMillis = System.currentTimeMillis();
+        long dueMillis = nowMillis - Erasure.INTERVAL.toMillis();
+        if (nowMillis < pausedUntilMillis
+                || marks().limit(1).noneMatch(mark -> KeyEntries.numberIn(mark.name()) <= dueMillis)) return;
+        pausedUntilMillis = nowMillis + HOUR_MILLIS;
+        REWRITER.execute(() -> {
+            try {
+                if (!commits.isClosed()) rewrite(KeyEntries.deletionMark(dueMillis + HOUR_MILLIS));
+            } catch (InterruptedException | RuntimeException failure) {
+                if (!commits.isClosed())
+                    LOG.warn(
+                            "Could not erase the deleted keys of the {}: {}. Trying again in an hour",
+                            group,
+                            failure.toString());
+            }
+        });
     }
 
     private Stream<Entry> marks() {
         return commits.store().withPrefix(KeyEntries.DELETION_MARKS);
     }
 
-    /** @param retry the mark for the next attempt. It is saved first, because a rewrite without room ends the shard's life */
-    private void rewrite(byte[] retry) {
-        try {
-            commits.change(changes -> {
-                marks().forEach(mark -> changes.remove(mark.name()));
-                changes.put(retry, NO_VALUE);
-            });
-            commit();
-            commits.replaceRecordsNext();
-            commit();
-            commits.store().mergeAll();
-            commits.removeLater(retry);
-            commit();
-        } catch (InterruptedException | RuntimeException failure) {
-            if (!commits.isClosed())
-                LOG.warn(
-                        "Could not erase the deleted keys of the {}: {}. Trying again in an hour",
-                        group,
-                        failure.toString());
-        } finally {
-            IS_REWRITING.set(false);
-        }
+    /** @param unfinished stands for the present marks meanwhile, so that a further deletion keeps its own */
+    private void rewrite(byte[] unfinished) throws InterruptedException {
+        commits.store().requireRoomForImage(); // a commit without room would end the shard's life, and fail its calls
+        commits.change(changes -> {
+            marks().forEach(mark -> changes.remove(mark.name()));
+            changes.put(unfinished, NO_VALUE);
+        });
+        commits.replaceRecordsNext();
+        commit();
+        commits.store().mergeAll();
+        commits.removeLater(unfinished);
+        commit();
     }
 
     private void commit() {
