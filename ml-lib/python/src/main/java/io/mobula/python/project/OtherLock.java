@@ -124,7 +124,7 @@ record OtherLock(String name) {
         return name.find() ? normal(name.group(1)) : "";
     }
 
-    private static String normal(String name) {
+    static String normal(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[-_.]+", "-");
     }
 }

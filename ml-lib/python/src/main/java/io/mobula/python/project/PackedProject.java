@@ -91,7 +91,7 @@ public record PackedProject(String code, Environment environment, List<String> p
             Surroundings around = Surroundings.of(project, variables);
             SortedMap<String, Archive.File> files =
                     ProjectFiles.read(project, leftOut, around.ignored(), System.err::println);
-            return new Draft(project, project, files).finish(interpreter, variables, program);
+            return new Draft(project, project, files, InstalledPackages.NONE).finish(interpreter, variables, program);
         } catch (IOException failure) {
             throw ProjectFiles.refusal(project, failure.toString());
         } catch (InterruptedException stopped) {
@@ -106,7 +106,7 @@ public record PackedProject(String code, Environment environment, List<String> p
      *
      * @param packages the folder in which the search for requirements begins
      */
-    record Draft(Path project, Path packages, SortedMap<String, Archive.File> files) {
+    record Draft(Path project, Path packages, SortedMap<String, Archive.File> files, InstalledPackages installed) {
         PackedProject finish(Optional<String> interpreter, Map<String, String> variables, ProgramEnvironment program)
                 throws IOException, InterruptedException {
             files.remove(Environment.LOCK);
@@ -123,6 +123,7 @@ public record PackedProject(String code, Environment environment, List<String> p
             var resolving = new TreeMap<>(near);
             if (wanted.isPresent() && program.files().containsKey(ProgramEnvironment.VERSION_FILE))
                 add(ProgramEnvironment.VERSION_FILE, program.files(), resolving);
+            if (!installed.isEmpty()) resolving.put(Environment.LOCK, installed.asEarlierLock());
             Optional<Requirements.Lock> lock = resolve(wanted, resolving, place, variables);
             Map<String, byte[]> added = lock.isPresent() ? program.files() : program.filesWithoutRequirements();
             for (String name : added.keySet())

@@ -3,6 +3,7 @@ package io.mobula.python.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ProgramFiles;
+import io.mobula.python.PythonException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,17 +43,33 @@ public record ProgramInterpreter(Path own, String installation) {
      */
     public static Path collect(ProgramSetup setup, Optional<PackedProject> locked, Path folder)
             throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of(
-                locked.isPresent() ? locked.get().prepare().interpreter().toString() : setup.interpreter(),
-                "-I",
-                setup.collectingScript()));
-        if (locked.isPresent()) command.add("--own-first");
+        Optional<Path> built = locked.isPresent() ? build(locked.get(), setup) : Optional.empty();
+        var command = new ArrayList<>(
+                List.of(built.map(Path::toString).orElseGet(setup::interpreter), "-I", setup.collectingScript()));
+        if (built.isPresent()) command.add("--own-first");
         command.addAll(setup.packageFolders());
         command.add(folder.toString());
         Output output = run(command);
         if (!output.hasSucceeded)
             throw new IOException("the program's packages cannot be listed:\n" + String.join("\n", output.lines));
         return folder;
+    }
+
+    /** Nodes keep what they get, so the program's packages do not stand in while an index is only out of reach. */
+    private static Optional<Path> build(PackedProject locked, ProgramSetup setup)
+            throws IOException, InterruptedException {
+        try {
+            return Optional.of(locked.prepare().interpreter());
+        } catch (PythonException unbuilt) {
+            if (!setup.onlyLacksPackages() || Uv.lackedAccess(unbuilt)) throw unbuilt;
+            noteOwnPackages(unbuilt);
+            return Optional.empty();
+        }
+    }
+
+    static void noteOwnPackages(PythonException cause) {
+        System.err.println("mobula: " + cause.getMessage());
+        System.err.println("mobula: Workers get this program's own packages after all, and lack those that it lacks");
     }
 
     /** Empty if there is none, and no copy can be made or run. */
@@ -64,9 +81,10 @@ public record ProgramInterpreter(Path own, String installation) {
     }
 
     /** For a lock in the place of the installation. A node with uv builds the environment itself, which spares the laptop's link. */
-    Optional<Path> copyIfWithoutUv(ProgramSetup setup, ProgramFiles files) throws IOException, InterruptedException {
-        boolean needsCopy =
-                Uv.onPath("uv", System.getenv()).isEmpty() && setup.platform().equals(Environment.platform());
+    Optional<Path> copyIfNotBuilt(ProgramSetup setup, ProgramFiles files, boolean hasFailedBuild)
+            throws IOException, InterruptedException {
+        boolean needsCopy = (hasFailedBuild || !RequirementsCheck.hasUv())
+                && setup.platform().equals(Environment.platform());
         return needsCopy ? copy(files, List.of()) : Optional.empty();
     }
 

@@ -55,13 +55,18 @@ public final class ProgramPack {
 
     private final Places places;
     private final Set<Path> leftOut;
+    private final InstalledPackages installed;
     private final boolean holdsOtherThings;
     private final List<Found> found = new ArrayList<>();
     private final List<String> sharedFolders = new ArrayList<>();
     private final Set<Path> openFolders = new HashSet<>();
 
-    /** @param leftOut the files that travel in another way */
-    public ProgramPack(Places places, Set<Path> leftOut) throws IOException {
+    /**
+     * @param leftOut the files that travel in another way
+     * @param installed its versions hold where the requirements leave a choice
+     */
+    public ProgramPack(Places places, Set<Path> leftOut, InstalledPackages installed) throws IOException {
+        this.installed = installed;
         this.places = places;
         this.leftOut = leftOut;
         holdsOtherThings = ProgramRoot.isShared(places.top);
@@ -114,7 +119,7 @@ public final class ProgramPack {
 
     /**
      * Packs the project with the lock of its requirements. Empty if they cannot be meant for the program, because they
-     * have no solution or no build for its minor version of Python.
+     * have no solution or no build for its minor version of Python. Also empty after any failure, if they only add packages.
      */
     public Optional<PackedProject> packRequired(String python, ProgramSetup setup)
             throws IOException, InterruptedException {
@@ -128,6 +133,10 @@ public final class ProgramPack {
                 return Optional.of(project);
             }
         } catch (PythonException unfit) {
+            if (setup.onlyLacksPackages()) {
+                ProgramInterpreter.noteOwnPackages(unfit);
+                return Optional.empty();
+            }
             if (Uv.lackedAccess(unfit)) throw unfit;
             System.err.println("mobula: " + unfit.getMessage());
         }
@@ -172,7 +181,7 @@ public final class ProgramPack {
                                 data,
                                 sharedFolders)
                         .toFile());
-        return new PackedProject.Draft(places.top, packages, files)
+        return new PackedProject.Draft(places.top, packages, files, installed)
                 .finish(interpreter, System.getenv(), ProgramEnvironment.of(own));
     }
 

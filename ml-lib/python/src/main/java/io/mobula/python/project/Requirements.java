@@ -229,9 +229,11 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
     }
 
     private String[] arguments(SortedMap<String, Archive.File> files, String python) {
+        // `export` would not read the versions of an earlier lock.
+        boolean keepsVersions = files.containsKey(Environment.LOCK) && !isLocked(files);
         var words = new ArrayList<>(
-                switch (name) {
-                    case LIST -> List.of("pip", "compile", "--universal", LIST);
+                switch (keepsVersions ? LIST : name) {
+                    case LIST -> List.of("pip", "compile", "--universal", "./" + name);
                     case PYPROJECT -> List.of("export", "--no-default-groups", "--no-emit-project");
                     default -> List.of("export", "--script", "./" + name);
                 });

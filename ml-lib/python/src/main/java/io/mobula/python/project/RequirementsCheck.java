@@ -20,6 +20,14 @@ public final class RequirementsCheck {
 
     private RequirementsCheck() {}
 
+    public enum Result {
+        MET,
+        /** The requirements allow each installed version, but name further packages. */
+        LACKS_PACKAGES,
+        /** They name another version, or have a lock. */
+        UNMET
+    }
+
     /** @param file the requirements, or the lock if they have none of their own */
     private record Found(Path file, Optional<OtherLock> otherLock) {}
 
@@ -32,17 +40,17 @@ public final class RequirementsCheck {
     }
 
     /**
-     * Also true if the project names none, and without uv, which could not build another environment either.
+     * They are also met if the project names none, and without uv, which could not build another environment either.
      *
      * @param folders from {@link #folders}
      */
-    public static boolean areMet(List<Path> folders, Optional<Path> script, String interpreter)
+    public static Result of(List<Path> folders, Optional<Path> script, String interpreter, InstalledPackages installed)
             throws IOException, InterruptedException {
         Optional<Found> found = findIn(folders.getFirst());
         if (found.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get()))
             found = Optional.of(new Found(script.get(), Optional.empty()));
         for (Path outer : folders.subList(1, folders.size())) if (found.isEmpty()) found = findIn(outer);
-        if (found.isEmpty()) return true;
+        if (found.isEmpty()) return Result.MET;
         Path file = found.get().file;
         Optional<OtherLock> lock = found.get().otherLock;
         Path shown = lock.map(one -> file.resolveSibling(one.name()))
@@ -52,13 +60,12 @@ public final class RequirementsCheck {
             if (System.getenv("MOBULA_JOB") == null)
                 System.err.println(
                         "mobula: Workers get this program's packages. To compare them with " + shown + ", install uv");
-            return true;
+            return Result.MET;
         }
         var uv = new Uv(System.getenv(), "The requirements are not met", _ -> {});
         Path top = file.resolveSibling("");
         try (var scratch = ProcessGroup.open()) {
-            var words = new ArrayList<>(List.of("pip", "install", "--check", "--offline", "--break-system-packages"));
-            words.addAll(List.of("--python", interpreter, "-r"));
+            List<String> words = checkIn(interpreter);
             if (lock.isPresent()) {
                 OtherLock.Lists lists = lock.get()
                         .convert(top, top.relativize(file).toString(), Optional.of(interpreter), uv, scratch.folder());
@@ -66,11 +73,32 @@ public final class RequirementsCheck {
                         List.of(lists.wanted().toString(), "-c", lists.pins().toString()));
             } else words.add(exact(file, uv, scratch.folder()).toString());
             var _ = uv.run(top, words.toArray(String[]::new));
-            return true;
+            return Result.MET;
         } catch (PythonException notMet) {
             System.err.println(
                     "mobula: This program's packages do not meet " + shown
                             + ", so workers get the versions that it names. To send only your own, install or correct that file");
+            boolean isList = lock.isEmpty() && file.toString().endsWith(".txt");
+            return isList && allows(installed, file, interpreter, uv) ? Result.LACKS_PACKAGES : Result.UNMET;
+        }
+    }
+
+    /** uv's arguments, before the file. */
+    private static List<String> checkIn(String interpreter) {
+        return new ArrayList<>(List.of(
+                "pip", "install", "--check", "--offline", "--break-system-packages", "--python", interpreter, "-r"));
+    }
+
+    private static boolean allows(InstalledPackages installed, Path list, String interpreter, Uv uv)
+            throws IOException, InterruptedException {
+        try (var scratch = ProcessGroup.open()) {
+            String text = new String(Files.readAllBytes(exact(list, uv, scratch.folder())), UTF_8);
+            List<String> words = checkIn(interpreter);
+            words.add(Files.writeString(scratch.folder().resolve("installed.txt"), installed.linesAbout(text))
+                    .toString());
+            var _ = uv.run(list.resolveSibling(""), words.toArray(String[]::new));
+            return true;
+        } catch (PythonException otherVersion) {
             return false;
         }
     }

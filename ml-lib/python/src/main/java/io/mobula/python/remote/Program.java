@@ -3,6 +3,7 @@ package io.mobula.python.remote;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
+import io.mobula.python.project.InstalledPackages;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.NodeView;
@@ -79,7 +80,7 @@ public record Program(
         if (project.isPresent()) return project.get();
         ProgramSetup setup = live().setup();
         ProgramPack.Places places = live().places(Path.of(folder), setup.ownFolders());
-        return live().packed(() -> pack(new ProgramPack(places, Set.of()), setup.files()));
+        return live().packed(() -> pack(new ProgramPack(places, Set.of(), setup.installed()), setup.files()));
     }
 
     /** If the program sends its packages, a lock only serves the nodes that cannot use them. */
@@ -92,6 +93,10 @@ public record Program(
                     + (RequirementsCheck.hasUv() ? ". " + noLock.getMessage() : ", unless you install uv here"));
             return files.pack(Optional.of("python3"), own);
         }
+    }
+
+    InstalledPackages installed() {
+        return LiveProgram.find(id).map(live -> live.setup().installed()).orElse(InstalledPackages.NONE);
     }
 
     boolean isEmbedded() {
@@ -155,6 +160,16 @@ public record Program(
 
     @Override
     public Launch prepare() throws IOException, InterruptedException {
+        try {
+            return launch();
+        } catch (PythonException unbuilt) {
+            Optional<LiveProgram> live = LiveProgram.find(id);
+            if (installation.isPresent() || live.isEmpty() || !live.get().doWithoutBuild(unbuilt)) throw unbuilt;
+            return launch();
+        }
+    }
+
+    private Launch launch() throws IOException, InterruptedException {
         Path own = Path.of(interpreter);
         if (isEmbedded()) return new Launch(own, Path.of(folder), List.of(), Map.of(), ProgramSettings.NONE);
         Optional<NodeView> view = view();

@@ -38,16 +38,22 @@ final class ProgramStart implements AutoCloseable {
         folder = Path.of(settings.text("folder"));
         ProgramSetup told = ProgramSetup.ofThisMachine(settings.mapOf("setup", String.class));
         Path working = path("workingFolder").orElseThrow();
-        setup = told.withFolders(top(settings), working.toRealPath());
-        LiveProgram live = LiveProgram.register(setup);
         Optional<String> address = settings.findText("address");
         boolean followsFiles =
                 address.isPresent() && !FileOffer.Mode.in(System.getenv()).equals(Optional.of(FileOffer.Mode.OFF));
+        RequirementsCheck.Result requirements = followsFiles
+                ? RequirementsCheck.of(
+                        foldersWithLocks(settings), path("script"), settings.text("ownInterpreter"), told.installed())
+                : RequirementsCheck.Result.MET;
+        setup = told.withFolders(top(settings), working.toRealPath()).with(requirements);
+        LiveProgram live = LiveProgram.register(setup);
         Optional<PackedProject> fixed = Optional.empty();
         if (address.isPresent() && !followsFiles)
             fixed = Optional.of(
                     PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
-        else if (followsFiles) fixed = withRequiredPackages(live);
+        else if (requirements != RequirementsCheck.Result.MET)
+            fixed = new ProgramPack(live.places(folder, setup.ownFolders()), Set.of(), setup.installed())
+                    .packRequired(settings.text("python"), setup);
         boolean sendsPackages = followsFiles && fixed.isEmpty();
         program = new Program(
                 setup.id(),
@@ -78,14 +84,6 @@ final class ProgramStart implements AutoCloseable {
                 settings.findText("namedFolder").map(Path::of),
                 Path.of(settings.text("folder")),
                 Path.of(settings.text("workingFolder")));
-    }
-
-    /** Empty if workers get the program's own packages. */
-    private Optional<PackedProject> withRequiredPackages(LiveProgram live) throws IOException, InterruptedException {
-        if (RequirementsCheck.areMet(foldersWithLocks(settings), path("script"), settings.text("ownInterpreter")))
-            return Optional.empty();
-        return new ProgramPack(live.places(folder, setup.ownFolders()), Set.of())
-                .packRequired(settings.text("python"), setup);
     }
 
     /** Empty if every node may have the program's environment variables. */

@@ -42,7 +42,8 @@ public record ScriptSource(
             throws IOException, InterruptedException {
         Set<Path> leftOut = given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet());
         PackedProject project = program.pack(
-                        new ProgramPack(places(program, given), leftOut), given.mapOf("files", byte[].class))
+                        new ProgramPack(places(program, given), leftOut, program.installed()),
+                        given.mapOf("files", byte[].class))
                 .withPreload(given.texts("preload"));
         if (program.followsFiles() && given.flag("outlivesProgram")) LeaveOnNodes.run(session, program);
         var versions = new TreeMap<>(given.mapOf("versions", String.class));

@@ -50,6 +50,7 @@ class EnvironmentsTest extends ProjectFolders {
 
     private static final String POETRY = "[tool.poetry.dependencies]\npython = \"^3.10\"\ngreet = \"%s\"\n";
     private static final String POETRY_LOCK = "[[package]]\nname = \"greet\"\nversion = \"%s\"\n";
+    private static final InstalledPackages GREET = InstalledPackages.of(List.of("3.12", "greet-1.0+cpu.dist-info"));
     private final Map<String, String> variables = new HashMap<>(System.getenv());
     private final List<String> progress = new CopyOnWriteArrayList<>();
 
@@ -196,10 +197,55 @@ class EnvironmentsTest extends ProjectFolders {
 
     /** Checks the environment of a packed project against the present files. */
     private boolean check(PackedProject project) throws Exception {
-        return RequirementsCheck.areMet(
+        return check(project, InstalledPackages.NONE) == RequirementsCheck.Result.MET;
+    }
+
+    private RequirementsCheck.Result check(PackedProject project, InstalledPackages installed) throws Exception {
+        return RequirementsCheck.of(
                 RequirementsCheck.folders(folder.resolve("ml/scripts"), folder.resolve("ml")),
                 Optional.empty(),
-                prepare(project).interpreter().toString());
+                prepare(project).interpreter().toString(),
+                installed);
+    }
+
+    private PackedProject packWithGreetInstalled() throws Exception {
+        Path project = folder.resolve("ml");
+        var files = ProjectFiles.read(
+                project, Set.of(), Surroundings.of(project, variables).ignored(), _ -> {});
+        return new PackedProject.Draft(project, project, files, GREET)
+                .finish(Optional.empty(), variables, ProgramEnvironment.ofUpload(project));
+    }
+
+    @Test
+    void theProgramsVersionHoldsWhereTheRequirementsLeaveAChoice() throws Exception {
+        wheel("2.0");
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet\""));
+        assertEquals("1.0", installed(packWithGreetInstalled()));
+        write("ml/pyproject.toml", PYPROJECT.formatted("\"greet>1\""));
+        assertEquals("2.0", installed(packWithGreetInstalled()));
+        Files.delete(folder.resolve("ml/pyproject.toml"));
+
+        write("ml/uv.toml", "no-index = true\nfind-links = [\"wheels\"]");
+        write("ml/main.py", "# /// script\n# dependencies = [\"greet\"]\n# ///\n");
+        assertEquals("1.0", installed(packWithGreetInstalled()));
+        write("ml/pyproject.toml", POETRY.formatted("*"));
+        assertEquals("1.0", installed(packWithGreetInstalled()));
+        write("ml/requirements.txt", "greet");
+        assertEquals("1.0", installed(packWithGreetInstalled()));
+    }
+
+    @Test
+    void aMissingPackageIsToldFromAnotherVersion() throws Exception {
+        write("ml/requirements.txt", LOCAL + "greet");
+        PackedProject project = pack("ml");
+
+        write("ml/requirements.txt", "Greet>=1 # any\nabsent==1.0 \\\n  --hash=sha256:00\ngit+file:///nowhere\n");
+        assertEquals(RequirementsCheck.Result.LACKS_PACKAGES, check(project, GREET));
+        for (String other : List.of("absent\ngreet==2.0", "Greet >1", "greet[all]>1", "-r more.txt")) {
+            write("ml/requirements.txt", other);
+            write("ml/more.txt", "greet==2.0");
+            assertEquals(RequirementsCheck.Result.UNMET, check(project, GREET), other);
+        }
     }
 
     @Test

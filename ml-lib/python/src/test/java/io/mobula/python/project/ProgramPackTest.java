@@ -22,7 +22,8 @@ class ProgramPackTest {
     Path copy;
 
     private ProjectLayout unpack() throws Exception {
-        PackedProject packed = new ProgramPack(new ProgramPack.Places(project, project, project, List.of()), Set.of())
+        PackedProject packed = new ProgramPack(
+                        new ProgramPack.Places(project, project, project, List.of()), Set.of(), InstalledPackages.NONE)
                 .pack(Optional.of("python3"), Map.of());
         Archive.write(Archive.read(packed.archive().bytes()), copy);
         return ProjectLayout.in(copy).orElseThrow();
