@@ -173,6 +173,17 @@ public record RegisteredWorkflows(RunClient client) {
                         FormField.of(entry.registration().takesInput() ? FormField.Type.ANY : FormField.Type.NOTHING));
     }
 
+    /**
+     * An input that the user has given in place of those of triggers. If the workflow's input has known fields, it gets
+     * the ones that it lacks from the triggers, which would otherwise fall back to their defaults.
+     */
+    public String completeInput(String workflow, String given, List<String> ofTriggers) {
+        String complete = InputFields.complete(given, ofTriggers);
+        if (complete.equals(given) || find(workflow).isEmpty())
+            return complete; // only the preview of a file asks before it is registered
+        return inputForm(workflow).type() == FormField.Type.RECORD ? complete : given;
+    }
+
     /** Like {@link #checkInput(String, String)}, for a registration that was read already. */
     public void checkInput(Entry entry, String json) {
         // An early release has stored no description, except that a workflow takes no input.

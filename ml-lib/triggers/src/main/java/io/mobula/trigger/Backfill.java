@@ -132,7 +132,7 @@ public final class Backfill {
         return new Backfill(settings.target, settings.range, settings.only, runs, settings.inputJson);
     }
 
-    /** The input of all runs. Default: that of the trigger, or none. */
+    /** The input of all runs. Default: that of the trigger, or none. The fields that a record lacks come from the trigger. */
     public Backfill inputJson(String json) {
         return new Backfill(
                 settings.target,

@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.log.Streams;
 import io.mobula.run.refresh.RefreshJob;
@@ -170,9 +171,22 @@ public final class Backfills {
         Selection chosen = settings.range() instanceof Backfill.Dates dates
                 ? days(dates, assets.getFirst())
                 : new Selection(Optional.empty(), Optional.empty(), keys);
-        Optional<String> input = settings.inputJson().or(() -> trigger.flatMap(TriggerDefinition::inputJson));
+        Optional<String> input = input(settings, trigger);
         return Optional.of(BackfillRefresh.of(
                 client, workflow, new RefreshRequest(assets, chosen, input, settings.concurrency())));
+    }
+
+    private Optional<String> input(Backfill.Settings settings, Optional<TriggerDefinition> trigger) {
+        if (settings.inputJson().isEmpty() || trigger.isEmpty())
+            return settings.inputJson().or(() -> trigger.flatMap(TriggerDefinition::inputJson));
+        String workflow = trigger.get().workflow();
+        boolean isOfAllSchedules =
+                settings.range() instanceof Backfill.Partitions && workflow.equals(settings.target());
+        List<String> usual = isOfAllSchedules
+                ? new WantedFacts(client.journal()).input(workflow).jsons()
+                : trigger.get().inputJson().stream().toList();
+        return Optional.of(new RegisteredWorkflows(client)
+                .completeInput(workflow, settings.inputJson().get(), usual));
     }
 
     private static Selection days(Backfill.Dates dates, String asset) {
@@ -201,9 +215,7 @@ public final class Backfills {
                             + " workflow. " + new TriggerStore(client.journal()).advice(workflow)
                             + ", and `mobula runs workflows` lists the workflows");
         ZoneId zone = registered.requireStartable(workflow).zone();
-        String input = settings.inputJson()
-                .or(() -> trigger.flatMap(TriggerDefinition::inputJson))
-                .orElse("null");
+        String input = input(settings, trigger).orElse("null");
 
         BackfillItems items = switch (settings.range()) {
             case Backfill.Partitions(List<String> names) -> new BackfillItems.Partitions(names);

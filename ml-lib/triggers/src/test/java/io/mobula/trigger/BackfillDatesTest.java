@@ -3,6 +3,7 @@ package io.mobula.trigger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.log.ExpiredRuns;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.RunSummary;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,30 @@ class BackfillDatesTest {
                 backfills
                         .await(backfills.start(Backfill.ofDates(name, FIRST, FIRST.plusDays(1))), _ -> {})
                         .succeeded());
+    }
+
+    record Load(Optional<String> target, Optional<Boolean> full) {}
+
+    @Test
+    void aGivenInputKeepsTheOtherFieldsOfTheTrigger() throws InterruptedException {
+        Workflow<Load, String> load = Workflow.durable(
+                "load", Load.class, (_, input) -> input.target.orElse("test") + " " + input.full.orElse(false));
+        rig.triggers.set(
+                Trigger.cron("nightly", "0 2 * * *", ZoneId.of("UTC")),
+                load,
+                new Load(Optional.of("prod"), Optional.empty()));
+        Backfills backfills = Backfills.on(rig.program);
+
+        var _ = backfills.await(
+                backfills.start(Backfill.ofDates("load", FIRST, FIRST).inputJson("{\"full\": true}")), _ -> {});
+        var _ = rig.triggers.fire("nightly", "{\"full\": true}");
+
+        var registered = new RegisteredWorkflows(rig.client);
+        assertEquals(
+                List.of(true, true),
+                rig.runs(load).stream()
+                        .map(run -> registered.hasInput(run.id(), "{\"target\": \"prod\", \"full\": true}"))
+                        .toList());
     }
 
     private static Backfill missing(String name) {

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetRecipe;
@@ -95,8 +96,10 @@ public final class Refreshes {
         if (assets.isEmpty()) return new LinkedHashMap<>();
         var after = new AssetReader(store.journal(), client.now());
         edit.assumeIn(after);
-        return explain(
-                plan(refresh, request(refresh.request, assets, after.wanted().input(workflow.name())), edit::assumeIn));
+        return explain(plan(
+                refresh,
+                request(refresh.request, assets, workflow.name(), after.wanted().input(workflow.name())),
+                edit::assumeIn));
     }
 
     private static SequencedMap<Job, List<String>> explain(RefreshPlan plan) {
@@ -128,11 +131,14 @@ public final class Refreshes {
                 ? asked.assets()
                 : recipes.of(name).stream().map(AssetRecipe::asset).toList();
         if (assets.isEmpty()) return asked;
-        return request(asked, assets, new WantedFacts(store.journal()).input(producer.orElse(name)));
+        String workflow = producer.orElse(name);
+        return request(asked, assets, workflow, new WantedFacts(store.journal()).input(workflow));
     }
 
-    private static RefreshRequest request(RefreshRequest asked, List<String> assets, MadeWith.Wanted scheduled) {
+    private RefreshRequest request(
+            RefreshRequest asked, List<String> assets, String workflow, MadeWith.Wanted scheduled) {
         Optional<String> input = asked.inputJson()
+                .map(given -> new RegisteredWorkflows(client).completeInput(workflow, given, scheduled.jsons()))
                 .or(() -> Optional.of(scheduled.jsons())
                         .filter(usual -> usual.size() == 1)
                         .map(List::getFirst));

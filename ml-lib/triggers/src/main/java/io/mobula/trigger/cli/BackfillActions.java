@@ -62,7 +62,7 @@ record BackfillActions(Console console) {
             @Option(
                             names = "--input",
                             paramLabel = "JSON",
-                            description = "The input of all runs. Default: that of the schedule.")
+                            description = "The input of all runs. The fields that it lacks come from the schedule.")
                     Optional<String> input,
             @Option(
                             names = "--zone",

@@ -99,9 +99,13 @@ public final class Starter {
     }
 
     /** Starts a run as if the trigger had a cause now, also if it is paused. */
-    public Firing fire(String name, Optional<String> inputJson) {
+    public Firing fire(String name, Optional<String> given) {
         while (true) {
             StoredTrigger trigger = new TriggerStore(client.journal()).require(name);
+            Optional<String> inputJson = given.map(json -> workflows.completeInput(
+                    trigger.definition().workflow(),
+                    json,
+                    trigger.definition().inputJson().stream().toList()));
             workflows.checkInput(
                     trigger.definition().workflow(),
                     inputJson.or(trigger.definition()::inputJson).orElse("null"));
