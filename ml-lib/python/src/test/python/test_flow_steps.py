@@ -79,6 +79,17 @@ def test_a_called_workflow_adds_its_steps_to_the_run(java, run):
     assert [ask[1]["name"] for ask in java.asks] == ["inner"]
 
 
+@pytest.mark.parametrize("off", [None, False])
+def test_a_cache_is_inherited_until_it_is_turned_off(java, run, off):
+    run(
+        "cached = w.options(cache=1, cache_keys=['v1'], retry=5)\n"
+        f"cached.options(cache={off}).task('a', add)\n"
+        "cached.options(cpus=2).task('b', add)"
+    )
+    inherited = {"retries": 5, "cpus": 2, "cacheMillis": 1000, "cacheKeys": ["v1"]}
+    assert [given_options(ask) for ask in java.asks] == [{"retries": 5}, inherited]
+
+
 def test_options_add_up_and_leave_the_earlier_steps_object_alone(java, run):
     run(
         "slow = w.options(retry=5, timeout=timedelta(hours=1), retry_delay=0.25, where='zone=a')\n"

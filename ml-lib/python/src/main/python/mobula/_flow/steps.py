@@ -5,7 +5,7 @@ import threading
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta, timezone
 from os import PathLike
-from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, TypeVar
+from typing import Any, Concatenate, Generic, Literal, NoReturn, ParamSpec, TypeVar
 
 from mobula._flow import failures, options
 from mobula._flow.changed_globals import ChangedGlobals
@@ -17,6 +17,7 @@ from mobula._values.values import data
 P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
+_INHERITED: Any = ...
 
 
 class Steps:
@@ -46,7 +47,7 @@ class Steps:
         where: str | None = None,
         concurrency: int | None = None,
         return_exceptions: bool | None = None,
-        cache: Seconds | None = None,
+        cache: Seconds | Literal[False] | None = _INHERITED,
         cache_keys: Sequence[str] | None = None,
         cache_files: Sequence[str | PathLike[str]] | None = None,
         env: Mapping[str, str] | None = None,
@@ -60,18 +61,24 @@ class Steps:
         Args:
             return_exceptions: a map runs all items, and has the exception in the place of each one that fails.
             cache: for how long any run reuses the result, if the project, the arguments and the variables are equal.
+                None or False turns off the cache of these steps.
             cache_keys: further texts that must be equal, such as the version of a table.
             cache_files: the absolute paths of files or folders whose contents must be equal.
             env: environment variables. They are stored with the run, so they must hold no password.
             secrets: for each further variable, the name of a secret from `mobula secret set`.
         """
-        given = options.checked({name: value for name, value in locals().items() if name != "self"})
+        named = {name: value for name, value in locals().items() if name != "self" and value is not _INHERITED}
+        earlier = self._options
+        if cache is None or cache is False:
+            del named["cache"]
+            earlier = {name: value for name, value in earlier.items() if not name.startswith("cache")}
+        given = options.checked(named)
         self._check_thread()
         if retries is not None:
             if retry is not None:
                 raise ValueError("The option retries is an earlier spelling of retry. Give only retry")
             given["retry"] = given.pop("retries")
-        changed = Steps(self.run_id, options.merged(self._options, given), self._changed)
+        changed = Steps(self.run_id, options.merged(earlier, given), self._changed)
         changed._handles = self._handles
         return changed
 

@@ -93,6 +93,11 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
         return change(policy -> policy.with(TaskOptions.of(new TaskOptions.Caching(cache.age(), cache.keys()))));
     }
 
+    /** Turns off the cache of a block around this step. A task within this step may still have its own. */
+    public S noCache() {
+        return change(policy -> policy.with(TaskOptions.of(TaskOptions.Caching.OFF)));
+    }
+
     /**
      * Declares a file or a folder that the step reads, so that its contents belong to the key of the {@link #cache}. On
      * a cluster all nodes must see the same file at this path. If it is missing, the step runs without its cache. When it

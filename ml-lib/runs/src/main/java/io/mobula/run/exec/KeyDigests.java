@@ -14,7 +14,7 @@ import java.util.UUID;
  */
 public record KeyDigests(String whole, String declared) {
     public static KeyDigests of(Scope scope, Policy policy, TaskCode.Saved code) {
-        TaskOptions options = policy.tasks().within(scope.options);
+        TaskOptions options = policy.tasks().inScopeWith(scope.options);
         if (options.cache().isEmpty() && options.files().isEmpty()) return new KeyDigests("", "");
         try {
             var call = new CacheKey.Call(code.method(), code.arguments(), options.files());

@@ -268,7 +268,7 @@ public final class Scope {
 
     public Scope with(TaskOptions more) {
         Scope copy = at(path);
-        copy.options = more.within(options);
+        copy.options = more.inScopeWith(options);
         return copy;
     }
 

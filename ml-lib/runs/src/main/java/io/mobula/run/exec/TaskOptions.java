@@ -51,6 +51,9 @@ public record TaskOptions(
      * @param keys further texts that belong to the key of a result
      */
     public record Caching(Duration age, List<String> keys) {
+        /** Turns off the cache that a step would inherit. */
+        public static final Caching OFF = new Caching(Duration.ofMillis(-1), List.of());
+
         /** The keys of a block hold for its tasks, also for those that have an age of their own. */
         private Caching within(Optional<Caching> outer) {
             return outer.isEmpty() ? this : new Caching(age, joined(outer.get().keys, keys));
@@ -134,6 +137,12 @@ public record TaskOptions(
 
     TaskOptions withoutCache() {
         return new TaskOptions(amounts, priority, Optional.empty(), atMostOnce, poolKey, afterFailure, files);
+    }
+
+    /** The options that hold within a scope. They never have {@link Caching#OFF}. */
+    TaskOptions inScopeWith(TaskOptions outer) {
+        TaskOptions all = within(outer);
+        return all.cache.filter(one -> one.age.isNegative()).isPresent() ? all.withoutCache() : all;
     }
 
     boolean stopsAfterFailure() {

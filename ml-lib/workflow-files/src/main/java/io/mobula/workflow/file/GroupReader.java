@@ -100,13 +100,14 @@ record GroupReader(FileContext file) {
     Step block(YamlNode node, StepOptions options, VisibleNames around) {
         VisibleNames names = options.namesWithin(around);
         Problems problems = file.problems();
+        VisibleNames ofHandlers = names.withoutCache(); // an alert or a cleanup must happen in each run
         Optional<Step> onFailure = problems.read(
-                node, "on-failure", steps -> group(steps, Optional.empty(), names.inner("failure", FAILURE)));
+                node, "on-failure", steps -> group(steps, Optional.empty(), ofHandlers.inner("failure", FAILURE)));
         // The item of a map may have this name, and keeps it.
         boolean hasOutcome = names.find(OUTCOME)
                 .map(outer -> outer.shape().equals(OutcomeFields.SHAPE))
                 .orElse(true);
-        VisibleNames lastNames = hasOutcome ? names.inner(OUTCOME, OutcomeFields.SHAPE) : names.inner();
+        VisibleNames lastNames = hasOutcome ? ofHandlers.inner(OUTCOME, OutcomeFields.SHAPE) : ofHandlers.inner();
         Optional<Step> last = problems.read(node, "finally", steps -> group(steps, Optional.empty(), lastNames));
         boolean readsOutcome = lastNames.hasRead(OUTCOME);
         Optional<AfterFailure> afterFailure = afterFailure(node);

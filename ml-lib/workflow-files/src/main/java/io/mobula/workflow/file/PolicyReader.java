@@ -44,6 +44,8 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
     /** Returns options of the same class as it gets. */
     interface Change extends BiFunction<GraphPolicies<?>, Outs, GraphPolicies<?>> {}
 
+    static final Change NO_CACHE = (options, _) -> (GraphPolicies<?>) options.noCache();
+
     /** The change for each of the keys that the mapping has. */
     Map<String, Change> read(YamlNode owner) {
         var changes = new TreeMap<String, Change>();
@@ -141,6 +143,7 @@ record PolicyReader(ValueReader values, ProgramLoader classes) {
     }
 
     private Change cache(YamlNode node) {
+        if (node.isSingle() && Boolean.FALSE.equals(node.typed())) return NO_CACHE;
         if (!node.isMapping()) return set(Cache.forTime(node.duration()), Policies::cache);
         values.problems().allow(node, List.of("for", "keys", "files"));
         Duration age = node.get("for").duration();

@@ -54,7 +54,8 @@ record StepOptions(String name, Start start, Map<String, PolicyReader.Change> po
 
     /** The names for the work of this step, which know of its cache. */
     VisibleNames namesWithin(VisibleNames outer) {
-        return policies.containsKey("cache") ? outer.withCache() : outer;
+        PolicyReader.Change cache = policies.get("cache");
+        return cache == null ? outer : cache.equals(PolicyReader.NO_CACHE) ? outer.withoutCache() : outer.withCache();
     }
 
     GraphTask task(Outs outs) {

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -106,7 +107,9 @@ record StepReader(FileContext file, VisibleNames names) {
         YamlNode node = field.value();
         Optional<Verb> found = Verb.find(key);
         YamlNode main = node.get(key);
-        StepOptions ofTask = options.orElse(file.defaults());
+        var defaults = new TreeMap<>(file.defaults());
+        if (!names.takesDefaultCache()) defaults.remove("cache");
+        StepOptions ofTask = options.orElse(defaults);
         VisibleNames within = (found.isEmpty() ? ofTask : options).namesWithin(names);
         boolean hasPartition =
                 found.map(Verb::hasBody).orElse(true) && options.assets().mayHavePartition();

@@ -224,7 +224,10 @@ final class WorkflowReader {
     private Metadata metadata(YamlNode root) {
         return problems.change(
                 Metadata.NONE, root, List.of("description", "labels", "owners"), (before, key) -> switch (key) {
-                    case "description" -> before.withDescription(root.get(key).text());
+                    case "description" ->
+                        root.get(key).text().isBlank()
+                                ? before
+                                : before.withDescription(root.get(key).text());
                     case "labels" -> withLabels(before, root.get(key));
                     default ->
                         before.withOwners(root.get(key).items().stream()

@@ -7,7 +7,7 @@ required: [name, steps]
 additionalProperties: false
 properties:
   name: {$ref: "#/definitions/text", description: The name under which the workflow is registered and started.}
-  description: {$ref: "#/definitions/text", description: Says what the workflow is for.}
+  description: {$ref: "#/definitions/scalar", description: Says what the workflow is for.}
   labels:
     description: Select workflows, their runs and their triggers.
     type: object
@@ -106,8 +106,9 @@ properties:
         additionalProperties: {type: number, minimum: 0, description: The amount of the resource with this name.}
       priority: &priority {enum: [low, normal, high], description: Waiting steps with a higher priority start first.}
       cache: &cache
-        description: Reuses a result of any run with the same code and values for this time.
+        description: Reuses a result of any run with the same code and values for this time. With false, the step inherits no cache.
         oneOf:
+          - {const: false}
           - &time {$ref: "#/definitions/time"}
           - type: object
             required: [for]

@@ -304,6 +304,38 @@ class FileRunsTest extends RunningFileTests {
         assertEquals(StepStatus.State.SUCCEEDED, stateOfStep(file, Map.of("a", "1", "b", "1")));
     }
 
+    @Test
+    void handlersAndStepsWithFalseInheritNoCache() {
+        String file = """
+                name: job
+                description:
+                defaults: {cache: 1d}
+                steps:
+                  usual: {command: [echo, a]}
+                  off: {command: [echo, b], cache: false}
+                  outer:
+                    cache: 1h
+                    steps:
+                      group:
+                        cache: false
+                        steps:
+                          inner: {command: [echo, c]}
+                          own: {command: [echo, d], cache: 1h}
+                finally:
+                  clean: {command: [echo, e]}
+                """;
+        start(file, Map.of()).result(LIMIT);
+        Run<Object> again = start(file, Map.of());
+        again.result(LIMIT);
+        assertEquals(
+                List.of("main/outer/group/own", "main/usual"),
+                again.steps().stream()
+                        .filter(step -> step.state() == StepStatus.State.CACHED)
+                        .map(StepStatus::path)
+                        .sorted()
+                        .toList());
+    }
+
     private Printed runWithRecords(int factor) {
         Path source = write("Shop.java", """
                 package shop;

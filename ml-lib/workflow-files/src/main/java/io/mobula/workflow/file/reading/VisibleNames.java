@@ -57,6 +57,8 @@ public final class VisibleNames implements Names {
 
     /** Whether a cache applies to all steps here. */
     private boolean isCached;
+    /** Whether the tasks here get the cache of the file's defaults. */
+    private boolean takesDefaultCache;
     /** Whether a step here or further in has a cache. */
     private boolean containsCache;
     /** Whether a file that runs here or further in has a cached step. */
@@ -68,6 +70,7 @@ public final class VisibleNames implements Names {
         this.outer = outer;
         this.file = file;
         isCached = outer.isPresent() && outer.get().isCached;
+        takesDefaultCache = outer.isEmpty() || outer.get().takesDefaultCache;
     }
 
     public static VisibleNames root(FileZone zone, Set<String> allSteps) {
@@ -97,6 +100,18 @@ public final class VisibleNames implements Names {
         VisibleNames inner = inner();
         inner.isCached = true;
         return inner;
+    }
+
+    /** These names, for steps that inherit no cache. */
+    public VisibleNames withoutCache() {
+        VisibleNames inner = inner();
+        inner.isCached = false;
+        inner.takesDefaultCache = false;
+        return inner;
+    }
+
+    public boolean takesDefaultCache() {
+        return takesDefaultCache;
     }
 
     /** Whether a cache applies to any of the steps that were read with these names. */
