@@ -86,11 +86,11 @@ final class LongPolls {
         Runnable withoutNews = () -> poll.complete(nothingNew.get());
         open.add(withoutNews);
         Future<?> end = loop.schedule(withoutNews, LONGEST_SECONDS, TimeUnit.SECONDS);
-        var _ = poll.whenComplete((_, _) -> {
+        // Callers get a later stage, because a thread that runs one dependent of `poll` may also run this one.
+        return poll.whenComplete((_, _) -> {
             end.cancel(false);
             open.remove(withoutNews);
             among.removeIf(CompletableFuture::isDone);
         });
-        return poll;
     }
 }
