@@ -18,7 +18,7 @@ from mobula._protocol.caller import WorkerConnection, ask
 from mobula._settings import checksums
 from mobula._snapshot.code_hash import project_roots
 from mobula._values.plain import for_any_language, for_python, is_json
-from mobula._worker import folders, hook
+from mobula._worker import folders, hook, reads
 from mobula._worker.targets import resolve
 
 _LISTS = ("pyproject.toml", "requirements.txt")
@@ -53,17 +53,17 @@ def _project_folder() -> Path:
     return Path(folders.current or ".").resolve()
 
 
-def attempt_task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
+def attempt_task(target: str, is_watched: bool, arguments: tuple[Any, ...], *item: object) -> object:
     """Sends an exception to Java as a pickle, before it fails the call as usual."""
     try:
-        return task(target, arguments, *item)
+        return task(target, arguments, *item, is_watched=is_watched)
     except Exception as error:
         with contextlib.suppress(RuntimeError):  # in a forked process
             ask("raised", failures.pack(error))
         raise
 
 
-def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
+def task(target: str, arguments: tuple[Any, ...], *item: object, is_watched: bool = False) -> object:
     """The arguments are those by position, and those by name.
 
     Two more may follow: the globals that the workflow has changed, and the function if it travels by value.
@@ -73,11 +73,15 @@ def task(target: str, arguments: tuple[Any, ...], *item: object) -> object:
     function = remote_functions.unwrapped(resolve(target))[0] if by_value is None else by_value
     if not isinstance(changed, StepChanges):
         checksums.refuse_other_values(changed, _project_folder())
+    if is_watched:
+        reads.name_paths((item, arguments[:2], by_value))
     result = hook.around(function)(*item, *arguments[0], **arguments[1])
     if inspect.iscoroutine(result):
         import asyncio
 
         result = asyncio.run(result)
+    if is_watched:
+        reads.note_result(result)
     return for_python(result)
 
 

@@ -4,17 +4,21 @@ import inspect
 import os
 from typing import Any
 
-from mobula._worker import hook, ignored
+from mobula._worker import hook, ignored, reads
 from mobula._worker.targets import resolve
 
 
-def run(target: str, folder: str, arguments: dict[str, Any]) -> Any:
+def run(target: str, folder: str, arguments: dict[str, Any], is_watched: bool = False) -> Any:
     """Calls the function in the step's own copy of the project's folder."""
     os.chdir(folder)
     ignored.guard(folder)
+    if is_watched:
+        reads.name_paths(arguments)
     result = hook.around(resolve(target))(**arguments)
     if inspect.iscoroutine(result):
         import asyncio
 
-        return asyncio.run(result)
+        result = asyncio.run(result)
+    if is_watched:
+        reads.note_result(result)
     return result

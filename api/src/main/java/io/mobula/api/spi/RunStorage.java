@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.util.Collection;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
@@ -133,6 +134,9 @@ public interface RunStorage {
 
     /** The SHA-256 hash of a file. It is read only if it has changed since this user's programs last hashed it. */
     String hashFile(Path file) throws IOException;
+
+    /** Watches these folders, without those within them. Empty if this system cannot tell which files are opened. */
+    Optional<ReadWatch> watchReads(Collection<Path> folders);
 
     /** Whether this is the storage of an embedded program, with which all its work ends. */
     boolean isEmbedded();

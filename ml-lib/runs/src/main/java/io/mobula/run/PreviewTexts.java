@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
@@ -161,7 +162,11 @@ final class PreviewTexts {
                         .orElse("");
         return switch (task.map(PreviewNotes.Due::cache).orElse(PreviewNotes.Cache.UNUSED)) {
             case UNUSED -> "run: " + why;
-            case HIT -> "take its result from the cache";
+            case HIT -> {
+                List<String> unseen = task.orElseThrow().unseen();
+                yield "take its result from the cache"
+                        + (unseen.isEmpty() ? "" : "; Mobula cannot see " + StoredFingerprint.sentence(unseen));
+            }
             case MISS ->
                 "run: " + why + "; "
                         + StepView.missNote(task.flatMap(PreviewNotes.Due::miss).orElseThrow());

@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
@@ -20,10 +21,10 @@ import java.util.Optional;
  * @param files the contents of its source files by their paths, the main file first; nothing for a program
  */
 public record StoredWorkflow(
-        Registration registration, RunCommand.Define code, Value fingerprint, Value files, List<AssetRecipe> recipes) {
+        Registration registration, RunCommand.Define code, Value fingerprint, Value files, RecipeStore.Recipes recipes) {
     /** The record that only the stream of a version has. */
     @StoredRecord(21)
-    public record Sources(@Field(1) Value files, @Field(2) List<AssetRecipe> recipes) {}
+    public record Sources(@Field(1) Value files, @Field(2) List<AssetRecipe> recipes, @Field(3) ProjectDigests project) {}
 
     public Registration.Version version() {
         return registration.version().orElseThrow();
@@ -41,7 +42,7 @@ public record StoredWorkflow(
     /** Replaces the stream of the version. */
     void writeVersion(Transaction change, String stream) {
         begin(change, stream).keep(stream, files.saved().files());
-        RecordJournal.append(change, stream, new Sources(files, recipes));
+        RecordJournal.append(change, stream, new Sources(files, recipes.all(), recipes.project()));
         RecordJournal.append(change, stream, code);
     }
 
@@ -67,6 +68,6 @@ public record StoredWorkflow(
                 RecordCodec.read(records.getLast(), RunCommand.Define.class),
                 RecordCodec.read(records.get(1), Value.class),
                 sources.files(),
-                sources.recipes());
+                new RecipeStore.Recipes(sources.recipes(), sources.project()));
     }
 }

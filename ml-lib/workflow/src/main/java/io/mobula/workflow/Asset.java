@@ -105,9 +105,9 @@ public class Asset {
         return Optional.ofNullable(maxAge);
     }
 
-    TaskAssets.Output output(Supplier<String> codeHash) {
+    TaskAssets.Output output(Supplier<String> codeHash, String settings) {
         return new TaskAssets.Output(
-                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash), partitionSet());
+                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash), partitionSet(), settings);
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.mobula.workflow;
 
+import io.mobula.run.cache.CacheIdentity;
+import io.mobula.run.cache.ProjectCall;
+import io.mobula.api.spi.ValueDigest;
+import java.util.HexFormat;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
@@ -35,6 +39,8 @@ final class BodyValues {
     /** The parts of a command or a request in a graph. They are the code of its step, and a retry may change them. */
     private final List<@Nullable Object> recipe = new ArrayList<>(0);
 
+    private final List<ProjectCall> foreignCode = new ArrayList<>(0);
+
     BodyValues(UserBody code) {
         this.code = code;
         collect(code.body(), code.isWired() && isLibraryBody(code.body()));
@@ -54,8 +60,10 @@ final class BodyValues {
         for (int i = 0; i < values.length; i++) {
             Object value = values[i];
             if (value instanceof Serializable inner && Body.isBody(inner)) collect(Body.of(inner), isRecipe);
-            else if (value instanceof ForeignCode foreign) recipe.add(foreign.version());
-            else if (isRecipe && !(value instanceof WiredOut)) recipe.add(value);
+            else if (value instanceof ForeignCode foreign) {
+                recipe.add(foreign.version());
+                if (foreign instanceof ProjectCall call) foreignCode.add(call);
+            } else if (isRecipe && !(value instanceof WiredOut)) recipe.add(value);
             else held.add(new Held(body, i, value));
         }
     }
@@ -66,8 +74,19 @@ final class BodyValues {
         for (long set : sets(scope, values).keySet()) order += set;
         var contents = new ArrayList<Long>(values.size());
         for (Digest value : values) contents.add(value.contents());
-        return new StepArguments(
-                recipe.isEmpty() ? overridesHash(values) : scope.digest(recipe).contents(), order, contents);
+        if (recipe.isEmpty()) return new StepArguments(overridesHash(values), order, contents);
+        Digest whole = scope.digest(recipe);
+        boolean hasProject = !foreignCode.isEmpty() || whole.classes().stream().anyMatch(CacheIdentity.class::isAssignableFrom);
+        return new StepArguments(whole.contents(), order, contents, hasProject ? reached(scope) : 0);
+    }
+
+    /** The digest of the recipe, in which each project has only the part that counts. */
+    private long reached(Scope scope) {
+        ValueDigest digest = scope.values()
+                .digest(
+                        List.of(recipe, foreignCode),
+                        part -> part instanceof CacheIdentity value ? value.inCacheKey() : part);
+        return HexFormat.fromHexDigitsToLong(digest.sha256(), 0, 2 * Long.BYTES);
     }
 
     Collection<Integer> setSizes(Scope scope) {

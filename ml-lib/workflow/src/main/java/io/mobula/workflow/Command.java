@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.Secret;
 import io.mobula.api.Task;
 import io.mobula.api.resource.Bytes;
@@ -297,6 +298,7 @@ public record Command(
         /** @param folders the parts of the program's folder that the reader needs */
         Result call(List<String> folders, CommandRun.FolderReader afterSuccess)
                 throws IOException, InterruptedException {
+            ReadTracker.find().ifPresent(reads -> BodyPaths.name(command, command.files, reads));
             Optional<StepFiles> step = StepFiles.find();
             String occasion = StepContext.occasion();
             if (step.isEmpty())

@@ -144,7 +144,7 @@ record DeclaredAssets(
 
     List<TaskAssets.Output> outputs(Body body) {
         return produces.stream()
-                .map(asset -> asset.output(() -> codeHash(body)))
+                .map(asset -> asset.output(() -> codeHash(body), settings(asset)))
                 .toList();
     }
 
@@ -165,11 +165,29 @@ record DeclaredAssets(
                                 new TreeMap<>(command.files()),
                                 (out, file) -> out.text(HexFormat.of().formatHex(file)));
         }
+        addPartitionRules(code);
+        return StoredVersion.digest(code);
+    }
+
+    /** See {@link TaskAssets.Output#settings}. */
+    private String settings(Asset asset) {
+        var all = new HashInput().optional(asset.statedCodeVersion(), HashInput::text);
+        addPartitionRules(all);
+        return StoredVersion.digest(all);
+    }
+
+    /** Empty if the step has no such rules, or states the version of its code. */
+    Optional<String> partitionRules(Asset asset) {
+        var rules = new HashInput();
+        addPartitionRules(rules);
+        return rules.isEmpty() || asset.statedCodeVersion().isPresent() ? Optional.empty() : Optional.of(rules.sha256());
+    }
+
+    private void addPartitionRules(HashInput code) {
         if (!mappings.isEmpty()) code.map(mappings, (hash, mapping) -> mapping.addTo(hash));
         if (partitions().orElse(null) instanceof Periods periods)
             code.constant(periods.unit()).text(periods.zone().normalized().getId());
         byFile().ifPresent(files -> code.text(files.toString()));
-        return StoredVersion.digest(code);
     }
 
     /** The texts beside captured code count too, because they name the part of it that runs. */

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.FactNames;
@@ -142,6 +143,11 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
         @Override
         public Collection<Integer> setSizes(Scope scope) {
             return user.setSizes(scope);
+        }
+
+        @Override
+        public ProjectDigests projectDigests() {
+            return user.projectDigests();
         }
 
         @Override

@@ -23,7 +23,7 @@ public final class Fingerprint {
     static ValueText texts(Function<WiredOut<?>, String> outs) {
         return new ValueText(part -> switch (part) {
             case WiredOut<?> out -> new ValueText.Verbatim(outs.apply(out));
-            case Asset asset -> asset.output(() -> "");
+            case Asset asset -> asset.output(() -> "", "");
             default -> part;
         });
     }

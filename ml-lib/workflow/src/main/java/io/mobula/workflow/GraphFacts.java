@@ -1,5 +1,8 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
+import java.util.Optional;
+import io.mobula.api.spi.Body;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.exec.TaskOptions;
 import io.mobula.run.log.StoredFingerprint;
@@ -28,6 +31,7 @@ final class GraphFacts {
     private final List<Out<?>> awaited = new ArrayList<>();
 
     private @Nullable Fingerprint fingerprint;
+    private boolean mayReuseWork;
 
     void step(Graph.Node node, NodeOptions options) {
         String path = node.path();
@@ -65,11 +69,34 @@ final class GraphFacts {
     /** A property that belongs to the graph. */
     void setting(String path, String name, Object value) {
         noted.add(new Noted(path, name, false, value));
+        mayReuseWork |= value instanceof DeclaredAssets || value instanceof Workflow || isCache(value);
     }
 
     /** Code, or the values that a step reads. */
     void code(String path, String name, Object value) {
         noted.add(new Noted(path, name, true, value));
+    }
+
+    private static boolean isCache(Object setting) {
+        return setting instanceof Optional<?> given
+                && given.orElse(null) instanceof TaskOptions.Caching cache
+                && !cache.age().isNegative();
+    }
+
+    /** Whether the graph has a cache or assets, or an inner workflow that may have them. */
+    boolean mayReuseWork() {
+        return mayReuseWork;
+    }
+
+    ProjectDigests projectDigests() {
+        return noted.stream()
+                .filter(Noted::isCode)
+                .map(one -> switch (one.value) {
+                    case Body body -> UserBody.projectDigests(body);
+                    case Workflow<?, ?> inner -> inner.program().projectDigests();
+                    default -> ProjectDigests.NONE;
+                })
+                .reduce(ProjectDigests.NONE, ProjectDigests::and);
     }
 
     List<Noted> noted() {

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.cache.CapturedCode;
@@ -51,15 +52,25 @@ final class GraphProducers {
 
     private record Output(String step, String asset) {}
 
+    /** See {@link ProducerFacts#reached}. */
+    private enum Form {
+        WHOLE_PROJECTS,
+        REACHED
+    }
+
+    private record Key(Form form, String step, String name) {}
+
     private final GraphFacts facts;
     private final SliceGraph links;
     private final AssetFlow assets;
     private final Map<Output, Asset> outputs = new LinkedHashMap<>();
     private final Map<String, Supplier<Map<String, List<ProducerFacts>>>> innerWorkflows = new LinkedHashMap<>();
     private final Map<Output, ProducerFacts> known = new HashMap<>();
+    private final Map<Output, String> partitionRules = new HashMap<>();
+    private final Map<String, Set<String>> stepsBefore = new HashMap<>();
     private final Map<String, Described> derived = new HashMap<>();
     private final Map<String, List<GraphFacts.Noted>> bySteps = new HashMap<>();
-    private final Map<List<String>, Described> described = new HashMap<>();
+    private final Map<Key, Described> described = new HashMap<>();
     private @Nullable Subgraph root;
     private @Nullable Upstream upstream;
 
@@ -69,8 +80,10 @@ final class GraphProducers {
         this.assets = assets;
     }
 
-    void addOutput(String step, Asset asset) {
-        outputs.put(new Output(step, asset.name()), asset);
+    void addOutput(String step, Asset asset, Optional<String> rules) {
+        var output = new Output(step, asset.name());
+        outputs.put(output, asset);
+        rules.ifPresent(digest -> partitionRules.put(output, digest));
     }
 
     void addWorkflow(String step, WorkflowProgram inner) {
@@ -83,7 +96,17 @@ final class GraphProducers {
 
     /** The scope in which a producing step runs. */
     synchronized Scope scopeOf(String step, Scope scope) {
-        return scope.producing(asset -> of(new Output(step, asset)), !upstream().isResultUsed(step));
+        return scope.producing(asset -> of(new Output(step, asset)), before(step), !upstream().isResultUsed(step));
+    }
+
+    /** The scope in which an inner workflow runs. */
+    synchronized Scope scopeOfWorkflow(String step, Scope scope) {
+        return scope.inWorkflow((asset, inner) -> around(step, asset, inner), before(step));
+    }
+
+    /** The steps without assets whose work reaches this one. */
+    private Set<String> before(String step) {
+        return stepsBefore.computeIfAbsent(step, _ -> upstream().of(step, "").before());
     }
 
     /** The steps that produce each asset, in the order of the wiring. */
@@ -98,7 +121,7 @@ final class GraphProducers {
     }
 
     /** Adds to the facts of an inner workflow's asset those of the step that runs that workflow. */
-    synchronized ProducerFacts around(String step, String asset, ProducerFacts inner) {
+    private synchronized ProducerFacts around(String step, String asset, ProducerFacts inner) {
         return inner.within(collect(
                 new Output(step, asset),
                 name -> AROUND.contains(name)
@@ -120,10 +143,34 @@ final class GraphProducers {
      * @param codeVersion stands for the body of that step
      */
     private ProducerFacts collect(Output output, Predicate<String> ofOwnStep, Optional<String> codeVersion) {
+        var inputs = new HashSet<ProducerFacts.Input>();
+        StoredFingerprint whole = collect(Form.WHOLE_PROJECTS, output, ofOwnStep, codeVersion, inputs);
+        // Such a step keeps the outputs of earlier runs, whose reads are not known.
+        boolean isByFile = Optional.ofNullable(outputs.get(output))
+                .flatMap(Asset::byFile)
+                .isPresent();
+        return new ProducerFacts(
+                output.step,
+                whole,
+                inputs.stream()
+                        .sorted(Comparator.comparing(ProducerFacts.Input::name))
+                        .toList(),
+                isByFile
+                        ? Optional.empty()
+                        : Optional.of(collect(Form.REACHED, output, ofOwnStep, codeVersion, inputs)));
+    }
+
+    private StoredFingerprint collect(
+            Form form,
+            Output output,
+            Predicate<String> ofOwnStep,
+            Optional<String> codeVersion,
+            Set<ProducerFacts.Input> inputs) {
         Upstream.Steps steps = upstream().of(output.step, output.asset);
         var found = new ArrayList<Fact>();
-        var inputs = new HashSet<ProducerFacts.Input>();
-        add(output.step, "", ofOwnStep, found, inputs);
+        add(form, output.step, "", ofOwnStep, found, inputs);
+        if (form == Form.REACHED && partitionRules.containsKey(output))
+            found.add(new Fact("", "rule for partitions", true, ValueText.hash(partitionRules.get(output))));
         codeVersion.ifPresent(version -> {
             found.removeIf(fact ->
                     fact.name().equals(StoredFingerprint.BODY) || fact.name().startsWith("file "));
@@ -135,24 +182,20 @@ final class GraphProducers {
         for (String step : others) {
             boolean isWhole = steps.before().contains(step);
             Predicate<String> chosen = name -> AROUND.contains(name) || (isWhole && WITHIN.contains(name));
-            add(step, upstream().name(step), chosen, found, inputs);
+            add(form, step, upstream().name(step), chosen, found, inputs);
             // A branch notes the result of each side under the path of that side.
             for (String side : isWhole ? List.of("/then", "/else") : List.<String>of())
-                add(step + side, upstream().name(step) + side, "result"::equals, found, inputs);
+                add(form, step + side, upstream().name(step) + side, "result"::equals, found, inputs);
         }
-        return new ProducerFacts(
-                output.step,
-                limited(found),
-                inputs.stream()
-                        .sorted(Comparator.comparing(ProducerFacts.Input::name))
-                        .toList());
+        return limited(found);
     }
 
     private void add(
-            String step, String shownAs, Predicate<String> chosen, List<Fact> found, Set<ProducerFacts.Input> inputs) {
+            Form form, String step, String shownAs, Predicate<String> chosen, List<Fact> found, Set<ProducerFacts.Input> inputs) {
         for (GraphFacts.Noted noted : bySteps.getOrDefault(step, List.of())) {
-            if (!chosen.test(noted.name())) continue;
-            Described value = described.computeIfAbsent(List.of(step, noted.name()), _ -> describe(noted));
+            boolean isDeclared = form == Form.REACHED && noted.name().equals("files") && chosen.test(StoredFingerprint.BODY);
+            if (!chosen.test(noted.name()) && !isDeclared) continue;
+            Described value = described.computeIfAbsent(new Key(form, step, noted.name()), _ -> describe(form, noted));
             found.add(new Fact(shownAs, noted.name(), true, ValueText.hash(value.text)));
             value.files.forEach(
                     (file, hash) -> found.add(new Fact(shownAs, "file " + PrintableText.of(file), true, hash)));
@@ -166,20 +209,25 @@ final class GraphProducers {
         return new StoredFingerprint(all.subList(0, MAX_FACTS)).withDigest("a further file or earlier step", rest);
     }
 
-    private Described describe(GraphFacts.Noted noted) {
+    private Described describe(Form form, GraphFacts.Noted noted) {
         if (noted.value() instanceof Workflow<?, ?> inner)
             return describe(inner.fingerprint().hash());
         if (noted.name().equals("steps of the result") && noted.value() instanceof Set<?> steps)
             return describe(
                     steps.stream().map(id -> upstream().name(id.toString())).collect(Collectors.toSet()));
-        return describe(noted.value());
+        return describe(form, noted.value());
     }
 
     private Described describe(Object value) {
+        return describe(Form.WHOLE_PROJECTS, value);
+    }
+
+    private Described describe(Form form, Object value) {
         var inputs = new HashSet<ProducerFacts.Input>();
         var texts = new ValueText(part -> switch (part) {
             case WiredOut<?> out -> new ValueText.Verbatim("<" + describeOut(out.node(), inputs) + ">");
             case Asset asset -> asset.name();
+            case CacheIdentity project when form == Form.REACHED -> project.inCacheKey();
             case CapturedCode code -> code.codeVersion();
             default -> part;
         });

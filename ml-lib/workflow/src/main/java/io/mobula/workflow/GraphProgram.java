@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.asset.StoredSlice;
@@ -61,8 +62,13 @@ record GraphProgram(
     }
 
     @Override
+    public ProjectDigests projectDigests() {
+        return facts.projectDigests();
+    }
+
+    @Override
     public Value run(Scope scope, Value input) {
-        Scope own = partitioned(scope);
+        Scope own = partitioned(facts.mayReuseWork() ? scope.beforeReuse() : scope);
         applySlice(own);
         return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input))
                 .orElse(Value.NOTHING);

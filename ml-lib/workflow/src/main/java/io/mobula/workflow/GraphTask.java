@@ -189,7 +189,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
                 List.of(input),
                 call -> inner.program()
                         .run(
-                                call.scope().inWorkflow((asset, facts) -> producers.around(id, asset, facts)),
+                                producers.scopeOfWorkflow(id, call.scope()),
                                 call.value(input)));
     }
 
@@ -226,7 +226,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         if (!assets.reads().isEmpty()) flow.addReader(id, assets.inputs());
         for (Asset output : assets.produces()) flow.addOutput(id, output.name(), output.partitionSet());
         GraphProducers producers = graph.producers;
-        for (Asset output : assets.produces()) producers.addOutput(id, output);
+        for (Asset output : assets.produces()) producers.addOutput(id, output, assets.partitionRules(output));
         graph.links.addAssets(id, assets.reads(), assets.check().map(TaskAssets.Check::asset));
         if (!assets.equals(DeclaredAssets.NONE)) GraphBuilder.noteSetting(options, "assets", assets);
         Body executed = graph.fileSteps.executedAt(id).map(UserBody::check).orElse(body);

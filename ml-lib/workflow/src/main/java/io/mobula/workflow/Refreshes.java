@@ -1,5 +1,8 @@
 package io.mobula.workflow;
 
+import io.mobula.run.asset.Acceptance;
+import io.mobula.run.asset.AssetAddress;
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
@@ -92,7 +95,7 @@ public final class Refreshes {
             throw new IllegalArgumentException("The " + refresh + " must name workflow " + workflow.name());
         WorkflowProgram program = workflow.program();
         var edit = new NewlyStale(workflow.name(), program.recipesWithFacts(), program.assetCode(), scheduledInputs);
-        List<String> assets = edit.recipes().stream().map(AssetRecipe::asset).toList();
+        List<String> assets = edit.recipes().all().stream().map(AssetRecipe::asset).toList();
         if (assets.isEmpty()) return new LinkedHashMap<>();
         var after = new AssetReader(store.journal(), client.now());
         edit.assumeIn(after);
@@ -182,6 +185,29 @@ public final class Refreshes {
                             : RefreshJob.action(job.reasons(plan.reader()))));
         plan.reader().uncheckedNote().ifPresent(note -> lines.add(note + "."));
         return lines;
+    }
+
+    /**
+     * Takes stale versions for fresh without making them again: those that the refresh names, but not their inputs. This
+     * holds until their code, settings, files or inputs change once more. A failed check, an age, a new location and
+     * changed files of the asset itself stay reasons.
+     *
+     * @return the accepted assets and partitions, such as {@code sales[2026-03-01]}
+     */
+    @CanIgnoreReturnValue
+    public List<String> accept(Refresh refresh) {
+        if (refresh.isForced || refresh.request.inputJson().isPresent())
+            throw new IllegalArgumentException("Accepting makes nothing, so the " + refresh + " can have neither force nor an input");
+        RefreshRequest request = request(refresh);
+        return FileLook.ask(client, FileLook.Reach.OUTPUTS, reader -> {
+            List<String> addresses = request.addresses(reader);
+            if (addresses.stream().allMatch(address -> reader.current(address).isEmpty()))
+                throw new WorkflowException(
+                        WorkflowException.Code.ASSET_UNKNOWN,
+                        PrintableText.of("There is no version of " + request + " to accept. `mobula assets` lists the assets"));
+            return new Acceptance(reader, new ReadCheck(client.storage()))
+                    .accept(addresses).stream().map(AssetAddress::describe).toList();
+        });
     }
 
     public RefreshStatus status(String id) {

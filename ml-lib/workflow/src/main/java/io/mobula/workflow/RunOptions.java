@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
 import io.mobula.run.asset.AssetRecipe;
@@ -163,6 +164,11 @@ record RunOptions(
         @Override
         public Map<String, List<ProducerFacts>> producers() {
             return steps.producers();
+        }
+
+        @Override
+        public ProjectDigests projectDigests() {
+            return steps.projectDigests();
         }
     }
 }

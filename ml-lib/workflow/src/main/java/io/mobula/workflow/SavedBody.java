@@ -1,5 +1,7 @@
 package io.mobula.workflow;
 
+import io.mobula.run.exec.LoadedBody;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
@@ -42,10 +44,13 @@ record SavedBody(
 
     @Override
     public @Nullable Object run(Values values, AttemptId attempt) throws Throwable {
-        BodyLoader loader = LOADERS.get(Class.forName(code.ownerName(), false, values.classes()));
+        Class<?> owner = Class.forName(code.ownerName(), false, values.classes());
+        BodyLoader loader = LOADERS.get(owner);
         Body body = loader.body(code, load(captured, values));
         Body bound = inputs.isEmpty() ? body : bind(body, values);
+        ReadTracker.find().filter(_ -> !namesItsPaths(body, owner)).ifPresent(reads -> BodyPaths.name(body, owner, inputs.values(), values, reads));
         Object result = new StepContext(attempt, effectId).call(() -> bound.invoke(load(arguments, values)));
+        ReadTracker.find().ifPresent(reads -> reads.noteResult(result));
         refuseForgottenCall(result);
         if (isMessage(result)) ArtifactTracker.find().ifPresent(ArtifactTracker::noteEmptyResult);
         if (result instanceof FolderSnapshot snapshot)
@@ -92,6 +97,12 @@ record SavedBody(
     }
 
     /** A forgotten {@code get()} or {@code call()} compiles, and the step would succeed. */
+    /** Commands and the steps of files know their paths only when they run. */
+    private static boolean namesItsPaths(Body body, Class<?> owner) {
+        Object self = body.captured().length == 1 ? body.captured()[0] : null;
+        return self != null && owner.isInstance(self) && (self instanceof LoadedBody || isBuiltIn(self));
+    }
+
     private static void refuseForgottenCall(@Nullable Object result) {
         if (result instanceof String text) OutText.refuseIn("The result of the body", text);
         if (result != null && isBuiltIn(result))

@@ -1,5 +1,8 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
+import io.mobula.run.cache.ProjectCall;
+import java.util.stream.Stream;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
@@ -102,6 +105,27 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
     @Override
     public SetUse setUse() {
         return SetUse.of(body);
+    }
+
+    @Override
+    public ProjectDigests projectDigests() {
+        return projectDigests(body);
+    }
+
+    static ProjectDigests projectDigests(Body body) {
+        return projectCalls(body).map(ProjectCall::projectDigests).reduce(ProjectDigests.NONE, ProjectDigests::and);
+    }
+
+    /** Python declares no result. */
+    @Override
+    public boolean mayReturnNothing() {
+        return resultType() == void.class
+                || resultType() == Void.class
+                || projectCalls(body).findAny().isPresent();
+    }
+
+    private static Stream<ProjectCall> projectCalls(Body body) {
+        return Arrays.stream(body.held()).filter(ProjectCall.class::isInstance).map(ProjectCall.class::cast);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.mobula.workflow;
 
+import io.mobula.run.log.ProjectDigests;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.asset.StoredSlice;
@@ -63,11 +65,17 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
         return Map.of();
     }
 
+    /** The files of the projects that its steps call. Empty for plain code. */
+    default ProjectDigests projectDigests() {
+        return ProjectDigests.NONE;
+    }
+
     /** The recipes as a registration stores them. */
-    default List<AssetRecipe> recipesWithFacts() {
+    default RecipeStore.Recipes recipesWithFacts() {
         Map<String, List<ProducerFacts>> producers = producers();
-        return recipes().stream()
+        List<AssetRecipe> all = recipes().stream()
                 .map(recipe -> recipe.withProducers(producers.getOrDefault(recipe.asset(), List.of())))
                 .toList();
+        return all.isEmpty() ? RecipeStore.Recipes.NONE : new RecipeStore.Recipes(all, projectDigests());
     }
 }

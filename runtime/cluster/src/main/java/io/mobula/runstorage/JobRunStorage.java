@@ -1,5 +1,8 @@
 package io.mobula.runstorage;
 
+import java.util.Collection;
+import io.mobula.api.spi.ReadWatch;
+import io.mobula.folders.OpenedFiles;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
@@ -169,6 +172,11 @@ abstract class JobRunStorage implements StateStorage {
     @Override
     public final String hashFile(Path file) throws IOException {
         return Sha256.of(file);
+    }
+
+    @Override
+    public final Optional<ReadWatch> watchReads(Collection<Path> folders) {
+        return OpenedFiles.watch(folders);
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 final class Inotify implements AutoCloseable {
     static final int MODIFIED = 0x2;
     static final int ATTRIBUTES = 0x4;
+    static final int OPENED = 0x20;
     static final int CREATED = 0x100;
     static final int OVERFLOW = 0x4000;
     static final int WATCH_ENDED = 0x8000;
@@ -41,6 +42,8 @@ final class Inotify implements AutoCloseable {
     private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
     private static final MethodHandle ADD_WATCH =
             function("inotify_add_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT));
+    private static final MethodHandle REMOVE_WATCH =
+            function("inotify_rm_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
     private static final MethodHandle READ =
             function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG));
 
@@ -83,9 +86,25 @@ final class Inotify implements AutoCloseable {
 
     /** Returns the number of the watch. Empty if the path is gone, or the user has too many watches. */
     OptionalInt watch(Path path) {
+        return watch(path, MODIFIED | ATTRIBUTES | CLOSED | MOVED | CREATED | DELETED);
+    }
+
+    /** Like {@link #watch(Path)}, only for the event {@link #OPENED}. */
+    OptionalInt watchOpens(Path path) {
+        return watch(path, OPENED);
+    }
+
+    void forget(int watch) {
+        try {
+            var _ = (int) REMOVE_WATCH.invokeExact(descriptor, watch);
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private OptionalInt watch(Path path, int kinds) {
         buffer.setString(0, path.toString());
         try {
-            int kinds = MODIFIED | ATTRIBUTES | CLOSED | MOVED | CREATED | DELETED;
             int watch = (int) ADD_WATCH.invokeExact(descriptor, buffer.address(), kinds);
             return watch < 0 ? OptionalInt.empty() : OptionalInt.of(watch);
         } catch (Throwable impossible) {

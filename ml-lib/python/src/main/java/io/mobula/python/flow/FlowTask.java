@@ -1,5 +1,9 @@
 package io.mobula.python.flow;
 
+import io.mobula.run.cache.ProjectCall;
+import io.mobula.run.log.ProjectDigests;
+import io.mobula.python.project.ProjectVersion;
+import io.mobula.python.worker.WorkerReads;
 import io.mobula.api.Task;
 import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
@@ -37,15 +41,20 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
             String version,
             List<PythonValue> values,
             @AddedField Optional<Variables> variables)
-            implements ForeignCode, CacheIdentity, Serializable {
+            implements ForeignCode, ProjectCall, Serializable {
         Call(ProjectSource source, String target, String version, List<PythonValue> values) {
             this(source, target, version, values, Optional.empty());
         }
 
-        /** The pickle of a function without a module names the folder of its run. Its hash and digest stand for it. */
+        /** Pickles may name the folder of their run. The task's digest of the arguments stands for them. */
         @Override
         public Object inCacheKey() {
-            return target.startsWith(":") ? List.of(source, version) : this;
+            return List.of(source.inKeyOfCall(target, true), target, version);
+        }
+
+        @Override
+        public ProjectDigests projectDigests() {
+            return ProjectVersion.of(source.packed()).digests();
         }
     }
 
@@ -60,8 +69,6 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
 
     @Override
     public @Nullable Object call() throws Exception {
-        Object[] all = Stream.concat(Stream.of(function.target), function.values.stream())
-                .toArray();
         Map<String, String> env = function.variables.map(Variables::env).orElse(Map.of());
         var raised = new ArrayList<byte[]>(1);
         try (var worker = worker()) {
@@ -69,7 +76,10 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
             Asks asks = (name, values) -> name.equals("raised")
                     ? raised.add(values.getFirst().as(byte[].class))
                     : Asks.NONE.answer(name, values);
-            return worker.call(asks, Object.class, "mobula._worker.flow:attempt_task", all);
+            return WorkerReads.call(worker, function.source, function.target, Optional.empty(), asks, (all, isWatched) -> {
+                Stream<Object> given = Stream.concat(Stream.of(function.target, isWatched), function.values.stream());
+                return worker.call(all, Object.class, "mobula._worker.flow:attempt_task", given.toArray());
+            });
         } catch (PythonException failure) {
             raised.forEach(failure::setPickle);
             throw failure;
@@ -80,7 +90,7 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
     private PythonWorker worker() throws InterruptedException {
         return function.variables.isPresent()
                 ? PythonWorker.start(function.source, function.variables.get().values())
-                : PythonWorker.shared(function.source);
+                : PythonWorker.shared(function.source, function.target + " " + function.version);
     }
 
     @Override

@@ -40,11 +40,14 @@ public record Environment(String python, Optional<String> lock) implements Seria
 
     /** @param code counts only if the lock installs a folder, whose contents have no hash in it */
     static Environment of(Requirements.Lock lock, String code) {
-        String local =
-                lock.text().contains("\ndirectory = {") || lock.text().contains("\n[packages.directory]") ? code : "";
+        String local = installsFolder(lock.text()) ? code : "";
         return new Environment(
                 lock.python(),
                 Optional.of(new HashInput().text(lock.text()).text(local).sha256()));
+    }
+
+    static boolean installsFolder(String lock) {
+        return lock.contains("\ndirectory = {") || lock.contains("\n[packages.directory]");
     }
 
     /** Returns the interpreter, and builds the environment if this machine lacks it. */

@@ -38,7 +38,7 @@ public record PackedProject(String code, Environment environment, List<String> p
     private static final String ARCHIVE = "archive";
 
     /** Has checksums of a client's variables, and pickles whose digests are in another file. */
-    private static final String SETTINGS = ".mobula-settings.pickle";
+    static final String SETTINGS = ".mobula-settings.pickle";
 
     /** The files that do not count as the code of a sweep. {@code mobula._settings.start} writes the second at each start. */
     private static final Set<String> NO_CODE =
@@ -48,7 +48,6 @@ public record PackedProject(String code, Environment environment, List<String> p
     private record Key(String code, Environment environment, List<String> preload) {}
 
     private static final Map<Key, Launch> PREPARED = new ConcurrentHashMap<>();
-    private static final Map<String, Optional<String>> STABLE_HASHES = new ConcurrentHashMap<>();
     private static final Map<Archive, Optional<Archive>> WITHOUT_UNCOUNTED =
             Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -184,14 +183,19 @@ public record PackedProject(String code, Environment environment, List<String> p
         return withoutUncounted(archive).map(Archive::sha256).orElse(code);
     }
 
-    /** A notebook with equal code finds its cached results again after a restart of its kernel. */
     @Override
     public Object inCacheKey() {
-        Optional<Archive> rest = withoutUncounted(archive);
-        if (rest.isPresent())
-            return new PackedProject(rest.get().sha256(), environment, preload, rest.get()).inCacheKey();
-        Optional<String> stable = STABLE_HASHES.computeIfAbsent(code, _ -> SnapshotFiles.stableHash(files()));
-        return stable.isPresent() ? new Key(stable.get(), environment, preload) : this;
+        return ProjectVersion.inKey(this);
+    }
+
+    @Override
+    public Object inKeyOfCall(String target, boolean hasOwnVersion) {
+        return ProjectVersion.inKey(this, target, hasOwnVersion);
+    }
+
+    @Override
+    public PackedProject packed() {
+        return this;
     }
 
     /** The archive without {@link #SETTINGS} and the {@link IgnoredList}. Empty if it has neither. */
@@ -207,19 +211,32 @@ public record PackedProject(String code, Environment environment, List<String> p
         });
     }
 
-    /** Leaves out Java sources, because the program that sets the number of trials often lies in the folder. */
     @Override
     public Map<String, String> fileVersions(Mobula mobula) {
-        var versions = new TreeMap<String, String>();
+        return labelled(ProjectVersion.of(this).unwatched());
+    }
+
+    /** Only Java sources did not count, and Python counted with its comments. */
+    @Override
+    public Map<String, String> earlierFileVersions(Mobula mobula) {
+        var digests = new TreeMap<String, String>();
         files().forEach((name, bytes) -> {
+            if (!name.endsWith(".java") && !SnapshotFiles.isUnstable(name))
+                digests.put(name, Digests.hex(Digests.sha256(bytes)));
+        });
+        return labelled(digests);
+    }
+
+    private static Map<String, String> labelled(Map<String, String> digests) {
+        var versions = new TreeMap<String, String>();
+        digests.forEach((name, digest) -> {
             String label = switch (name) {
                 case Environment.LOCK -> "the lock of the Python packages";
                 case SnapshotFiles.VERSIONS -> "the code or a global of the notebook or program";
                 case LargeFiles.HASHES -> "a large file";
                 default -> "the file " + name;
             };
-            if (!name.endsWith(".java") && !NO_CODE.contains(name) && !SnapshotFiles.isUnstable(name))
-                versions.put(label, Digests.hex(Digests.sha256(bytes)));
+            if (!NO_CODE.contains(name)) versions.put(label, digest);
         });
         return versions;
     }

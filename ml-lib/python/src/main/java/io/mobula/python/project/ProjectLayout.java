@@ -46,8 +46,12 @@ public record ProjectLayout(
     public static Optional<ProjectLayout> in(Path copy) throws IOException {
         Path file = copy.resolve(FILE);
         return Files.exists(file)
-                ? Optional.of(JsonMapper.shared().readValue(Files.readAllBytes(file), ProjectLayout.class))
+                ? Optional.of(of(Files.readAllBytes(file)))
                 : Optional.empty();
+    }
+
+    static ProjectLayout of(byte[] file) {
+        return JsonMapper.shared().readValue(file, ProjectLayout.class);
     }
 
     Archive.File toFile() {

@@ -18,6 +18,12 @@ public interface ProjectSource extends WorkerSource, Serializable {
     /** Changes whenever the code does. */
     String codeVersion();
 
+    /** The fixed copy of the files. */
+    PackedProject packed();
+
+    /** See {@link ProjectVersion#inKey(PackedProject, String, boolean)}. */
+    Object inKeyOfCall(String target, boolean hasOwnVersion);
+
     /** A digest of the model that a script has passed as an object. */
     default Optional<String> modelVersion() {
         return Optional.empty();

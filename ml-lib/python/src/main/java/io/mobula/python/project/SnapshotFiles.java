@@ -19,14 +19,4 @@ final class SnapshotFiles {
     static boolean isUnstable(String name) {
         return name.equals(VALUES) || name.equals(SOURCES) || name.equals(LargeFiles.FILE);
     }
-
-    /** The hash of a project's files without the unstable ones. Empty if it has none. */
-    static Optional<String> stableHash(Map<String, byte[]> files) {
-        if (!files.containsKey(VERSIONS) && !files.containsKey(LargeFiles.FILE)) return Optional.empty();
-        var hash = new HashInput();
-        new TreeMap<>(files).forEach((name, bytes) -> {
-            if (!isUnstable(name)) hash.text(name).text(Digests.hex(Digests.sha256(bytes)));
-        });
-        return Optional.of(hash.sha256());
-    }
 }

@@ -66,6 +66,11 @@ public record ScriptSource(
                 .orElseGet(() -> LiveProgram.find(program.id()).orElseThrow().places(code, imports));
     }
 
+    @Override
+    public PackedProject packed() {
+        return project();
+    }
+
     PackedProject project() {
         return program.project().orElseThrow();
     }
@@ -124,6 +129,13 @@ public record ScriptSource(
     @Override
     public Object inCacheKey() {
         return List.of(project().inCacheKey(), versions);
+    }
+
+    @Override
+    public Object inKeyOfCall(String target, boolean hasOwnVersion) {
+        var counted = new TreeMap<>(versions);
+        if (hasOwnVersion) counted.keySet().removeIf(name -> name.startsWith("the script's "));
+        return List.of(project().inKeyOfCall(target, hasOwnVersion), counted);
     }
 
     @Override

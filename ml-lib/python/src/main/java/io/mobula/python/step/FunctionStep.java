@@ -1,5 +1,8 @@
 package io.mobula.python.step;
 
+import io.mobula.python.worker.WorkerReads;
+import io.mobula.python.protocol.Asks;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.Task;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;
@@ -30,7 +33,7 @@ public record FunctionStep(
         Map<String, String> secrets)
         implements Task<@Nullable Object> {
     @Override
-    public @Nullable Object call() throws IOException, InterruptedException {
+    public @Nullable Object call() throws Exception {
         try (var scratch = ProcessGroup.open()) { // its folder is deleted even if this JVM is killed
             Path folder = scratch.folder().resolve("work");
             var variables = new TreeMap<String, String>();
@@ -46,7 +49,9 @@ public record FunctionStep(
             Object result;
             try (PythonWorker worker = PythonWorker.start(source, variables)) {
                 worker.peer().passOn(environment);
-                result = worker.call(Object.class, "mobula._worker.step:run", target, folder.toString(), arguments);
+                ReadTracker.find().ifPresent(reads -> environment.values().forEach(reads::nameInCode));
+                result = WorkerReads.call(worker, source, target, Optional.of(folder), Asks.NONE, (asks, isWatched) ->
+                        worker.call(asks, Object.class, "mobula._worker.step:run", target, folder.toString(), arguments, isWatched));
             }
             if (files.isPresent()) files.get().collect(folder);
             return result;

@@ -1,5 +1,6 @@
 package io.mobula.python.step;
 
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.python.Notebook;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
@@ -37,6 +38,7 @@ public record NotebookRun(Notebook notebook, ArtifactTracker step, Path scratch)
     }
 
     private Command.Result execute() throws Exception {
+        ReadTracker.find().ifPresent(reads -> reads.nameInValue(notebook.parameters()));
         Command command = prepare();
         Command.Result result;
         try {

@@ -21,8 +21,9 @@ final class IdleWorkers {
      *
      * @param owner the name of a run or of a program
      * @param secrets the values that the worker has got; a replaced secret needs a new worker
+     * @param function empty if any function may run
      */
-    record Kind(Object source, String owner, Map<String, String> secrets, int threads) {}
+    record Kind(Object source, String owner, Map<String, String> secrets, int threads, String function) {}
 
     private record Idle(Kind kind, WorkerProcess worker, long sinceNanos) {}
 

@@ -1,5 +1,6 @@
 package io.mobula.python.worker;
 
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.Providers;
@@ -107,14 +108,26 @@ public final class PythonWorker implements AutoCloseable {
      * new process, because only its end frees the device.
      */
     public static PythonWorker shared(WorkerSource source) throws InterruptedException {
+        return shared(source, "");
+    }
+
+    /**
+     * A module may keep a file that an earlier call has read. So in a step whose reads are reused, only the calls of one
+     * function share a process, and each counts the files that those before it have read.
+     */
+    public static PythonWorker shared(WorkerSource source, String function) throws InterruptedException {
+        String only = ReadTracker.find()
+                .filter(reads -> reads.need() != ReadTracker.Need.WITHOUT_RESULT)
+                .map(_ -> function)
+                .orElse("");
         if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return awaitStart(source);
         int threads = ParentProcesses.threads();
         IdleWorkers.Kind kind;
         if (source instanceof ProgramSource program)
-            kind = new IdleWorkers.Kind(program.sharingKey(), program.program().id(), Map.of(), threads);
+            kind = new IdleWorkers.Kind(program.sharingKey(), program.program().id(), Map.of(), threads, only);
         else {
             Launch launch = ParentProcesses.prepare(source);
-            kind = new IdleWorkers.Kind(launch, RunFolder.owner(), WorkerStart.secrets(launch), threads);
+            kind = new IdleWorkers.Kind(launch, RunFolder.owner(), WorkerStart.secrets(launch), threads, only);
         }
         Optional<WorkerProcess> idle = IdleWorkers.take(kind);
         return new PythonWorker(idle.isPresent() ? idle.get() : awaitStart(source).process, source, Optional.of(kind));
@@ -134,11 +147,13 @@ public final class PythonWorker implements AutoCloseable {
             Class<?> body, WorkerSource source, Class<T> result, String target, @Nullable Object... arguments)
             throws InterruptedException {
         try (PythonWorker worker = shared(source)) {
-            return worker.callUnchecked(
+            T value = worker.callUnchecked(
                     result.isAssignableFrom(PythonValue.class) ? new OwnResult(body) : Asks.NONE,
                     result,
                     target,
                     arguments);
+            WorkerReads.notePackages(worker, source);
+            return value;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.mobula.python.worker;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.python.project.Launch;
 import io.mobula.python.protocol.Connection;
@@ -29,6 +31,8 @@ final class WorkerProcess {
     final Connection connection;
     final Peer peer;
     final SentCodes codes = new SentCodes();
+    /** The entries of its project that its calls have read. See {@link WorkerReads}. */
+    final Set<String> readFiles = ConcurrentHashMap.newKeySet();
 
     /** Completes if the process ends against the will of its owner. */
     final CompletableFuture<WorkerLostException> loss = new CompletableFuture<>();

@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.StepReads;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.partition.InputMapping;
@@ -253,8 +254,22 @@ public final class AssetReader implements Staleness.Records {
     }
 
     @Override
+    public boolean isComparedByReach(String asset, Producer producer) {
+        return wanted.isComparedByReach(asset, producer);
+    }
+
+    @Override
     public Optional<String> producingWorkflow(String asset) {
         return wanted.recipe(asset).map(RecipeStore.Registered::workflow);
+    }
+
+    /** See {@link StepReads#unseen}; for all partitions of the asset. */
+    public List<String> unseen(String asset) {
+        return addresses(asset).stream()
+                .flatMap(address -> current(address).flatMap(StoredVersion::producer).flatMap(Producer::reads).stream())
+                .flatMap(reads -> reads.unseen().stream())
+                .distinct()
+                .toList();
     }
 
     /** A digest of the versions of all partitions, or the version of an asset without any. Empty if none is made. */

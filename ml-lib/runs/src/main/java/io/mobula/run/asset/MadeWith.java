@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import java.util.Optional;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.record.Field;
@@ -15,11 +16,13 @@ import java.util.stream.Collectors;
  * @param fixed see {@link ProducerFacts#fixed}
  * @param inputs the values of the inputs that have reached the step
  * @param chosenInputs the names of those facts of the inputs that came neither from a default nor from a schedule
+ * @param reached see {@link ProducerFacts#reached}
  */
 public record MadeWith(
         @Field(1) StoredFingerprint fixed,
         @Field(2) StoredFingerprint inputs,
-        @Field(3) List<String> chosenInputs) {
+        @Field(3) List<String> chosenInputs,
+        @Field(4) Optional<StoredFingerprint> reached) {
     /**
      * The input with which a workflow would run now.
      *
@@ -40,14 +43,36 @@ public record MadeWith(
                 inputs.facts().stream()
                         .filter(fact -> !unchosen.contains(fact))
                         .map(Fact::name)
-                        .toList());
+                        .toList(),
+                facts.reached());
+    }
+
+    /** For work whose reads are unknown, so that all files of its projects must count. */
+    public MadeWith inEarlierForm() {
+        return new MadeWith(fixed, inputs, chosenInputs, Optional.empty());
+    }
+
+    /** Whether both have the facts that replace all earlier hashes. */
+    boolean isComparedByReach(ProducerFacts now) {
+        return reached.isPresent() && now.reached().isPresent();
+    }
+
+    /** These facts as a new run would have them. An input that somebody has chosen stays. */
+    MadeWith accepting(ProducerFacts now, Wanted wanted) {
+        StoredFingerprint values = wanted.jsons.stream()
+                .map(now::inputsOf)
+                .min(Comparator.comparingInt(given -> changedInputs(given, wanted).size()))
+                .orElse(StoredFingerprint.EMPTY);
+        for (Fact fact : inputs.facts()) if (chosenInputs.contains(fact.name())) values = values.with(fact);
+        return new MadeWith(now.fixed(), values, chosenInputs, reached.flatMap(_ -> now.reached()));
     }
 
     /** One phrase for each fact that a new run would have otherwise, in the words of a plan. */
     List<String> differencesTo(ProducerFacts now, Wanted wanted) {
         var all = new ArrayList<String>();
-        if (!fixed.equals(now.fixed()))
-            all.addAll(named(now.fixed(), now.step()).differencesFrom(named(fixed, now.step())));
+        StoredFingerprint before = isComparedByReach(now) ? reached.orElseThrow() : fixed;
+        StoredFingerprint after = isComparedByReach(now) ? now.reached().orElseThrow() : now.fixed();
+        if (!before.equals(after)) all.addAll(named(after, now.step()).differencesFrom(named(before, now.step())));
         wanted.jsons.stream()
                 .map(json -> changedInputs(now.inputsOf(json), wanted))
                 .min(Comparator.comparingInt(List::size))

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param scheduledInputs the inputs of the workflow's schedules afterwards, if they change
  */
 public record NewlyStale(
-        String workflow, List<AssetRecipe> recipes, Map<CodeKey, String> code, Optional<List<String>> scheduledInputs) {
+        String workflow, RecipeStore.Recipes recipes, Map<CodeKey, String> code, Optional<List<String>> scheduledInputs) {
     /** Lets the reader judge the assets as if the registration were stored. */
     public void assumeIn(AssetReader reader) {
         reader.assumeCode(workflow, code);
@@ -32,7 +32,7 @@ public record NewlyStale(
         var before = new AssetReader(journal, nowMillis);
         var after = new AssetReader(journal, nowMillis);
         assumeIn(after);
-        List<String> addresses = recipes.stream()
+        List<String> addresses = recipes.all().stream()
                 .flatMap(recipe -> before.addresses(recipe.asset()).stream())
                 .toList();
         Map<String, List<Staleness.Reason>> known = Staleness.of(addresses, before);
@@ -58,7 +58,7 @@ public record NewlyStale(
     public Optional<String> move(RecordJournal journal, long nowMillis, Function<String, Place> places) {
         var reader = new AssetReader(journal, nowMillis);
         var moves = new TreeMap<String, String>();
-        for (AssetRecipe recipe : recipes)
+        for (AssetRecipe recipe : recipes.all())
             for (String address : reader.addresses(recipe.asset()))
                 reader.current(address)
                         .ifPresent(made -> made.producer()

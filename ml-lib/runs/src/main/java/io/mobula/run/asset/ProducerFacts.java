@@ -19,11 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param step the path of the producing step, without the numbers of items
  * @param fixed the code and the settings of that step, under the empty path, and of the steps without assets before it
  * @param inputs the parts of the run's input that reach the step
+ * @param reached decides in place of the fixed facts, which have each project as a whole. They remain for the versions
+ *     of release {@code bab90e384}, and for a step that runs for each file
  */
 public record ProducerFacts(
         @Field(1) String step,
         @Field(2) StoredFingerprint fixed,
-        @Field(3) List<Input> inputs) {
+        @Field(3) List<Input> inputs,
+        @Field(4) Optional<StoredFingerprint> reached) {
     private static final JsonRules JSON = JsonRules.ofRuns();
 
     /**
@@ -62,13 +65,21 @@ public record ProducerFacts(
 
     /** These facts of an inner workflow, with those of the step that runs it. That step gives it its input. */
     public ProducerFacts within(ProducerFacts outer) {
-        var all = new ArrayList<>(fixed.facts());
+        return new ProducerFacts(
+                StepPaths.child(outer.step, step),
+                join(fixed, outer.fixed),
+                outer.inputs,
+                reached.flatMap(own -> outer.reached.map(around -> join(own, around))));
+    }
+
+    private StoredFingerprint join(StoredFingerprint own, StoredFingerprint outer) {
+        var all = new ArrayList<>(own.facts());
         for (Input input : inputs)
             input.defaultDigest.ifPresent(digest -> all.add(new Fact("", "default of " + input.title(), true, digest)));
-        for (Fact fact : outer.fixed.facts())
+        for (Fact fact : outer.facts())
             all.add(new Fact(
                     fact.step().isEmpty() ? ".." : "../" + fact.step(), fact.name(), fact.isCode(), fact.text()));
-        return new ProducerFacts(StepPaths.child(outer.step, step), new StoredFingerprint(all), outer.inputs);
+        return new StoredFingerprint(all);
     }
 
     private static @Nullable Object parse(String json) {

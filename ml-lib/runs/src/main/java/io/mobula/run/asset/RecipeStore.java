@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.Streams;
@@ -18,20 +19,24 @@ public record RecipeStore(RecordJournal journal) {
 
     /** The one record in the stream of a workflow's recipes. */
     @StoredRecord(44)
-    public record Recipes(@Field(1) List<AssetRecipe> all) {}
+    public record Recipes(@Field(1) List<AssetRecipe> all, @Field(2) ProjectDigests project) {
+        public static final Recipes NONE = new Recipes(List.of(), ProjectDigests.NONE);
+    }
 
     /** Adds to the transaction of a registration the recipes of its workflow, and the partitions that they declare. */
-    public static void set(Transaction change, String workflow, List<AssetRecipe> recipes) {
+    public static void set(Transaction change, String workflow, Recipes recipes) {
         String stream = Streams.RECIPES.of(workflow);
         change.delete(stream);
-        for (AssetRecipe recipe : recipes) PartitionStore.declare(change, recipe.asset(), recipe.partitions());
-        if (!recipes.isEmpty()) RecordJournal.append(change, stream, new Recipes(recipes));
+        for (AssetRecipe recipe : recipes.all) PartitionStore.declare(change, recipe.asset(), recipe.partitions());
+        if (!recipes.all.isEmpty()) RecordJournal.append(change, stream, recipes);
     }
 
     public List<AssetRecipe> of(String workflow) {
-        return journal.record(Streams.RECIPES.of(workflow), 0, Recipes.class)
-                .map(Recipes::all)
-                .orElse(List.of());
+        return whole(workflow).all;
+    }
+
+    Recipes whole(String workflow) {
+        return journal.record(Streams.RECIPES.of(workflow), 0, Recipes.class).orElse(Recipes.NONE);
     }
 
     /** The recipe of each asset. If several steps produce one, the last step of the latest registration counts. */

@@ -76,6 +76,11 @@ public final class Staleness {
             return List.of();
         }
 
+        /** Whether those differences replace the comparison of the {@linkplain #registeredCode registered code}. */
+        default boolean isComparedByReach(String asset, Producer producer) {
+            return false;
+        }
+
         /** For each address whose files {@link #current} could not read, the cause. */
         default Map<String, String> unreadable() {
             return Map.of();
@@ -169,11 +174,13 @@ public final class Staleness {
     private static List<Reason> changesOfStep(StoredVersion made, Producer step, Records records) {
         var changes = new ArrayList<Reason>();
         List<String> moved = moved(made, step, records);
+        List<String> differences = records.differences(made.asset(), step);
         boolean hasOtherCode = records.registeredCode(step.workflow(), CodeKey.ofCode(step.step(), made.asset()))
                 .filter(code -> !code.equals(step.code()))
+                .filter(_ -> !differences.isEmpty() || !records.isComparedByReach(made.asset(), step))
                 .isPresent();
         if (hasOtherCode || !moved.isEmpty()) changes.add(new Reason(Kind.CODE_CHANGED, step.workflow()));
-        for (String phrase : records.differences(made.asset(), step))
+        for (String phrase : differences)
             changes.add(new Reason(Kind.STEP_CHANGED, phrase));
         for (String asset : moved)
             changes.add(new Reason(Kind.STEP_CHANGED, "the location or format of " + asset + " has changed"));
@@ -200,7 +207,7 @@ public final class Staleness {
                 .toList();
     }
 
-    private static List<String> sources(StoredVersion made, String input, Records records) {
+    static List<String> sources(StoredVersion made, String input, Records records) {
         InputMapping mapping = made.mappings().getOrDefault(input, InputMapping.MATCHING);
         return isUpdate(made.asset(), input, mapping) ? List.of() : records.mapped(input, mapping, made.partition());
     }

@@ -137,9 +137,13 @@ public record StoredVersion(
                 .withFlaw(Optional.of(Flaw.FORCED));
     }
 
-    public StoredVersion withFingerprint(Optional<MadeWith> facts) {
-        Optional<Producer> step = producer.map(known -> known.with(facts));
-        return new StoredVersion(asset, report, recordedMillis, maxAge, step, inputs, partition, mappings, flaw);
+    public StoredVersion withProducer(Producer step) {
+        return new StoredVersion(
+                asset, report, recordedMillis, maxAge, Optional.of(step), inputs, partition, mappings, flaw);
+    }
+
+    StoredVersion withInputs(Map<String, String> versions) {
+        return new StoredVersion(asset, report, recordedMillis, maxAge, producer, versions, partition, mappings, flaw);
     }
 
     /** The version of a source whose files now have these contents. */

@@ -1,5 +1,8 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.log.StepReads;
+import java.util.ArrayList;
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.record.RecordJournal;
 import java.util.Comparator;
@@ -21,7 +24,14 @@ public final class WantedFacts {
                     ScheduledInputs.class, ScheduledInputs.class.getClassLoader())
             .findFirst();
 
+    private record Step(ProducerFacts facts, MadeWith.Wanted input) {
+        List<String> differencesFrom(Producer producer) {
+            return producer.madeWith().orElseThrow().differencesTo(facts, input);
+        }
+    }
+
     private final RecordJournal journal;
+    private final Map<String, RecipeStore.Recipes> stored = new HashMap<>();
     private final Map<String, Map<String, AssetRecipe>> byWorkflow = new HashMap<>();
     private final Map<String, MadeWith.Wanted> assumedInputs = new HashMap<>();
     private @Nullable Map<String, RecipeStore.Registered> byAsset;
@@ -32,10 +42,11 @@ public final class WantedFacts {
     }
 
     /** Takes these for the recipes of the workflow, whatever the journal says. */
-    public void assumeRecipes(String workflow, List<AssetRecipe> recipes) {
-        byWorkflow.put(workflow, byName(recipes));
+    public void assumeRecipes(String workflow, RecipeStore.Recipes recipes) {
+        stored.put(workflow, recipes);
+        byWorkflow.remove(workflow);
         recipes().values().removeIf(known -> known.workflow().equals(workflow));
-        recipes.forEach(recipe -> recipes().put(recipe.asset(), new RecipeStore.Registered(workflow, recipe)));
+        recipes.all().forEach(recipe -> recipes().put(recipe.asset(), new RecipeStore.Registered(workflow, recipe)));
     }
 
     public void assumeInput(String workflow, MadeWith.Wanted input) {
@@ -61,21 +72,71 @@ public final class WantedFacts {
         return byAsset;
     }
 
-    /** Empty also if the version or the registration has no fingerprint, because an earlier release has stored it. */
+    /** One phrase for each fact in which a new run would differ. None if the version or the registration lacks the facts. */
     List<String> differences(String asset, Producer producer) {
-        if (producer.madeWith().isEmpty()) return List.of();
-        RecipeStore.Registered registered =
-                ofWorkflow(producer.workflow(), asset).or(() -> recipe(asset)).orElse(null);
-        if (registered == null) return List.of();
-        List<ProducerFacts> all = registered.recipe().producers();
-        List<ProducerFacts> same = all.stream()
-                .filter(facts -> facts.step().equals(StepPaths.label(producer.step())))
-                .toList();
-        return (same.isEmpty() ? all : same)
-                .stream()
-                        .map(facts -> producer.madeWith().get().differencesTo(facts, inputOf(registered, facts)))
-                        .min(Comparator.comparingInt(List::size))
-                        .orElse(List.of());
+        var all = new ArrayList<String>();
+        nearest(asset, producer).ifPresent(now -> all.addAll(now.differencesFrom(producer)));
+        producer.reads().stream()
+                .flatMap(reads -> reads.reads().stream())
+                .flatMap(read -> ReadCheck.phrase(read, inProject(asset, producer, read).digest()).stream())
+                .limit(Producer.MAX_CHANGES)
+                .forEach(all::add);
+        all.addAll(producer.changedReads());
+        return all;
+    }
+
+    /** Whether the fingerprint alone decides, and not the {@linkplain Producer#code hash of earlier releases}. */
+    boolean isComparedByReach(String asset, Producer producer) {
+        return nearest(asset, producer)
+                .filter(now -> producer.madeWith().orElseThrow().isComparedByReach(now.facts))
+                .isPresent();
+    }
+
+    /** The producer with the facts that a new run would have. */
+    Producer accepting(String asset, Producer producer, ReadCheck files) {
+        Optional<MadeWith> facts = nearest(asset, producer)
+                .map(now -> producer.madeWith().orElseThrow().accepting(now.facts, now.input))
+                .or(producer::madeWith);
+        return producer.with(facts)
+                .withReads(producer.reads()
+                        .map(old -> new StepReads(
+                                old.reads().stream()
+                                        .map(read -> inProject(asset, producer, files.observe(read)))
+                                        .toList(),
+                                old.unseen())));
+    }
+
+    /** The read with the digest that it has in the registered project, if it is of one. */
+    private StepReads.Read inProject(String asset, Producer producer, StepReads.Read read) {
+        if (read.kind() != StepReads.Kind.OF_PROJECT) return read;
+        return registered(asset, producer)
+                .flatMap(known -> stored(known.workflow()).project().find(read))
+                .map(read::withDigest)
+                .orElse(read);
+    }
+
+    /** The registered step that is most like the one which has made a version. */
+    private Optional<Step> nearest(String asset, Producer producer) {
+        if (producer.madeWith().isEmpty()) return Optional.empty();
+        return registered(asset, producer).flatMap(known -> {
+            List<ProducerFacts> all = known.recipe().producers();
+            List<ProducerFacts> same = all.stream()
+                    .filter(facts -> facts.step().equals(StepPaths.label(producer.step())))
+                    .toList();
+            return (same.isEmpty() ? all : same)
+                    .stream()
+                            .map(facts -> new Step(facts, inputOf(known, facts)))
+                            .min(Comparator.comparingInt(
+                                    step -> step.differencesFrom(producer).size()));
+        });
+    }
+
+    private Optional<RecipeStore.Registered> registered(String asset, Producer producer) {
+        return ofWorkflow(producer.workflow(), asset).or(() -> recipe(asset));
+    }
+
+    private RecipeStore.Recipes stored(String workflow) {
+        return stored.computeIfAbsent(workflow, new RecipeStore(journal)::whole);
     }
 
     private MadeWith.Wanted inputOf(RecipeStore.Registered registered, ProducerFacts facts) {
@@ -84,7 +145,7 @@ public final class WantedFacts {
 
     private Optional<RecipeStore.Registered> ofWorkflow(String workflow, String asset) {
         return Optional.ofNullable(byWorkflow
-                        .computeIfAbsent(workflow, _ -> byName(new RecipeStore(journal).of(workflow)))
+                        .computeIfAbsent(workflow, _ -> byName(stored(workflow).all()))
                         .get(asset))
                 .map(recipe -> new RecipeStore.Registered(workflow, recipe));
     }

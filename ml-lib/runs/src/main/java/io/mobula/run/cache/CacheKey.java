@@ -102,7 +102,7 @@ public final class CacheKey {
     /** Names the parts of this key. A hit does not need them. */
     public void addTo(KeyFacts facts, String nameOfCode) {
         facts.add(nameOfCode, Long.toString(code.hash()));
-        contents.projects.forEach(version -> facts.add("its Python project", version));
+        facts.addEach("its Python project", path -> "the file " + path, contents.projectFiles);
         programFiles.addTo(facts);
         var fields = new TreeMap<String, String>();
         statics.forEach((field, value) -> fields.put(field.holder() + "." + field.name(), value.text()));
@@ -162,19 +162,9 @@ public final class CacheKey {
         }
     }
 
-    /** The gaps and the limits of this key, each as the rest of a sentence about its step. */
+    /** The limits of this key, each as the rest of a sentence about its step. */
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
-        if (contents.paths.isEmpty() && statics.isEmpty()) return warnings;
-        Function<Path, Path> absolute = path -> path.toAbsolutePath().normalize();
-        contents.paths.stream()
-                .filter(path ->
-                        call.files.stream().map(Path::of).map(absolute).noneMatch(absolute.apply(path)::startsWith))
-                .findFirst()
-                .ifPresent(
-                        path -> warnings.add(
-                                "is cached and uses the path " + path
-                                        + ", whose contents are not in its key, so a changed file gives the old result. Declare the file with readsFile(…), or with \"files\" under \"cache\". Ignore this if the step only writes there"));
         statics.forEach((field, value) -> {
             if (value.isLocal())
                 warnings.add("reuses results only within one process, because the static field " + field.holder() + "."

@@ -2,6 +2,8 @@ package io.mobula.run.cache;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.TreeMap;
+import io.mobula.run.log.Digests;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
@@ -25,13 +27,12 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the parts of values that lead to code or to files. Confined to one thread while it is filled. */
+/** Collects the parts of values that lead to code. Confined to one thread while it is filled. */
 final class Contents {
     private static final Pattern CLASS_NAME = Pattern.compile("([a-z][\\w$]*\\.)+[A-Z][\\w$]*");
     private static final Set<String> COMMANDS =
             Set.of("io.mobula.workflow.Command", "io.mobula.workflow.file.body.CommandRecipe");
     private static final int MAX_NAME_CHARS = 300;
-    private static final int MAX_CHECKED_TEXTS = 20;
     private static final int MAX_NAMES = 10_000;
 
     /** The lambdas, each with its {@link CodeHash}, which orders them independently of their names. */
@@ -40,17 +41,14 @@ final class Contents {
     final NavigableSet<String> objects = new TreeSet<>();
     private final NavigableSet<String> types = new TreeSet<>();
     private final NavigableSet<String> texts = new TreeSet<>();
-    final NavigableSet<Path> paths = new TreeSet<>();
     /** The environment variables that are set, and that a command names. */
     final NavigableSet<String> variables = new TreeSet<>();
-    /** The versions of the {@link CapturedCode}. */
-    final NavigableSet<String> projects = new TreeSet<>();
+    /** The digests of the {@link CountedFiles}. */
+    final Map<String, String> projectFiles = new TreeMap<>();
     /** The digests of the {@link Orders}. */
     final List<String> orders = new ArrayList<>();
     /** Whether a value may contain classes that are not collected. */
     boolean isPartial;
-
-    private int checkedTexts;
 
     /** Collects from a value, and returns its digest. Refs count by their values. */
     String add(@Nullable Object value, Values values, UnaryOperator<Object> replace) {
@@ -73,7 +71,6 @@ final class Contents {
     }
 
     private Object note(Object part, Values values) {
-        if (part instanceof CapturedCode project) projects.add(project.codeVersion());
         switch (part) {
             case ObjectRef<?> ref -> {
                 return new Object[] {"ref", ref.get()};
@@ -86,22 +83,14 @@ final class Contents {
             case CacheIdentity replaced -> {
                 return replaced.inCacheKey();
             }
+            case CountedFiles(Map<String, byte[]> digests) ->
+                digests.forEach((path, digest) -> projectFiles.put(path, Digests.hex(digest)));
             case Class<?> type when !type.isArray() && !type.isPrimitive() -> types.add(type.getName());
-            case Path path -> paths.add(path);
-            case File file -> paths.add(file.toPath());
-            case String text when text.startsWith("/") && text.length() <= MAX_NAME_CHARS -> addIfFile(text);
             case String text
             when text.length() <= MAX_NAME_CHARS && CLASS_NAME.matcher(text).matches() -> addTexts(List.of(text));
             default -> {}
         }
         return part;
-    }
-
-    /** Commands get their paths as texts. Programs are left out, because every command names one. */
-    private void addIfFile(String text) {
-        if (++checkedTexts > MAX_CHECKED_TEXTS) return;
-        var file = new File(text);
-        if (file.isFile() && !file.canExecute()) paths.add(file.toPath());
     }
 
     void addTexts(Collection<String> names) {
@@ -114,8 +103,7 @@ final class Contents {
         objects.addAll(other.objects);
         types.addAll(other.types);
         texts.addAll(other.texts);
-        paths.addAll(other.paths);
-        projects.addAll(other.projects);
+        projectFiles.putAll(other.projectFiles);
         variables.addAll(other.variables);
         orders.addAll(other.orders);
         isPartial |= other.isPartial;

@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetStore;
@@ -60,7 +61,7 @@ final class AssetOutputs {
         cacheKey.list(
                 declared.produces(),
                 (out, asset) -> out.text(asset.name())
-                        .text(asset.code())
+                        .text(asset.settings())
                         .optional(asset.maxAge().map(Duration::toMillis), HashInput::number));
     }
 
@@ -70,7 +71,7 @@ final class AssetOutputs {
      *
      * @param refused hears that reason
      */
-    Optional<List<RunEvent>> reuse(String cacheKey, Consumer<String> refused) {
+    Optional<List<RunEvent>> reuse(String cacheKey, StepReads reads, Consumer<String> refused) {
         var versions = new TreeMap<String, String>();
         var kept = new ArrayList<StoredVersion>();
         for (TaskAssets.Output output : declared.produces()) {
@@ -88,7 +89,7 @@ final class AssetOutputs {
             versions.put(output.name(), current.get().version());
             kept.add(current.get());
         }
-        if (!run.hooks().isDryRun()) kept.forEach(this::confirm);
+        if (!run.hooks().isDryRun()) kept.forEach(made -> confirm(made, reads));
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
     }
 
@@ -99,9 +100,9 @@ final class AssetOutputs {
     }
 
     /** The key of the cache shows that the present work gives this version too, even if a step whose result it reads has other code. */
-    private void confirm(StoredVersion made) {
-        StoredVersion confirmed =
-                made.withFingerprint(run.assets.madeWith(scope, made.asset())).withFlaw(Optional.empty());
+    private void confirm(StoredVersion made, StepReads reads) {
+        Producer now = run.assets.describe(made.producer().orElseThrow(), scope, made.asset(), Optional.of(reads));
+        StoredVersion confirmed = made.withProducer(now).withFlaw(Optional.empty());
         if (!confirmed.equals(made)) run.assets.store.correct(made, confirmed);
     }
 
@@ -153,7 +154,7 @@ final class AssetOutputs {
         Optional<Failure> blocked = Optional.empty();
         for (TaskAssets.Output output : declared.produces()) {
             StoredVersion made =
-                    version(output, success.value(), reports, cacheKey).begunAt(attempt.atMillis());
+                    version(output, success, reports, cacheKey).begunAt(attempt.atMillis());
             AssetStore.add(change, made);
             if (output.partitions().isPresent()) declare(change, output);
             versions.put(made.asset(), made.version());
@@ -181,7 +182,8 @@ final class AssetOutputs {
             PartitionStore.declare(change, output.name(), output.partitions());
     }
 
-    private StoredVersion version(TaskAssets.Output output, Value result, StepReports reports, String cacheKey) {
+    private StoredVersion version(TaskAssets.Output output, RunEvent.Succeeded success, StepReports reports, String cacheKey) {
+        Value result = success.value();
         VersionReport report = reports.of(output.name());
         if (report.version().isEmpty()) {
             boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);
@@ -204,7 +206,7 @@ final class AssetOutputs {
                 report,
                 run.now(),
                 output.maxAge(),
-                Optional.of(producer.with(run.assets.madeWith(scope, output.name()))),
+                Optional.of(run.assets.describe(producer, scope, output.name(), success.reads())),
                 inputs.versions(),
                 inputs.partition(),
                 inputs.mappings());

@@ -10,6 +10,11 @@ public interface CapturedFiles {
     /** For each file a text that changes with its contents. The key names it in messages, such as "the file a.csv". */
     Map<String, String> fileVersions(Mobula mobula) throws IOException;
 
+    /** The versions in the form of release {@code bab90e384}. Work that was begun with that form keeps it. */
+    default Map<String, String> earlierFileVersions(Mobula mobula) throws IOException {
+        return fileVersions(mobula);
+    }
+
     /** Further files and folders, which count by the rule for a captured path. */
     default List<String> namedPaths() {
         return List.of();

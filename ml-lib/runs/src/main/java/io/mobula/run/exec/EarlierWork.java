@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
@@ -73,21 +74,21 @@ public final class EarlierWork {
         withoutResult += unique;
     }
 
-    /**
-     * Adds the task that has ended in this scope. It counts by its recorded code, even if the run has newer code now.
-     *
-     * @param files the digest of its declared files; empty if their contents at its start are unknown
-     */
-    synchronized void addTask(Scope scope, StepHistory ended, Optional<String> files) {
+    /** Adds the task that has ended in this scope. It counts by its recorded code, even if the run has newer code now. */
+    synchronized void addTask(Scope scope, StepHistory ended) {
+        // Without their paths, because a temporary file has another one in each run.
+        List<String> files = TaskReads.of(ended).orElse(StepReads.NONE).inputs().stream()
+                .map(StepReads.Read::digest)
+                .toList();
         RunEvent.Step task = ended.began().step();
         Optional<Value> result = ended.hasSucceeded() ? Optional.of(Scope.result(ended)) : Optional.empty();
         boolean isKnown = task.arguments().isPresent()
-                && (files.isPresent() || scope.options.files().isEmpty());
+                && (!files.isEmpty() || scope.options.files().isEmpty());
         List<String> keys = scope.options.cache().map(TaskOptions.Caching::keys).orElse(List.of());
         var facts = new HashInput()
                 .text(StepDifference.code(task))
                 .text(StepDifference.values(task).toString())
-                .optional(files, HashInput::text)
+                .list(files, HashInput::text)
                 .list(keys, HashInput::text)
                 .map(versions(scope, StepPaths.label(scope.path()) + TaskAssets.READ), HashInput::text)
                 .optional(inCacheKey(), HashInput::text)

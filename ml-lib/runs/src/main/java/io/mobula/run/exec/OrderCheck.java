@@ -57,7 +57,7 @@ final class OrderCheck {
      */
     void checkResult(Scope scope, StepHistory step, RunEvent.Step identity, TaskCode code, boolean isRecorded) {
         RunEvent.Began began = step.began();
-        if (!(step.last() instanceof RunEvent.Succeeded(var _, Value result, var _, var _))) return;
+        if (!(step.last() instanceof RunEvent.Succeeded(var _, Value result, var _, var _, var _))) return;
         boolean hasOtherOrder = new StepDifference(began.step(), identity).hasOtherOrder();
         if (!(hasOtherOrder || code.mayListStaticSet())
                 || !iteratesElsewhere(scope, code)

@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import java.util.List;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunEvent;
@@ -33,6 +34,7 @@ public final class PreviewNotes {
      *
      * @param isCertain false if the dry run has reached it only with {@link StandIns}
      * @param miss why the cache has no result
+     * @param unseen for a hit, see {@link io.mobula.run.log.StepReads#unseen}
      */
     public record Due(
             RunEvent.Step identity,
@@ -40,6 +42,7 @@ public final class PreviewNotes {
             boolean isCertain,
             Cache cache,
             Optional<String> miss,
+            List<String> unseen,
             Optional<SavedWork> work) {}
 
     private final Map<String, Due> tasks = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -84,13 +87,19 @@ public final class PreviewNotes {
                         new AttemptId(run.id, scope.path(), run.generation, 1)))
                 : Optional.empty();
         Cache cache = mayUseCache ? Cache.UNKNOWN : Cache.UNUSED;
-        tasks.put(scope.path(), new Due(identity, code.factNames(), isCertain, cache, Optional.empty(), work));
+        tasks.put(scope.path(), new Due(identity, code.factNames(), isCertain, cache, Optional.empty(), List.of(), work));
     }
 
-    /** @param miss empty for a hit */
-    void noteCache(String path, Optional<String> miss) {
-        Cache answer = miss.isPresent() ? Cache.MISS : Cache.HIT;
+    void noteHit(String path, List<String> unseen) {
+        noteCache(path, Cache.HIT, Optional.empty(), unseen);
+    }
+
+    void noteMiss(String path, Optional<String> why) {
+        noteCache(path, Cache.MISS, why, List.of());
+    }
+
+    private void noteCache(String path, Cache answer, Optional<String> miss, List<String> unseen) {
         tasks.computeIfPresent(
-                path, (_, task) -> new Due(task.identity, task.names, task.isCertain, answer, miss, task.work));
+                path, (_, task) -> new Due(task.identity, task.names, task.isCertain, answer, miss, unseen, task.work));
     }
 }

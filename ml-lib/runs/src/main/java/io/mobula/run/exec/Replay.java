@@ -1,5 +1,8 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
+import io.mobula.run.reads.ReadCheck;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
@@ -35,6 +38,9 @@ public final class Replay {
 
     private static final String KEPT_RESULT =
             "Warning: the code of this step has changed, and the retry keeps its old result. To run it again, retry from this step\n";
+
+    private static final String KEPT_DESPITE_FILES =
+            ", and the retry keeps the old result of this step. To run it again, retry from this step";
 
     /**
      * The facts that a dry run passes on to the real run.
@@ -183,7 +189,12 @@ public final class Replay {
         var difference = new StepDifference(step.began().step(), expected);
         Optional<String> change =
                 difference.ofBody(() -> body.map(TaskCode::factNames).orElse(FactNames.UNKNOWN));
-        run.hooks().reachedRecordedStep(step, expected, change);
+        Optional<String> otherFiles = change.isEmpty() ? changedReads(step, body) : Optional.empty();
+        run.hooks().reachedRecordedStep(step, expected, change.or(() -> otherFiles));
+        if (!isDry())
+            otherFiles
+                    .flatMap(why -> run.warnings.event(step.path(), why + KEPT_DESPITE_FILES))
+                    .ifPresent(run.writer::append);
         reached(step.path());
         boolean isBeforeRetry = step.began().generation() < run.generation;
         Optional<String> otherKind = difference.ofKind();
@@ -202,6 +213,15 @@ public final class Replay {
         if (!hasOutcome || !difference.hasOtherCode() || run.hooks().keepsResultsOfChangedCode()) return true;
         if (isBeforeRetry && accepts(scope, difference.codeChange(), step.path())) return true;
         throw stop(step.path(), change.orElseThrow() + " since it " + (step.hasSucceeded() ? "succeeded" : "failed"));
+    }
+
+    /** Says which files of a finished step have changed. Only the start of a retry looks, and it keeps the result. */
+    private Optional<String> changedReads(StepHistory step, Optional<TaskCode> body) {
+        List<StepReads.Read> inputs = TaskReads.of(step).orElse(StepReads.NONE).inputs();
+        if (!startsRetry || inputs.isEmpty() || body.isEmpty()) return Optional.empty();
+        List<String> changes =
+                new ReadCheck(run.services.storage()).changes(inputs, body.get().projectDigests());
+        return changes.isEmpty() ? Optional.empty() : Optional.of(StoredFingerprint.sentence(changes));
     }
 
     /** Whether a retry since this generation has named the step as one whose result stays. */

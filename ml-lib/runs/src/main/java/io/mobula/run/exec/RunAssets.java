@@ -1,5 +1,7 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
+import io.mobula.run.asset.Producer;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.MadeWith;
 import io.mobula.run.asset.ScheduledInputs;
@@ -36,6 +38,7 @@ final class RunAssets {
     }
 
     final AssetStore store;
+    final ReadsOfSteps reads = new ReadsOfSteps();
 
     /** The versions in the latest entry for each path without numbers, such as {@code fit/train!made}. */
     private final Map<String, Timed<Map<String, String>>> entries = new ConcurrentHashMap<>();
@@ -50,9 +53,10 @@ final class RunAssets {
         this.store = new AssetStore(journal);
     }
 
-    /** Notes an entry that an earlier decider has written, if it is about assets. */
+    /** Notes an entry that an earlier decider has written. */
     void inherit(StepHistory step) {
         TaskAssets.versionsIn(step.began()).ifPresent(versions -> note(step.path(), versions, step.firstMillis()));
+        reads.add(step);
     }
 
     void note(String path, Map<String, String> versions, long atMillis) {
@@ -71,8 +75,17 @@ final class RunAssets {
         return Optional.ofNullable(made.get(asset)).map(Timed::value);
     }
 
-    /** The fingerprint of a version that the step of this scope makes. Empty in plain code. */
-    Optional<MadeWith> madeWith(Scope scope, String asset) {
+    /**
+     * The producer with the fingerprint of a version that the step of this scope makes. Plain code has only its reads.
+     *
+     * @param own empty if the step's host has not looked at its files
+     */
+    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> own) {
+        return producer.with(madeWith(scope, asset).map(facts -> own.isPresent() ? facts : facts.inEarlierForm()))
+                .withReads(own.map(its -> reads.forAsset(its, scope.producer.before())));
+    }
+
+    private Optional<MadeWith> madeWith(Scope scope, String asset) {
         return scope.producer.facts(asset).map(facts -> {
             RunInput given = facts.inputs().isEmpty() ? new RunInput(ScheduledInputs.NONE, List.of()) : input(scope);
             return MadeWith.of(facts, given.json, given.usual);

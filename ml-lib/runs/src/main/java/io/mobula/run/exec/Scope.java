@@ -77,6 +77,9 @@ public final class Scope {
 
     ProducerScope producer = ProducerScope.NONE;
 
+    /** Whether a graph around this scope has cached steps or assets, which may depend on the files of its other steps. */
+    boolean isBeforeReuse;
+
     private String path = "";
     private AtomicInteger generation;
     private EarlierWork earlierWork;
@@ -256,6 +259,7 @@ public final class Scope {
         copy.pools = pools;
         copy.places = places;
         copy.producer = producer;
+        copy.isBeforeReuse = isBeforeReuse;
         copy.round = round;
         copy.setUse = setUse;
         copy.partitions = partitions;
@@ -280,16 +284,23 @@ public final class Scope {
     }
 
     /** The scope of a producing step of a graph; see {@link ProducerScope}. */
-    public Scope producing(Function<String, ProducerFacts> facts, boolean isResultUnused) {
+    public Scope producing(Function<String, ProducerFacts> facts, Set<String> before, boolean isResultUnused) {
         Scope copy = at(path);
-        copy.producer = new ProducerScope(Optional.of(facts), producer.outer(), isResultUnused);
+        copy.producer = producer.producing(facts, before, isResultUnused);
         return copy;
     }
 
     /** The scope of an inner workflow, to whose assets the graph around it adds its own facts. */
-    public Scope inWorkflow(BiFunction<String, ProducerFacts, ProducerFacts> around) {
+    public Scope inWorkflow(BiFunction<String, ProducerFacts, ProducerFacts> around, Set<String> before) {
         Scope copy = at(path);
-        copy.producer = producer.inWorkflow(around);
+        copy.producer = producer.inWorkflow(StepPaths.label(path), around, before);
+        return copy;
+    }
+
+    /** The scope of a graph that has cached steps or assets. */
+    public Scope beforeReuse() {
+        Scope copy = at(path);
+        copy.isBeforeReuse = true;
         return copy;
     }
 

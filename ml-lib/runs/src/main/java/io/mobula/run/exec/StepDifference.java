@@ -40,11 +40,13 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
 
     /** The digest of the fact for a step's code. */
     static String code(RunEvent.Step step) {
-        return step.codeHash() + " " + recipe(step);
+        return step.codeHash() + " " + (reached(step) != 0 ? reached(step) : recipe(step));
     }
 
     public boolean hasOtherCode() {
-        return recorded.codeHash() != expected.codeHash() || (areComparable() && recipe(recorded) != recipe(expected));
+        if (recorded.codeHash() != expected.codeHash()) return true;
+        boolean reachesSame = reached(recorded) != 0 && reached(recorded) == reached(expected);
+        return areComparable() && recipe(recorded) != recipe(expected) && !reachesSame;
     }
 
     /** Identifies this change of the code, which all items of a map share. */
@@ -98,6 +100,10 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
 
     private static long recipe(RunEvent.Step step) {
         return step.arguments().map(StepArguments::recipe).orElse(0L);
+    }
+
+    private static long reached(RunEvent.Step step) {
+        return step.arguments().map(StepArguments::reached).orElse(0L);
     }
 
     private static Optional<String> signal(RunEvent.Step step) {

@@ -37,14 +37,16 @@ public record TaskAssets(
     /**
      * An asset that the task produces.
      *
-     * @param code the version of the task's code
+     * @param code the version of the task's code, with all of its projects. It decides only for assets of earlier releases
+     * @param settings a digest of the stated version of the code, and of the rules for partitions
      */
     public record Output(
             String name,
             Optional<Duration> maxAge,
             boolean isNewEachTime,
             String code,
-            Optional<PartitionSet> partitions) {}
+            Optional<PartitionSet> partitions,
+            String settings) {}
 
     /** The check of an asset that a task performs. */
     public record Check(String asset, String name, boolean isBlocking) {}

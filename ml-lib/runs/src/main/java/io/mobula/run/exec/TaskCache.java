@@ -1,5 +1,7 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.cache.CacheKey;
 import io.mobula.run.cache.SharedCache;
@@ -18,29 +20,30 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds and stores the cached result of one task. Without a cache, it only hashes the declared files. Confined to its thread. */
+/** Finds and stores the cached result of one task. Confined to its thread. */
 final class TaskCache {
     private static final Logger LOG = LoggerFactory.getLogger(TaskCache.class);
 
     /** A result to reuse, and the events to write after the step's end. */
-    record Hit(Value value, List<RunEvent> events) {}
+    record Hit(Value value, StepReads reads, List<RunEvent> events) {}
 
     private final Scope scope;
     private final TaskCode.Saved code;
     private final AssetOutputs outputs;
     private final TaskPlaces places;
+    private final TaskReads reads;
     private final StepCache store;
     private final CacheFacts facts;
     /** The warnings that wait for the beginning of the attempt, so that they become a part of its output. */
     private final List<RunEvent> warnings = new ArrayList<>();
 
     private Optional<CacheKey> key = Optional.empty();
-    private Optional<String> declaredFiles = Optional.empty();
     private boolean isKeyMade;
     /** Why a stored result with the right key was not used. */
     private Optional<String> refusal = Optional.empty();
 
-    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places, CacheFacts facts) {
+    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places, TaskReads reads, CacheFacts facts) {
+        this.reads = reads;
         this.facts = facts;
         this.places = places;
         this.scope = scope;
@@ -53,27 +56,14 @@ final class TaskCache {
     void makeKey() {
         isKeyMade = true;
         key = Optional.empty();
-        declaredFiles = Optional.empty();
-        boolean hasFiles = !scope.options.files().isEmpty();
-        if (scope.options.cache().isEmpty()) {
-            if (hasFiles)
-                declaredFiles =
-                        Optional.of(KeyDigests.of(scope, Policy.NONE, code).declared());
-            return;
-        }
+        if (scope.options.cache().isEmpty()) return;
         var call = new CacheKey.Call(code.method(), code.arguments(), scope.options.files());
         try {
             key = Optional.of(new CacheKey(call, scope.values(), scope.run.argumentDigests));
-            if (hasFiles) declaredFiles = key.map(CacheKey::filesHash);
             key.get().warnings().forEach(this::warn);
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             warn("runs without its cache, because a part of its key cannot be read: " + unreadable);
         }
-    }
-
-    /** The digest of the declared files before the latest attempt. Empty without files, or if this decider has not read them. */
-    Optional<String> declaredFiles() {
-        return declaredFiles;
     }
 
     /** The new lines for the step's log. */
@@ -113,10 +103,11 @@ final class TaskCache {
             refuse("the files of an asset that it produces have changed");
             return Optional.empty();
         }
-        return outputs.reuse(text, this::refuse).map(versions -> {
+        StepReads used = reads.ofHit(entry.get().reads());
+        return outputs.reuse(text, used, this::refuse).map(versions -> {
             var events = new ArrayList<>(versions);
             for (ArtifactUse use : entry.get().artifacts()) events.add(new RunEvent.Used(scope.path(), use));
-            return new Hit(entry.get().value(), events);
+            return new Hit(entry.get().value(), used, events);
         });
     }
 
@@ -151,6 +142,11 @@ final class TaskCache {
     }
 
     private boolean isUsable(StepCache.Entry entry) {
+        List<String> changes = entry.reads().map(reads::changes).orElse(List.of());
+        if (!changes.isEmpty()) {
+            refuse(StoredFingerprint.sentence(changes));
+            return false;
+        }
         try {
             var impatient = new Values(scope.values().storage(), scope.values().classes());
             if (entry.value().sizeBytes() <= ArgumentDigests.MAX_LOADED_BYTES) {

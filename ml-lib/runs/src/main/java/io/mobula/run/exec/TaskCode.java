@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.host.StepBody;
@@ -32,6 +33,13 @@ public interface TaskCode {
     /** False if the result depends on more than a key of the cache says. */
     default boolean isCacheable() {
         return true;
+    }
+
+    /** The files of the projects in its {@link io.mobula.run.cache.ProjectCall}s. */
+    ProjectDigests projectDigests();
+
+    default boolean mayReturnNothing() {
+        return false;
     }
 
     /** See {@link LoadedBody#onlyContinuesSavedWork}. */

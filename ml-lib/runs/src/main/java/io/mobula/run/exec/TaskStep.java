@@ -1,5 +1,6 @@
 package io.mobula.run.exec;
 
+import io.mobula.run.log.StepReads;
 import io.mobula.api.Retry;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
@@ -62,6 +63,7 @@ public final class TaskStep {
     private final AssetInputs inputs;
     private final AssetOutputs outputs;
     private final TaskPlaces places;
+    private final TaskReads reads;
     private final TaskCache cache;
     private final boolean runsOffNode;
 
@@ -80,11 +82,13 @@ public final class TaskStep {
         this.runsOffNode = code.runsOffNode();
         this.code = code.save(scope, scope.effectId(identity));
         this.places = new TaskPlaces(scope, policy.assets(), inputs);
+        this.reads = new TaskReads(scope, policy.assets(), code);
         this.cache = new TaskCache(
                 scope,
                 this.code,
                 outputs,
                 places,
+                reads,
                 new CacheFacts(scope, new Call(code, identity), inputs, outputs, places));
     }
 
@@ -157,7 +161,7 @@ public final class TaskStep {
         if (search.isPresent() && recorded.isPresent())
             search.get().offer(scope, recorded.get(), policy.assets(), code, recordedInputs.orElse(Map.of()));
         if (recorded.filter(StepHistory::hasEnded).isPresent()) {
-            scope.earlierWork().addTask(scope, recorded.get(), Optional.empty());
+            scope.earlierWork().addTask(scope, recorded.get());
             return result(scope, recorded.get(), identity, code, true);
         }
         int repeats = recorded.map(step -> step.began().step().repeats())
@@ -181,7 +185,8 @@ public final class TaskStep {
         var task = new TaskStep(scope, identity.withRepeats(repeats), policy, code, recordedInputs);
         StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit)).orElseGet(task::firstAttempt);
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
-        scope.earlierWork().addTask(scope, step, task.cache.declaredFiles());
+        scope.earlierWork().addTask(scope, step);
+        if (scope.isBeforeReuse) scope.run.assets.reads.add(step);
         return result(scope, step, identity, code, false);
     }
 
@@ -198,27 +203,39 @@ public final class TaskStep {
         if (scope.options.cache().isEmpty() || identity.repeats() > 0 || scope.places.isPresent())
             return Optional.empty();
         if (places.resolve().isPresent()) return Optional.empty();
-        cache.makeKey();
+        lookAtInputs();
         Optional<TaskCache.Hit> hit = cache.find();
-        notes.noteCache(path, hit.isPresent() ? Optional.empty() : cache.whyMissed());
-        if (hit.isEmpty()) return Optional.empty();
+        if (hit.isEmpty()) {
+            notes.noteMiss(path, cache.whyMissed());
+            return Optional.empty();
+        }
+        notes.noteHit(path, hit.get().reads().unseen());
         run.replay.add(path);
         scope.follow(run.generation);
         return Optional.of(StepHistory.of(new RunEvent.Began(path, identity, run.generation, 1, run.now()))
-                .after(scope.success(path, hit.get().value())));
+                .after(cachedEnd(hit.get().value(), hit.get().reads())));
+    }
+
+    private void lookAtInputs() {
+        reads.beforeAttempt();
+        cache.makeKey();
+    }
+
+    private RunEvent.Succeeded cachedEnd(Value value, StepReads used) {
+        return new RunEvent.Succeeded(scope.path(), value, true, run.now(), Optional.of(used));
     }
 
     private StepHistory firstAttempt() {
         StepHistory step = scope.begin(scope.path(), identity);
         resolveInputs(step);
-        cache.makeKey();
+        lookAtInputs();
         Optional<TaskCache.Hit> cached = identity.repeats() == 0 ? cache.find() : Optional.empty();
         if (cached.isEmpty() && identity.repeats() == 0)
             return cache.findShared()
                     .map(entry -> reuse(step, entry))
                     .orElseGet(() -> launch(step.after(step.began().withCacheMiss(cache.whyMissed()))));
         if (cached.isEmpty()) return launch(step);
-        var hit = new RunEvent.Succeeded(scope.path(), cached.get().value(), true, run.now());
+        var hit = cachedEnd(cached.get().value(), cached.get().reads());
         var events = new ArrayList<RunEvent>(List.of(step.began()));
         events.addAll(cache.takeWarnings());
         events.add(hit);
@@ -234,7 +251,7 @@ public final class TaskStep {
         for (ArtifactUse use : entry.result().artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
         var reports = new HashMap<String, VersionReport>();
         entry.versions().forEach(made -> reports.put(made.asset(), made.report()));
-        var hit = new RunEvent.Succeeded(scope.path(), entry.result().value(), true, run.now());
+        var hit = cachedEnd(entry.result().value(), reads.ofHit(entry.result().reads()));
         return step.after(outputs.record(step.began(), hit, new StepReports(reports, false), entry.key())
                 .end());
     }
@@ -252,7 +269,7 @@ public final class TaskStep {
                 run.now(),
                 step.began().cacheMiss()));
         resolveInputs(next);
-        cache.makeKey();
+        lookAtInputs();
         return launch(next);
     }
 
@@ -277,7 +294,8 @@ public final class TaskStep {
                 demand,
                 policy.timeout(),
                 run.trace.map(trace -> trace.forHost(step.began())),
-                inputs.partitions());
+                inputs.partitions(),
+                reads.askedOfHost().map(Enum::name));
         var request = new Request<>(
                 run.attempt(step), label, demand, scope.options.atMostOnce(), scope.options.stopsAfterFailure(), work);
         var progress = new Progress(step);
@@ -304,18 +322,20 @@ public final class TaskStep {
                 .ifPresent(used -> run.writer.append(new RunEvent.Usage(
                         scope.path(), scope.options.demand().amounts(), used.cpuMillis(), used.allocatedBytes())));
         for (ArtifactUse use : result.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
+        Optional<StepReads> seen = result.unpackReads();
         RunEvent end = switch (result.ending()) {
-            case Ending.Succeeded(Value value) -> scope.success(scope.path(), value);
+            case Ending.Succeeded(Value value) ->
+                new RunEvent.Succeeded(scope.path(), value, false, run.now(), reads.afterAttempt(seen));
             case Ending.Failed(Failure failure, var _) ->
                 failure.reason() == Failure.Reason.LOST ? lost(step, failure) : failed(step, failure);
         };
-        Optional<String> key = end instanceof RunEvent.Succeeded success
+        Optional<String> key = end instanceof RunEvent.Succeeded success && reads.isComplete(seen)
                 ? cache.keyOf(new StepCache.Entry(success.value(), result.artifacts()))
                 : Optional.empty();
         AssetOutputs.Recorded recorded = outputs.record(
                 step.began(), end, outputs.judge(result.assets().unpack(), result.artifacts()), key.orElse(""));
         if (key.isPresent() && recorded.end() instanceof RunEvent.Succeeded success)
-            cache.put(key.get(), new StepCache.Entry(success.value(), result.artifacts()));
+            cache.put(key.get(), new StepCache.Entry(success.value(), result.artifacts(), success.reads()));
         CompletableFuture<Boolean> settled = end instanceof RunEvent.Failed && scope.options.stopsAfterFailure()
                 ? recorded.written().thenCombine(Reactions.ofThisThread(), (written, _) -> written)
                 : recorded.written();

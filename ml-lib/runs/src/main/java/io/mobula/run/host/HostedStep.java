@@ -1,5 +1,8 @@
 package io.mobula.run.host;
 
+import io.mobula.run.log.StepReads;
+import io.mobula.run.reads.ReadTracker;
+import io.mobula.run.partition.StoredPartition;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Outcome;
 import io.mobula.api.error.ObjectStoreFullException;
@@ -47,6 +50,7 @@ final class HostedStep {
     private boolean announced;
     private volatile List<ArtifactUse> artifacts = List.of();
     private volatile AssetReports assets = AssetReports.NONE;
+    private volatile Optional<StepReads> reads = Optional.empty();
     private volatile Optional<ThreadUsage> usage = Optional.empty();
     /** The reason for the interrupt; null until the body is stopped. */
     private volatile @Nullable Failure stopped;
@@ -99,8 +103,8 @@ final class HostedStep {
                     return StepTimeout.call(
                             work.timeout(),
                             () -> work.trace().isEmpty()
-                                    ? tracker.run(work.body())
-                                    : work.trace().get().run(tracer, id, work.label(), () -> tracker.run(work.body())));
+                                    ? runBody(tracker)
+                                    : work.trace().get().run(tracer, id, work.label(), () -> runBody(tracker)));
                 } catch (Exception | Error unchanged) {
                     throw unchanged;
                 } catch (Throwable other) {
@@ -125,6 +129,16 @@ final class HostedStep {
             Throwable printable = PrintableError.of(thrown);
             if (isCausedByOutOfMemory(printable)) throw new ExecutionException(printable.toString(), null);
             throw thrown;
+        }
+    }
+
+    private @Nullable Object runBody(ArtifactTracker tracker) throws Throwable {
+        if (work.reads().isEmpty()) return tracker.run(work.body());
+        Optional<String> partition = work.partitions().own().map(StoredPartition::key);
+        try (var files = new ReadTracker(ReadTracker.Need.valueOf(work.reads().get()), tracker.values(), partition)) {
+            Object value = files.call(() -> tracker.run(work.body()));
+            reads = files.end(value);
+            return value;
         }
     }
 
@@ -201,7 +215,7 @@ final class HostedStep {
                 stopped == null || (ending instanceof Ending.Succeeded && stopped.reason() == Failure.Reason.CANCELLED)
                         ? ending
                         : new Ending.Failed(stopped);
-        return new Result(counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets);
+        return new Result(counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads.map(Result::pack));
     }
 
     /** The nodes of release {@code f9ca2fbd} name the quota only in the message. */

@@ -1,5 +1,9 @@
 package io.mobula.run.host;
 
+import io.mobula.api.spi.AddedField;
+import io.mobula.run.log.StepReads;
+import java.util.Base64;
+import io.mobula.run.record.RecordCodec;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
@@ -13,13 +17,23 @@ import java.util.Optional;
  * @param usage empty for a short body
  */
 public record Result(
-        Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage, AssetReports assets) {
+        Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage, AssetReports assets, @AddedField Optional<String> reads) {
     /** Reads the results of a host of an earlier release. */
     public Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
-        this(ending, output, artifacts, usage, AssetReports.NONE);
+        this(ending, output, artifacts, usage, AssetReports.NONE, Optional.empty());
     }
 
     public static Result of(Failure failure) {
         return new Result(new Ending.Failed(failure), "", List.of(), Optional.empty());
+    }
+
+    /** Deciders of earlier releases lack the class of this record, so it travels as the text of its stored form. */
+    static String pack(StepReads reads) {
+        return Base64.getEncoder().encodeToString(RecordCodec.bytes(reads));
+    }
+
+    /** Empty unless the {@link Work} has asked for them, and the host knows that question. */
+    public Optional<StepReads> unpackReads() {
+        return reads.map(text -> RecordCodec.read(Base64.getDecoder().decode(text), StepReads.class));
     }
 }

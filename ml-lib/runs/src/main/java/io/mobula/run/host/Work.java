@@ -1,5 +1,7 @@
 package io.mobula.run.host;
 
+import io.mobula.api.spi.AddedField;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.core.Demand;
 import io.mobula.run.partition.StepPartitions;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.Optional;
  * @param label the name of the task in lists and logs
  * @param program a class of the user's program, whose loader decodes the values
  * @param timeout the limit for one attempt, from the start of its body
+ * @param reads the name of a {@link ReadTracker.Need}. Hosts of earlier releases lack that class
  */
 public record Work(
         String label,
@@ -19,7 +22,8 @@ public record Work(
         Demand demand,
         Optional<Duration> timeout,
         Optional<StepTrace> trace,
-        StepPartitions partitions) {
+        StepPartitions partitions,
+        @AddedField Optional<String> reads) {
     /** The form that deciders of earlier releases send. */
     public Work(
             String label,
@@ -28,6 +32,6 @@ public record Work(
             Demand demand,
             Optional<Duration> timeout,
             Optional<StepTrace> trace) {
-        this(label, body, program, demand, timeout, trace, StepPartitions.NONE);
+        this(label, body, program, demand, timeout, trace, StepPartitions.NONE, Optional.empty());
     }
 }

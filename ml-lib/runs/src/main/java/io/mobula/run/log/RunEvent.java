@@ -125,12 +125,18 @@ public sealed interface RunEvent {
             @Field(2) String node,
             @Field(3) long atMillis) implements RunEvent {}
 
+    /** @param reads present if the step's files were looked at */
     @Field(3)
     record Succeeded(
             @Field(1) String path,
             @Field(2) Value value,
             @Field(3) boolean cached,
-            @Field(4) long atMillis) implements RunEvent {
+            @Field(4) long atMillis,
+            @Field(5) Optional<StepReads> reads) implements RunEvent {
+        public Succeeded(String path, Value value, boolean cached, long atMillis) {
+            this(path, value, cached, atMillis, Optional.empty());
+        }
+
         @Override
         public List<SavedValue.File> files() {
             return value.saved().files();

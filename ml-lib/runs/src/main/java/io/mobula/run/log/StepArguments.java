@@ -12,11 +12,17 @@ import java.util.StringJoiner;
  *     captured objects; 0 if there is none
  * @param order the digest of the orders of the sets and maps in the values; 0 if none has an order by chance
  * @param values a digest for each captured value and each result that the body reads, in the order of the captures
+ * @param reached stands for the recipe if that holds a project: it has only the part that the task reaches. Otherwise 0
  */
 public record StepArguments(
         @Field(1) long recipe,
         @Field(2) long order,
-        @Field(3) List<Long> values) {
+        @Field(3) List<Long> values,
+        @Field(4) long reached) {
+    public StepArguments(long recipe, long order, List<Long> values) {
+        this(recipe, order, values, 0);
+    }
+
     public StepArguments {
         values = List.copyOf(values);
     }

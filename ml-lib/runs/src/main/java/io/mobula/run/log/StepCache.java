@@ -27,8 +27,17 @@ public record StepCache(RunStorage storage) {
      */
     public record Origin(String step, StoredFingerprint fingerprint) {}
 
-    /** The result of a step, and the artifacts that the step has saved and read. */
-    public record Entry(@Field(1) Value value, @Field(2) List<ArtifactUse> artifacts) {}
+    /**
+     * The result of a step, and the artifacts that the step has saved and read.
+     *
+     * @param reads must be unchanged for a hit. Earlier releases have stored none
+     */
+    public record Entry(
+            @Field(1) Value value, @Field(2) List<ArtifactUse> artifacts, @Field(3) Optional<StepReads> reads) {
+        public Entry(Value value, List<ArtifactUse> artifacts) {
+            this(value, artifacts, Optional.empty());
+        }
+    }
 
     /** The only record of a key's stream. */
     @StoredRecord(24)

@@ -4,6 +4,7 @@ import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.run.StoredWorkflow;
 import io.mobula.run.asset.AssetRecipe;
@@ -85,8 +86,8 @@ class DefinitionFormatsTest {
                 Map.of("i", new InputMapping(InputMapping.Kind.LAST, 3)));
         assertTranslates(
                 "01" + VALUE_BYTES + "01 0161 0173 01030178 0101690203",
-                new StoredWorkflow.Sources(VALUE, List.of(recipe)));
-        assertTranslates("01 000000 00", new StoredWorkflow.Sources(Value.NOTHING, List.of()));
+                new StoredWorkflow.Sources(VALUE, List.of(recipe), ProjectDigests.NONE));
+        assertTranslates("01 000000 00", new StoredWorkflow.Sources(Value.NOTHING, List.of(), ProjectDigests.NONE));
     }
 
     @Test

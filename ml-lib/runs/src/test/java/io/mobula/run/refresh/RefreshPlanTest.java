@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.asset.AssetRecipe;
@@ -71,7 +72,7 @@ class RefreshPlanTest {
 
     private void register(AssetRecipe... recipes) {
         var change = new Transaction();
-        RecipeStore.set(change, "job", List.of(recipes));
+        RecipeStore.set(change, "job", new RecipeStore.Recipes(List.of(recipes), ProjectDigests.NONE));
         journal.commit(change);
     }
 

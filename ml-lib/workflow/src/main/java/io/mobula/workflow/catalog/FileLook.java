@@ -1,5 +1,6 @@
 package io.mobula.workflow.catalog;
 
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.files.Location;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetReader;
@@ -18,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Compares the newest versions of assets with the files at their locations. A changed source gets a new version, and an
+ * Compares the newest versions of assets with the files at their locations, and with those that their steps have read. A changed source gets a new version, and an
  * output that is changed or gone gets a flaw. If this process cannot read S3, a {@link BorrowedModule} does.
  */
 public final class FileLook {
@@ -41,6 +42,7 @@ public final class FileLook {
     private final long nowMillis;
     private final Reach reach;
     private final BorrowedModule borrowed;
+    private final ReadCheck reads;
 
     private boolean isAnswered;
     private boolean usesTasks;
@@ -49,6 +51,7 @@ public final class FileLook {
         this.client = client;
         this.nowMillis = client.now();
         this.reach = reach;
+        this.reads = new ReadCheck(client.storage());
         this.borrowed = new BorrowedModule(client);
     }
 
@@ -83,6 +86,17 @@ public final class FileLook {
     }
 
     private Optional<StoredVersion> at(StoredVersion made) throws IOException {
+        return atLocation(made).map(this::atReads);
+    }
+
+    private StoredVersion atReads(StoredVersion made) {
+        return made.producer()
+                .filter(step -> step.reads().isPresent())
+                .map(step -> made.withProducer(step.lookedAt(reads)))
+                .orElse(made);
+    }
+
+    private Optional<StoredVersion> atLocation(StoredVersion made) throws IOException {
         Located before = made.report().location().orElse(null);
         if (before == null || made.isForced()) return Optional.of(made);
         String path = before.path();

@@ -1,5 +1,6 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.run.log.ShortText;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
@@ -246,6 +247,21 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         var options = new RefreshOptions(from, to, keys, concurrency, input);
         Refresh refresh = isForced ? options.refresh(name).force() : options.refresh(name);
         return options.run(console, console.connect("assets"), refresh, isDryRun);
+    }
+
+    @Command(name = "accept", description = "Take a stale asset for fresh, without making it again.")
+    void accept(
+            @Parameters(paramLabel = "NAME", description = "An asset, or a workflow for all its assets.") String name,
+            @Option(names = "--from", paramLabel = "DATE", description = "The first day.") Optional<String> from,
+            @Option(names = "--to", paramLabel = "DATE", description = "The last day.") Optional<String> to,
+            @Option(names = "--partition", paramLabel = "KEY", description = "Only this partition.") @Nullable
+                    List<String> keys) {
+        var options = new RefreshOptions(from, to, keys, Optional.empty(), Optional.empty());
+        Refreshes refreshes = Refreshes.on(console.connect("assets"));
+        List<String> accepted = refreshes.accept(options.refresh(name));
+        if (!accepted.isEmpty()) console.terminal().recordChange("acceptAsset", name);
+        console.print(accepted.isEmpty() ? "Nothing was accepted." : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
+        assets().find(name).ifPresent(status -> console.print(AssetTables.headline(status)));
     }
 
     @Command(name = "refreshes", description = "List the refreshes, or show or cancel one.")

@@ -1,5 +1,9 @@
 package io.mobula.workflow.file.cli;
 
+import java.util.Collection;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetRecipe;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
@@ -51,6 +55,7 @@ record PreviewAnswers(
         given.allowOnly("A refresh of asset " + name, "--from", "--to", "--partition", "--force");
         Optional.ofNullable(recipes().byAsset().get(name)).ifPresent(producer -> checkInput(producer.workflow()));
         print("A refresh of asset " + name, Refreshes.on(mobula()).explain(refreshOf(name)));
+        printUnseen(List.of(name));
         return 0;
     }
 
@@ -65,6 +70,7 @@ record PreviewAnswers(
         given.allowOnly(asRefresh(name), "--from", "--to", "--partition", "--force");
         checkInput(name);
         print("A refresh of workflow " + name, Refreshes.on(mobula()).explain(refreshOf(name)));
+        printUnseen(recipes.of(name).stream().map(AssetRecipe::asset).toList());
         console.warn(NEW_RUN_DIFFERS);
         return 0;
     }
@@ -92,6 +98,7 @@ record PreviewAnswers(
         print(
                 "With this file applied, a refresh of its assets",
                 refreshes.explainAfter(file.workflow(), inputs, refreshOf(file.name())));
+        printUnseen(file.workflow().assets());
         console.warn(NEW_RUN_DIFFERS);
         return 0;
     }
@@ -118,6 +125,22 @@ record PreviewAnswers(
     private void print(String subject, SequencedMap<Refreshes.Job, List<String>> jobs) {
         console.print(subject + (jobs.isEmpty() ? " would make nothing." : ":"));
         if (!jobs.isEmpty()) new RefreshReports(console).plan(jobs);
+    }
+
+    /** These assets and their inputs may be out of date although they count as fresh. */
+    private void printUnseen(Collection<String> assets) {
+        var reader = new AssetReader(recipes().journal(), System.currentTimeMillis());
+        var all = new ArrayList<>(assets);
+        for (int i = 0; i < all.size(); i++) {
+            String asset = all.get(i);
+            Optional.ofNullable(reader.wanted().recipes().get(asset)).stream()
+                    .flatMap(known -> known.recipe().inputs().keySet().stream())
+                    .filter(input -> !all.contains(input))
+                    .forEach(all::add);
+            List<String> unseen = reader.unseen(asset);
+            if (!unseen.isEmpty())
+                console.print(PrintableText.of("For " + asset + ", Mobula cannot see " + StoredFingerprint.sentence(unseen) + "."));
+        }
     }
 
     /** Calls an action of {@code mobula runs}. */

@@ -1,5 +1,8 @@
 package io.mobula.workflow.file.body;
 
+import io.mobula.run.cache.ProjectCall;
+import io.mobula.run.log.ProjectDigests;
+import io.mobula.python.project.ProjectVersion;
 import io.mobula.api.Task;
 import io.mobula.python.Notebook;
 import io.mobula.python.PythonProject;
@@ -26,7 +29,7 @@ public record PythonRecipe(
         Map<String, Expression> arguments,
         Map<String, Expression> environment,
         Map<String, String> secrets)
-        implements Recipe {
+        implements Recipe, ProjectCall {
     /** The part of the project that runs. */
     public sealed interface Code {}
 
@@ -56,6 +59,18 @@ public record PythonRecipe(
             case OfNotebook(String path, List<String> outputs) ->
                 new Notebook(project.source(), path, values, variables, secrets, outputs);
         };
+    }
+
+    /** Nobody watches the files that a notebook reads. */
+    @Override
+    public Object inCacheKey() {
+        Object counted = code instanceof OfFunction(String target) ? project.source().inKeyOfCall(target, false) : project;
+        return List.of(counted, code, arguments, environment, secrets);
+    }
+
+    @Override
+    public ProjectDigests projectDigests() {
+        return code instanceof OfFunction ? ProjectVersion.of(project.source().packed()).digests() : ProjectDigests.NONE;
     }
 
     /** As a recipe, its project and its arguments count as the code of an asset. */

@@ -1,0 +1,14 @@
+package io.mobula.api.spi;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the paths that any process of this machine opens in some folders. Thread safety: any thread. */
+public interface ReadWatch extends AutoCloseable {
+    /** The files and the listed folders so far. Empty if the kernel has dropped events. */
+    Optional<Set<Path>> opened();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,81 @@
+package io.mobula.run.exec;
+
+import io.mobula.run.log.ProjectDigests;
+import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepHistory;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.reads.ReadCheck;
+import io.mobula.run.reads.ReadTracker.Need;
+import java.util.List;
+import java.util.Optional;
+
+/** The decider's side of the {@link StepReads} of one task. Confined to the task's thread. */
+final class TaskReads {
+    private final Scope scope;
+    private final ProjectDigests project;
+    private final Optional<Need> need;
+    /** The declared files before the latest attempt. Empty if an earlier decider has begun that attempt. */
+    private Optional<StepReads> declared = Optional.empty();
+
+    TaskReads(Scope scope, TaskAssets assets, TaskCode code) {
+        this.scope = scope;
+        this.need = need(scope, assets, code);
+        this.project = scope.options.cache().isPresent() ? code.projectDigests() : ProjectDigests.NONE;
+    }
+
+    /** Looking at files costs time, so it is done only if a cached result or an asset may depend on the task. */
+    private static Optional<Need> need(Scope scope, TaskAssets assets, TaskCode code) {
+        if (scope.options.cache().isPresent()) return Optional.of(Need.ALL);
+        if (!assets.produces().isEmpty() || scope.isBeforeReuse) return Optional.of(Need.INPUTS);
+        return Optional.of(Need.WITHOUT_RESULT).filter(_ -> scope.setUse.isPresent() && code.mayReturnNothing());
+    }
+
+    /** Empty while the cluster may have hosts that refuse the question. */
+    Optional<Need> askedOfHost() {
+        return need.filter(_ -> scope.run.assets.store.journal().writesSchemas());
+    }
+
+    void beforeAttempt() {
+        if (!scope.options.files().isEmpty()) declared = Optional.of(check().declared(scope.options.files()));
+    }
+
+    /** All reads of the attempt that has succeeded. Empty if nothing has looked. */
+    Optional<StepReads> afterAttempt(Optional<StepReads> ofHost) {
+        List<String> files = scope.options.files();
+        if (files.isEmpty()) return ofHost;
+        return Optional.of(declared.orElseGet(() -> ReadCheck.unknown(files)).and(ofHost.orElse(StepReads.NONE)));
+    }
+
+    /** False if the key leaves out files of a project, and the host has not said which of them were read. */
+    boolean isComplete(Optional<StepReads> ofHost) {
+        return ofHost.isPresent() || project.equals(ProjectDigests.NONE);
+    }
+
+    /** The reads of a cached result that differ now, in words. */
+    List<String> changes(StepReads stored) {
+        List<StepReads.Read> outsideKey = stored.reads().stream()
+                .filter(read -> read.kind() != StepReads.Kind.DECLARED)
+                .toList();
+        return check().changes(outsideKey, project);
+    }
+
+    /** The reads of a cached result, whose declared files may lie at other paths in this run. */
+    StepReads ofHit(Optional<StepReads> stored) {
+        StepReads all = stored.orElse(StepReads.NONE);
+        return declared.orElse(StepReads.NONE)
+                .and(new StepReads(
+                        all.reads().stream()
+                                .filter(read -> read.kind() != StepReads.Kind.DECLARED)
+                                .toList(),
+                        all.unseen()));
+    }
+
+    private ReadCheck check() {
+        return new ReadCheck(scope.run.services.storage());
+    }
+
+    /** Empty unless the step has succeeded, and its reads were recorded. */
+    static Optional<StepReads> of(StepHistory step) {
+        return step.last() instanceof RunEvent.Succeeded success ? success.reads() : Optional.empty();
+    }
+}

@@ -1,0 +1,91 @@
+package io.mobula.run.reads;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The files at one path, at one time. It has no files and no folders if the path does not exist. */
+record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
+    static final int MAX_NAMED_ENTRIES = 10_000;
+    private static final int MAX_DECLARED_ENTRIES = 100_000;
+
+    /** @param key differs if the file was replaced */
+    record Stamp(long sizeBytes, FileTime modified, @Nullable Object key) {}
+
+    /** Leaves out hidden files and compiled Python. Empty above the limit. */
+    static Optional<FileTree> named(Path root) throws IOException {
+        return at(root, MAX_NAMED_ENTRIES, true);
+    }
+
+    /** Empty above the limit. */
+    static Optional<FileTree> declared(Path root) throws IOException {
+        return at(root, MAX_DECLARED_ENTRIES, false);
+    }
+
+    private static Optional<FileTree> at(Path root, int maxEntries, boolean skipsHidden) throws IOException {
+        var tree = new FileTree(new TreeMap<>(), new ArrayList<>());
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes facts) {
+                if (isSkipped(folder)) return FileVisitResult.SKIP_SUBTREE;
+                tree.folders.add(folder);
+                return next();
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
+                if (facts.isRegularFile() && !isSkipped(file))
+                    tree.files.put(file, new Stamp(facts.size(), facts.lastModifiedTime(), facts.fileKey()));
+                return next();
+            }
+
+            /** The step cannot read such a file either. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException goneOrForbidden) {
+                return FileVisitResult.CONTINUE;
+            }
+
+            private boolean isSkipped(Path path) {
+                String name = String.valueOf(path.getFileName());
+                return skipsHidden && !path.equals(root) && (name.startsWith(".") || name.equals("__pycache__"));
+            }
+
+            private FileVisitResult next() {
+                return tree.size() > maxEntries ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+            }
+        });
+        return tree.size() > maxEntries ? Optional.empty() : Optional.of(tree);
+    }
+
+    int size() {
+        return files.size() + folders.size();
+    }
+
+    /** The order of the folders does not count. */
+    boolean hasSameFiles(FileTree other) {
+        return files.equals(other.files) && folders.size() == other.folders.size();
+    }
+
+    boolean isFolder() {
+        return !folders.isEmpty();
+    }
+
+    /** The suffix of the name, such as {@code .csv}; only the dot if it has none. */
+    static String type(Path file) {
+        String name = String.valueOf(file.getFileName());
+        String suffix = name.substring(name.lastIndexOf('.') + 1);
+        return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
+    }
+}

@@ -1,0 +1,72 @@
+package io.mobula.run.reads;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the paths of data in texts. */
+final class PathTexts {
+    private static final int MAX_PATH_CHARS = 1_000;
+    private static final int MAX_CODE_CHARS = 100_000;
+    /** An absolute path within shell code or an option: in quotes, or up to the next separator. */
+    private static final Pattern IN_CODE = Pattern.compile(
+            "(?<=\")/[^\"\\n]++(?=\")|(?<=')/[^'\\n]++(?=')|(?<=^|[\\s=,:;<>(|&@\"']|file://)/(?!/)[^\\s\"'<>|;&(),`:]++");
+    /** The first name with a wildcard or a variable, and all after it. */
+    private static final Pattern COMPUTED = Pattern.compile("/[^/]*[*?\\[{$%].*");
+    /** A text such as {@code data/train.csv}. */
+    private static final Pattern FILE_NAME = Pattern.compile("[^\\n:\\x00]*\\.[A-Za-z][A-Za-z0-9]{0,9}");
+    /** The system's programs and devices, and folders that hold much besides data. */
+    private static final Pattern NO_DATA = Pattern.compile(
+            "/(proc|sys|dev(?!/shm/)|(usr/)?(s?bin|lib\\w*))(/.*)?|/(tmp|var|var/tmp|etc|usr|opt|run|home|root|home/[^/]+)?");
+
+    private PathTexts() {}
+
+    /** The text itself if it is an absolute path, and the absolute paths within it. */
+    static List<Path> inCode(String text) {
+        if (text.indexOf('/') < 0 || text.length() > MAX_CODE_CHARS) return List.of();
+        if (text.startsWith("/") && new File(text).exists())
+            return absolute(text).stream().toList();
+        return Stream.concat(Stream.of(text).filter(PathTexts::isOneWord), IN_CODE.matcher(text).results().map(found -> found.group()))
+                .flatMap(word -> absolute(word).stream())
+                .toList();
+    }
+
+    private static boolean isOneWord(String text) {
+        return text.startsWith("/") && text.chars().noneMatch(letter -> "\n<>|;&:".indexOf(letter) >= 0);
+    }
+
+    /** The path that a value names: an absolute one, or the relative one of a file that exists. */
+    static Optional<Path> inValue(String text) {
+        if (text.length() > MAX_PATH_CHARS) return Optional.empty();
+        if (text.startsWith("/")) return absolute(text);
+        return FILE_NAME.matcher(text).matches() && new File(text).isFile() ? parse(text) : Optional.empty();
+    }
+
+    /** A pattern stands for its folder. */
+    private static Optional<Path> absolute(String text) {
+        if (text.length() > MAX_PATH_CHARS) return Optional.empty();
+        return parse(new File(text).exists() ? text : COMPUTED.matcher(text).replaceFirst("/"));
+    }
+
+    static Optional<Path> parse(String text) {
+        try {
+            return Optional.of(Path.of(text));
+        } catch (InvalidPathException noPath) {
+            return Optional.empty();
+        }
+    }
+
+    /** A missing file counts only if its folder exists. Any other text may be the path of a URL, with a password. */
+    static boolean mayBeData(Path path) {
+        Path full = path.toAbsolutePath().normalize();
+        if (NO_DATA.matcher(full.toString()).matches()
+                || full.equals(Path.of(System.getProperty("java.io.tmpdir")))
+                || full.equals(Path.of("").toAbsolutePath())) return false;
+        return Files.exists(full) || (full.getNameCount() > 1 && Files.isDirectory(full.resolveSibling("")));
+    }
+}

@@ -1,0 +1,237 @@
+package io.mobula.run.reads;
+
+import io.mobula.run.cache.CacheIdentity;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.ReadWatch;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SecretMask;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StepReads.Kind;
+import io.mobula.run.log.StepReads.Read;
+import io.mobula.run.log.Values;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the {@link StepReads} of one attempt, on its host. A body names its paths before it uses them.
+ *
+ * <p>Thread safety: any thread.
+ */
+public final class ReadTracker implements AutoCloseable {
+    /** Says what the decider needs. Hosts get the names. */
+    public enum Need {
+        /** Its input files without folders, and only if it returns nothing. Later tasks of plain code depend on those. */
+        WITHOUT_RESULT,
+        /** Its inputs, because an asset or a cached result may depend on them. */
+        INPUTS,
+        /** Its outputs too, because its result is cached. */
+        ALL
+    }
+
+    /** Bounds the size of the records, each of which has all reads. */
+    public static final int MAX_READS = 1_000;
+
+    private static final int MAX_TEXTS = 100_000;
+    private static final ScopedValue<ReadTracker> CURRENT = ScopedValue.newInstance();
+
+    private final Need need;
+    private final Values values;
+    private final Optional<String> partition;
+    private final Map<Path, NamedPath> named = new LinkedHashMap<>();
+    private final Set<Path> returned = new LinkedHashSet<>();
+    private final Set<Read> given = new LinkedHashSet<>();
+    private final Set<String> unseen = new LinkedHashSet<>();
+    private int texts;
+
+    /** @param partition the key of the step's own partition */
+    public ReadTracker(Need need, Values values, Optional<String> partition) {
+        this.need = need;
+        this.values = values;
+        this.partition = partition;
+    }
+
+    /** Empty outside steps, and in a step whose reads nobody needs. */
+    public static Optional<ReadTracker> find() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+    }
+
+    public <T extends @Nullable Object> T call(ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
+        return ScopedValue.where(CURRENT, this).call(body);
+    }
+
+    public Need need() {
+        return need;
+    }
+
+    /** Empty if this system cannot tell which files are opened. */
+    public Optional<ReadWatch> watch(Collection<Path> folders) {
+        return watch(values.storage(), folders);
+    }
+
+    static Optional<ReadWatch> watch(RunStorage storage, Collection<Path> folders) {
+        try {
+            return storage.watchReads(folders);
+        } catch (LinkageError earlierRelease) {
+            return Optional.empty();
+        }
+    }
+
+    /** Names the absolute paths in a word of a command, in shell code, or in a text of a program. */
+    public void nameInCode(String text) {
+        PathTexts.inCode(text).forEach(this::name);
+        noteClients(text);
+    }
+
+    /** Notes the databases and services that the text mentions. */
+    public synchronized void noteClients(String text) {
+        unseen.addAll(OutsideData.in(text));
+    }
+
+    /** Names the paths in a value of Java code. Relative ones begin at this process's working folder. */
+    public void nameInValue(@Nullable Object value) {
+        forEachPath(value, this::name);
+    }
+
+    /** A result from the cache is valid only while the paths in it are. */
+    public void noteResult(@Nullable Object value) {
+        if (need == Need.ALL) forEachPath(value, this::noteReturned);
+    }
+
+    private synchronized void noteReturned(Path path) {
+        if (returned.size() < MAX_READS && Files.exists(path) && mayBeStored(path)) returned.add(path);
+    }
+
+    private void forEachPath(@Nullable Object value, Consumer<Path> action) {
+        try {
+            var _ = values.digest(value, part -> {
+                switch (part) {
+                    case ObjectRef<?> _, CacheIdentity _ -> {
+                        return "";
+                    }
+                    case Path path when path.getFileSystem().equals(FileSystems.getDefault()) -> action.accept(path);
+                    case File file -> PathTexts.parse(file.getPath()).ifPresent(action);
+                    case URI uri when "file".equals(uri.getScheme()) && !uri.isOpaque() ->
+                        PathTexts.parse(uri.getPath()).ifPresent(action);
+                    case String text when countText() -> {
+                        PathTexts.inValue(text).ifPresent(action);
+                        if (text.contains("://")) noteClients(text);
+                    }
+                    default -> {}
+                }
+                return part;
+            });
+        } catch (MobulaException cannotTravel) {
+            noteUnseen("the files that one of its values names");
+        }
+    }
+
+    private synchronized boolean countText() {
+        if (++texts == MAX_TEXTS) unseen.add("the files that a very large value names");
+        return texts < MAX_TEXTS;
+    }
+
+    /** Does nothing for a text that cannot be a path. */
+    public void name(String path) {
+        PathTexts.parse(path).ifPresent(this::name);
+    }
+
+    private synchronized void name(Path path) {
+        if (named.containsKey(path) || !mayBeStored(path)) return;
+        if (need == Need.WITHOUT_RESULT && Files.isDirectory(path)) return;
+        try {
+            if (named.size() == MAX_READS) unseen.add(tooMany());
+            else
+                NamedPath.begin(path, values.storage())
+                        .ifPresentOrElse(begun -> named.put(path, begun), () -> unseen.add(tooLarge(path)));
+        } catch (IOException unreadable) {
+            unseen.add(unreadable(path));
+        }
+    }
+
+    private static boolean mayBeStored(Path path) {
+        String text = path.toString();
+        return PathTexts.mayBeData(path) && SecretMask.ofProcess().apply(text).equals(text);
+    }
+
+    /** Adds a file of the project with its digest, or a path that the body has already read. */
+    public synchronized void add(Read read) {
+        given.add(read);
+    }
+
+    public synchronized void noteUnseen(String phrase) {
+        unseen.add(phrase);
+    }
+
+    /** Whether the reads count if the body has this result. */
+    public boolean isNeededWith(@Nullable Object result) {
+        return result == null || need != Need.WITHOUT_RESULT;
+    }
+
+    /** Call it when the body has returned. Empty if the reads do not count. */
+    public synchronized Optional<StepReads> end(@Nullable Object result) {
+        if (!isNeededWith(result)) return Optional.empty();
+        var found = new LinkedHashSet<>(given);
+        for (NamedPath one : named.values())
+            try {
+                StepReads its = one.end(
+                        partition.map(one.path().toString()::contains).orElse(true));
+                found.addAll(its.reads());
+                unseen.addAll(its.unseen());
+            } catch (IOException unreadable) {
+                unseen.add(unreadable(one.path()));
+            }
+        for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
+        if (found.stream().filter(read -> read.kind() != Kind.WRITTEN).count() > MAX_READS) unseen.add(tooMany());
+        var reads = new ArrayList<Read>();
+        found.stream()
+                .sorted((one, other) -> Boolean.compare(one.kind() == Kind.WRITTEN, other.kind() == Kind.WRITTEN))
+                .limit(MAX_READS)
+                .forEach(read -> withDigest(read).ifPresent(reads::add));
+        return Optional.of(new StepReads(reads, List.copyOf(unseen)));
+    }
+
+    private Optional<Read> withDigest(Read read) {
+        if (read.kind() == Kind.OF_PROJECT || (read.kind() == Kind.WRITTEN && need != Need.ALL))
+            return Optional.of(read);
+        Path path = Path.of(read.path());
+        try {
+            return Optional.of(read.withDigest(new FileDigests(values.storage()).of(read, path)));
+        } catch (IOException unreadable) {
+            unseen.add(unreadable(path));
+            return Optional.empty();
+        }
+    }
+
+    public static String tooMany() {
+        return "its files beyond the first " + MAX_READS;
+    }
+
+    static String tooLarge(Path folder) {
+        return "the folder " + folder + ", which has more than " + FileTree.MAX_NAMED_ENTRIES + " files";
+    }
+
+    private static String unreadable(Path path) {
+        return "the unreadable path " + path;
+    }
+
+    @Override
+    public synchronized void close() {
+        named.values().forEach(one -> one.watch().ifPresent(ReadWatch::close));
+    }
+}
