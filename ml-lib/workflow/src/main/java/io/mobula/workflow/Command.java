@@ -7,7 +7,6 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.workflow.container.Image;
-import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.internal.MapWithContents;
 import io.mobula.workflow.internal.OutText;
 import io.mobula.workflow.io.CommandOptions;
@@ -141,9 +140,9 @@ public record Command(
      * @param arguments none for the default arguments of the image
      */
     public static Command ofImage(String name, String... arguments) {
-        return of(Stream.concat(Stream.of("entrypoint"), Stream.of(arguments)).toArray(String[]::new))
-                .image(name)
-                .imageOption(ImageOptions.ENTRYPOINT, "true");
+        String[] words =
+                Stream.concat(Stream.of("entrypoint"), Stream.of(arguments)).toArray(String[]::new);
+        return CommandOptions.withEntrypoint(of(words).image(name));
     }
 
     public Command environment(String name, String value) {
@@ -165,7 +164,7 @@ public record Command(
      */
     public Command image(String name) {
         Image.checkName(name);
-        return environment(ImageOptions.IMAGE, name);
+        return CommandOptions.withImage(this, name);
     }
 
     /**
@@ -175,28 +174,22 @@ public record Command(
      * @param path an absolute path, or {@code image} for the working folder of the image
      */
     public Command workdir(String path) {
-        return imageOption(ImageOptions.WORKDIR, path);
+        return CommandOptions.withWorkdir(this, path);
     }
 
     /** The default is {@link Pull#ALWAYS}. */
     public Command pull(Pull policy) {
-        return imageOption(ImageOptions.PULL, policy.name());
+        return CommandOptions.withPull(this, policy);
     }
 
     /** Sets the size of {@code /dev/shm} in the container. Its contents count towards the step's memory. */
     public Command sharedMemory(Bytes size) {
-        return imageOption(ImageOptions.SHARED_MEMORY, Long.toString(size.count()));
+        return CommandOptions.withSharedMemory(this, size);
     }
 
     /** Makes the pod from this PodTemplate, which must be open to the project. Without Kubernetes, the command fails. */
     public Command pod(String template) {
-        return imageOption(ImageOptions.POD, template);
-    }
-
-    private Command imageOption(String option, String value) {
-        Command changed = environment(option, value);
-        if (CommandOptions.of(changed).image().isPresent()) return changed; // reading the options checks them
-        throw new IllegalStateException("The command has no container. Call image(name) first");
+        return CommandOptions.withPod(this, template);
     }
 
     /** Puts a file into the program's folder. */
@@ -269,7 +262,7 @@ public record Command(
     public Command keepAfterFailure() {
         if (outputArtifacts.isEmpty())
             throw new IllegalStateException("The command has nothing to keep. Call output(name, store) first");
-        return environment(CommandOptions.KEEP_AFTER_FAILURE, "true");
+        return CommandOptions.keepingAfterFailure(this);
     }
 
     /**

@@ -14,8 +14,8 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.Value;
-import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.container.Pod;
+import io.mobula.workflow.io.CommandOptions;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -123,7 +123,7 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
 
     private static boolean hasImage(@Nullable Object task) {
         return switch (task) {
-            case Command command -> command.environment().containsKey(ImageOptions.IMAGE);
+            case Command command -> CommandOptions.hasImage(command.environment());
             case Command.WithSecrets secret -> hasImage(secret.command());
             case ModelCommand model -> hasImage(model.command());
             case LoadedBody loaded -> loaded.hasImage();

@@ -6,13 +6,10 @@ import io.mobula.run.log.HashInput;
 import io.mobula.workflow.Command;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * An image, and the way in which a command runs it. The constants name the entries of the command's environment that hold
- * the options. An option that is not given has no entry, so the hashes of earlier commands stay the same.
+ * An image, and the way in which a command runs it.
  *
  * @param usesEntrypoint whether the image's entry point takes the place of the command's first word
  * @param workdir an absolute path or {@link #WORKDIR_OF_IMAGE}; empty for the command's folder
@@ -24,13 +21,6 @@ public record ImageOptions(
         Command.Pull pull,
         Optional<Bytes> sharedMemory,
         Optional<String> podTemplate) {
-    public static final String IMAGE = "=image";
-    public static final String ENTRYPOINT = "=entrypoint";
-    public static final String WORKDIR = "=workdir";
-    public static final String PULL = "=pull";
-    public static final String SHARED_MEMORY = "=shared-memory";
-    public static final String POD = "=pod";
-
     public static final String WORKDIR_OF_IMAGE = "image";
 
     public ImageOptions {
@@ -55,25 +45,12 @@ public record ImageOptions(
         return new ImageOptions(name, usesEntrypoint, workdir, pull, size, podTemplate);
     }
 
-    /** Removes the options from a command's environment. Empty if the command has no image. */
-    public static Optional<ImageOptions> take(Map<String, String> environment) {
-        Function<String, Optional<String>> take = key -> Optional.ofNullable(environment.remove(key));
-        return take.apply(IMAGE)
-                .map(image -> new ImageOptions(
-                        image,
-                        take.apply(ENTRYPOINT).isPresent(),
-                        take.apply(WORKDIR),
-                        take.apply(PULL).map(Command.Pull::valueOf).orElse(Command.Pull.ALWAYS),
-                        take.apply(SHARED_MEMORY).map(count -> Bytes.of(Long.parseLong(count))),
-                        take.apply(POD)));
-    }
-
-    /** Adds the options that choose the code which runs. */
+    /** Adds the options that choose the code which runs. Assets store the hash, so these texts never change. */
     public void addCodeTo(HashInput code) {
         code.text(name);
-        if (usesEntrypoint) code.text(ENTRYPOINT);
+        if (usesEntrypoint) code.text("=entrypoint");
         workdir.ifPresent(code::text);
-        podTemplate.ifPresent(template -> code.text(POD + template));
+        podTemplate.ifPresent(template -> code.text("=pod" + template));
     }
 
     /** The words of the command that the engine gets. */

@@ -4,10 +4,10 @@ import io.mobula.api.Task;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
-import io.mobula.workflow.container.ImageOptions;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.io.CommandOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,7 +36,7 @@ public record CommandRecipe(
 
     @Override
     public boolean hasImage() {
-        return environment.containsKey(ImageOptions.IMAGE);
+        return CommandOptions.hasImage(environment);
     }
 
     @Override
