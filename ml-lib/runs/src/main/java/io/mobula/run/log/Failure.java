@@ -4,6 +4,7 @@ import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
 import io.mobula.run.record.Field;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -21,22 +22,25 @@ public record Failure(
     private static final int MOST_MESSAGE_CHARS = 2_000;
     private static final int MOST_STACK_CHARS = 8_000;
 
-    /** Marks the failure of an asset's check among the thrown types. */
-    static final String CHECK = "asset_check_failed";
+    /** A fact about a failure that no class of an exception gives. */
+    enum Mark {
+        /** The check of an asset has failed. */
+        CHECK("asset_check_failed"),
+        /** The exception advises against a retry. */
+        LASTING("retry_cannot_help"),
+        /** The step's host has survived the loss. */
+        LOST_CHILD("child_process_died"),
+        /** The step needs the result of a marked one. */
+        MARKED_INPUT("step_was_marked"),
+        /** The lost process had announced its end. */
+        DRAIN("process_was_drained");
 
-    /** Begins the entry among the thrown types that has the pause a server has asked for, in milliseconds. */
-    static final String RETRY_AFTER = "retry_after:";
+        private final String amongTypes;
 
-    /** Marks among the thrown types an exception that advises against a retry. */
-    static final String LASTING = "retry_cannot_help";
-
-    /** Marks among the thrown types a loss that the step's host has survived. */
-    static final String CHILD = "child_process_died";
-
-    /** Marks among the thrown types the loss of a process that had announced its end. */
-    static final String DRAINED = "process_was_drained";
-    /** Marks among the thrown types the end of a marked step, as a later one sees it. */
-    static final String MARKED = "step_was_marked";
+        Mark(String amongTypes) {
+            this.amongTypes = amongTypes;
+        }
+    }
 
     public enum Reason {
         THREW,
@@ -59,8 +63,37 @@ public record Failure(
     public record Thrown(List<String> types, String stack, Value exception) {
         static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
 
+        /** Begins the entry among the types that has the pause a server has asked for, in milliseconds. */
+        private static final String RETRY_AFTER = "retry_after:";
+
         public Thrown {
             stack = ShortText.of(stack, MOST_STACK_CHARS);
+        }
+
+        Thrown with(Mark mark) {
+            return withType(mark.amongTypes);
+        }
+
+        Thrown withRetryAfter(long millis) {
+            return withType(RETRY_AFTER + millis);
+        }
+
+        private Thrown withType(String type) {
+            var all = new ArrayList<>(types);
+            all.add(type);
+            return new Thrown(all, stack, exception);
+        }
+
+        /** The types without the marks. */
+        List<String> classes() {
+            var classes = new ArrayList<>(types);
+            for (Mark mark : Mark.values()) classes.remove(mark.amongTypes);
+            classes.removeIf(type -> type.startsWith(RETRY_AFTER));
+            return classes;
+        }
+
+        boolean has(Mark mark) {
+            return types.contains(mark.amongTypes);
         }
 
         OptionalLong retryAfterMillis() {
@@ -85,17 +118,17 @@ public record Failure(
 
     /** A step that a blocking check of an asset has stopped. */
     public static Failure ofCheck(String step, String message) {
-        return new Failure(step, Reason.THREW, message, new Thrown(List.of(CHECK), "", Value.NOTHING));
+        return new Failure(step, Reason.THREW, message, Thrown.NONE.with(Mark.CHECK));
     }
 
     /** A step that cannot begin, and would be refused again in the next attempt. */
     public static Failure ofRefusal(String step, String why) {
-        return new Failure(step, Reason.THREW, why, new Thrown(List.of(LASTING), "", Value.NOTHING));
+        return new Failure(step, Reason.THREW, why, Thrown.NONE.with(Mark.LASTING));
     }
 
     /** A step whose body has lost the child process that did its work. */
     public static Failure ofLostChild(String step, String why) {
-        return new Failure(step, Reason.LOST, why, new Thrown(List.of(CHILD), "", Value.NOTHING));
+        return new Failure(step, Reason.LOST, why, Thrown.NONE.with(Mark.LOST_CHILD));
     }
 
     /** A step that still ran at the end of a drain. */
@@ -104,7 +137,7 @@ public record Failure(
                 step,
                 Reason.LOST,
                 "the process that had the step has ended after a drain",
-                new Thrown(List.of(DRAINED), "", Value.NOTHING));
+                Thrown.NONE.with(Mark.DRAIN));
     }
 
     /** A step that needs the result of a marked one. */
@@ -112,35 +145,35 @@ public record Failure(
         String why =
                 "it needs the result of step %1$s, which was marked and has none. Mark the steps that read it too, or retry the run from %1$s"
                         .formatted(marked);
-        return new Failure(step, Reason.THREW, why, new Thrown(List.of(MARKED), "", Value.NOTHING));
+        return new Failure(step, Reason.THREW, why, Thrown.NONE.with(Mark.MARKED_INPUT));
     }
 
     public boolean isOfMarkedInput() {
-        return thrown.types().contains(MARKED);
+        return thrown.has(Mark.MARKED_INPUT);
     }
 
     public boolean isOfLostChild() {
-        return thrown.types().contains(CHILD);
+        return thrown.has(Mark.LOST_CHILD);
     }
 
     public boolean isOfDrain() {
-        return thrown.types().contains(DRAINED);
+        return thrown.has(Mark.DRAIN);
     }
 
     public boolean isOfCheck() {
-        return thrown.types().contains(CHECK);
+        return thrown.has(Mark.CHECK);
     }
 
     /** The entries that the thrown types get if the exception advises against a retry, or asks for a pause. */
     static List<String> marksOf(Throwable thrown) {
-        if (thrown instanceof RetryAdvice advice && !advice.retryMayHelp()) return List.of(LASTING);
+        if (thrown instanceof RetryAdvice advice && !advice.retryMayHelp()) return List.of(Mark.LASTING.amongTypes);
         Duration pause = RetryAfter.of(thrown);
-        return pause.isPositive() ? List.of(RETRY_AFTER + pause.toMillis()) : List.of();
+        return pause.isPositive() ? List.of(Thrown.RETRY_AFTER + pause.toMillis()) : List.of();
     }
 
     /** Whether the exception has said that the next attempt would fail in the same way. */
     public boolean isLasting() {
-        return thrown.types().contains(LASTING);
+        return thrown.has(Mark.LASTING);
     }
 
     /** The least pause before the next attempt, which a server has asked for; zero if none has. */

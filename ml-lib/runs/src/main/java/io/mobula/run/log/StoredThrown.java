@@ -1,8 +1,8 @@
 package io.mobula.run.log;
 
+import io.mobula.run.log.Failure.Mark;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -24,35 +24,26 @@ record StoredThrown(
         implements StandIn<Failure.Thrown> {
 
     static StoredThrown of(Failure.Thrown thrown) {
-        var types = new ArrayList<>(thrown.types());
-        OptionalLong retryAfter = thrown.retryAfterMillis();
-        if (retryAfter.isPresent()) types.remove(Failure.RETRY_AFTER + retryAfter.getAsLong());
-        boolean isOfCheck = types.remove(Failure.CHECK);
-        boolean isLasting = types.remove(Failure.LASTING);
-        boolean isOfLostChild = types.remove(Failure.CHILD);
-        boolean isOfMarkedInput = types.remove(Failure.MARKED);
-        boolean isOfDrain = types.remove(Failure.DRAINED);
         return new StoredThrown(
-                types,
+                thrown.classes(),
                 thrown.stack(),
                 thrown.exception(),
-                isOfCheck,
-                isLasting,
-                isOfLostChild,
-                isOfMarkedInput,
-                retryAfter,
-                isOfDrain);
+                thrown.has(Mark.CHECK),
+                thrown.has(Mark.LASTING),
+                thrown.has(Mark.LOST_CHILD),
+                thrown.has(Mark.MARKED_INPUT),
+                thrown.retryAfterMillis(),
+                thrown.has(Mark.DRAIN));
     }
 
     @Override
     public Failure.Thrown original() {
-        var all = new ArrayList<>(types);
-        if (isOfCheck) all.add(Failure.CHECK);
-        if (isLasting) all.add(Failure.LASTING);
-        if (isOfLostChild) all.add(Failure.CHILD);
-        if (isOfMarkedInput) all.add(Failure.MARKED);
-        if (isOfDrain) all.add(Failure.DRAINED);
-        if (retryAfterMillis.isPresent()) all.add(Failure.RETRY_AFTER + retryAfterMillis.getAsLong());
-        return new Failure.Thrown(all, stack, exception);
+        var thrown = new Failure.Thrown(types, stack, exception);
+        if (isOfCheck) thrown = thrown.with(Mark.CHECK);
+        if (isLasting) thrown = thrown.with(Mark.LASTING);
+        if (isOfLostChild) thrown = thrown.with(Mark.LOST_CHILD);
+        if (isOfMarkedInput) thrown = thrown.with(Mark.MARKED_INPUT);
+        if (isOfDrain) thrown = thrown.with(Mark.DRAIN);
+        return retryAfterMillis.isPresent() ? thrown.withRetryAfter(retryAfterMillis.getAsLong()) : thrown;
     }
 }
