@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.StoredWorkflow;
+import io.mobula.run.exec.DefinitionFiles;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
@@ -29,11 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of a workflow by which its versions differ. The files are in the order of their paths, after the main file. */
 record VersionContents(
         Fingerprint fingerprint, Map<String, byte[]> files, Metadata metadata, ZoneId zone, Optional<String> program) {
-    private static final String VARIABLE = "(" + LoadedDefinition.VARIABLE.substring(1);
     private static final int MAX_SHOWN_CHARS = 200;
 
     /** The files of a version as they are saved. */
@@ -44,10 +45,7 @@ record VersionContents(
         var files = new LinkedHashMap<String, byte[]>();
         ZoneId zone = workflow.parsed().map(LoadedDefinition.Parsed::zone).orElse(ZoneOffset.UTC);
         if (workflow.function() instanceof LoadedDefinition loaded) {
-            // A name that begins with a null character is no file, but a packed part such as a Python project.
-            loaded.files()
-                    .forEach((path, bytes) ->
-                            files.put(path.startsWith("\0") ? "(" + path.substring(1) + ")" : path, bytes));
+            loaded.files().forEach((path, bytes) -> files.put(DefinitionFiles.pathInVersion(path), bytes));
             if (files.containsKey(loaded.main())) files.putFirst(loaded.main(), files.get(loaded.main()));
         }
         return new VersionContents(
@@ -97,18 +95,18 @@ record VersionContents(
         var changes = new ArrayList<>(fingerprint.changesFrom(earlier.fingerprint));
         if (!zone.normalized().equals(earlier.zone.normalized()))
             changes.add("~ the zone of dates: " + zone.getId().replaceFirst("^Z$", "UTC"));
-        changedFiles(earlier)
-                .filter(path -> path.startsWith(VARIABLE))
-                .forEach(path -> changes.add("~ %s: %s -> %s"
-                        .formatted(path.substring(1, path.length() - 1), earlier.variable(path), variable(path))));
+        Map<String, byte[]> before = DefinitionFiles.variablesOfVersion(earlier.files);
+        Map<String, byte[]> after = DefinitionFiles.variablesOfVersion(files);
+        changedKeys(before, after)
+                .forEach(name -> changes.add(
+                        "~ vars.%s: %s -> %s".formatted(name, shown(before.get(name)), shown(after.get(name)))));
         changes.addAll(metadata.changesFrom(earlier.metadata));
         if (changes.isEmpty()) changedFiles(earlier).forEach(path -> changes.add("~ the text of " + path));
         if (!program.equals(earlier.program)) changes.add("~ the program: other jars, or another release of Mobula");
         return changes.isEmpty() ? List.of("~ a captured value") : changes;
     }
 
-    private String variable(String path) {
-        byte[] value = files.get(path);
+    private static String shown(byte @Nullable [] value) {
         return value == null ? "not used" : ShortText.of(new String(value, UTF_8), MAX_SHOWN_CHARS);
     }
 
@@ -129,9 +127,13 @@ record VersionContents(
     }
 
     private Stream<String> changedFiles(VersionContents earlier) {
-        return Stream.concat(files.keySet().stream(), earlier.files.keySet().stream())
+        return changedKeys(earlier.files, files);
+    }
+
+    private static Stream<String> changedKeys(Map<String, byte[]> before, Map<String, byte[]> after) {
+        return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
-                .filter(path -> !Arrays.equals(files.get(path), earlier.files.get(path)));
+                .filter(key -> !Arrays.equals(after.get(key), before.get(key)));
     }
 
     /** Empty unless the file is in UTF-8. A missing file has a text without characters. */

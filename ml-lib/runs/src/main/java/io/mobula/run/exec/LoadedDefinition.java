@@ -9,16 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The definition of a workflow that was loaded from data. Its own class says nothing about its program or its input. */
 public interface LoadedDefinition extends KeepsDecimals {
-    /** Begins the path of each shared variable among the {@link #files}. Its contents are its value, in one line. */
-    String VARIABLE = "\0vars.";
-
     /** A class whose loader finds all classes that the steps use. */
     Class<?> owner();
 
     /** The name of the file, without its folder. */
     String main();
 
-    /** The contents of the source files by their paths, if the definition holds them. */
+    /** The contents of the source files by their paths, if the definition holds them. See {@link DefinitionFiles}. */
     default Map<String, byte[]> files() {
         return Map.of();
     }

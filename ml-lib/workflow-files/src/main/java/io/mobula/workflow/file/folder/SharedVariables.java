@@ -2,6 +2,7 @@ package io.mobula.workflow.file.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.run.exec.DefinitionFiles;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.reading.ValueReader;
@@ -122,10 +123,7 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
     /** The variables that {@link #store} has put among the files of a workflow. */
     public static SharedVariables stored(Map<String, byte[]> files) {
         var values = new TreeMap<String, YamlNode>();
-        files.forEach((path, bytes) -> {
-            if (path.startsWith(LoadedDefinition.VARIABLE))
-                values.put(path.substring(LoadedDefinition.VARIABLE.length()), YamlParser.parse(Manifest.FILE, bytes));
-        });
+        DefinitionFiles.variables(files).forEach((name, value) -> values.put(name, YamlParser.parse(Manifest.FILE, value)));
         return new SharedVariables(values, false);
     }
 
@@ -133,7 +131,7 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
     public void store(Set<String> usedNames, Map<String, byte[]> files) {
         values.forEach((name, value) -> {
             if (usedNames.contains("vars." + name))
-                files.put(LoadedDefinition.VARIABLE + name, inOneLine(value).getBytes(UTF_8));
+                DefinitionFiles.putVariable(files, name, inOneLine(value).getBytes(UTF_8));
         });
     }
 
