@@ -2,7 +2,6 @@ package io.mobula.workflow;
 
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.log.StoredCause;
-import io.mobula.run.log.StoredInterval;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -41,9 +40,8 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
     }
 
     static Cause of(StoredCause stored) {
-        var details = new TreeMap<>(stored.details());
         // The interval differs in each run, and must not reach the cache keys of steps that read only the cause.
-        StoredInterval.DETAILS.forEach(details::remove);
+        var details = new TreeMap<>(stored.withoutInterval().details());
         // Steps take a cause as an argument, so without this detail their cached results would count as changed.
         if (stored.slice().isPresent())
             details.put("slice", String.join("\n", StoredSlice.of(stored).lines()));

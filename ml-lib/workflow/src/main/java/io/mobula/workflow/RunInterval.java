@@ -1,7 +1,6 @@
 package io.mobula.workflow;
 
 import io.mobula.run.log.StoredCause;
-import io.mobula.run.log.StoredInterval;
 import java.time.ZonedDateTime;
 
 /**
@@ -24,7 +23,7 @@ public record RunInterval(ZonedDateTime start, ZonedDateTime end) {
     }
 
     static RunInterval of(StoredCause cause) {
-        return StoredInterval.in(cause.details())
+        return cause.interval()
                 .map(stored -> new RunInterval(stored.start(), stored.end()))
                 .orElseThrow(
                         () -> new IllegalStateException(

@@ -76,8 +76,7 @@ record StepSnapshot(
                 return Optional.of(Instant.ofEpochMilli(failed.retryAtMillis().orElseThrow()));
             if (poll.isPresent()) return poll.get().nextCheck();
             if (view.state() == StepView.State.WAITING && history.kind() == StepKind.SLEEP)
-                return Optional.of(Instant.ofEpochMilli(
-                        Long.parseLong(history.began().step().detail())));
+                return Optional.of(Instant.ofEpochMilli(history.began().step().endMillis()));
             return Optional.empty();
         }
     }

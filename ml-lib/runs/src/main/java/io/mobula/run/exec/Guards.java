@@ -2,6 +2,7 @@ package io.mobula.run.exec;
 
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
@@ -36,16 +37,13 @@ final class Guards {
         StepHistory entry = scope.open(
                 path,
                 StepKind.LIMIT,
-                Long.toString(scope.run.now() + limit.get().toMillis()));
+                RunEvent.Step.detailOfEnd(scope.run.now() + limit.get().toMillis()));
         if (entry.hasSucceeded()) return body.apply(scope);
 
         var cancellation = new Cancellation();
         CompletableFuture<Boolean> timer = entry.hasEnded()
                 ? CompletableFuture.completedFuture(true)
-                : scope.run
-                        .services
-                        .timers()
-                        .at(Long.parseLong(entry.began().step().detail()));
+                : scope.run.services.timers().at(entry.began().step().endMillis());
         CompletableFuture<Void> expired = timer.thenRun(() -> {
             if (!entry.hasEnded()) scope.fail(Failure.timedOut(path, limit.get()));
             cancellation.cancel();

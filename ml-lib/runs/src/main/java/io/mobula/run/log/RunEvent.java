@@ -85,6 +85,16 @@ public sealed interface RunEvent {
                     Optional.empty());
         }
 
+        /** The detail of a sleep or a time limit. Earlier releases read the end from there (ADR 101). */
+        public static String detailOfEnd(long endMillis) {
+            return Long.toString(endMillis);
+        }
+
+        /** When a sleep or a time limit ends. Only for these kinds. */
+        public long endMillis() {
+            return Long.parseLong(detail);
+        }
+
         /** A step without a body. */
         public static Step local(StepKind kind, String detail) {
             return new Step(kind, 0, detail, 0);

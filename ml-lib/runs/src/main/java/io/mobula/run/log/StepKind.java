@@ -6,13 +6,13 @@ public enum StepKind {
     TASK,
     /** A body that undoes the effect of a task. Its detail is the path of the scope whose failure caused it. */
     UNDO,
-    /** A pause. Its detail is the time at which it ends. */
+    /** A pause until {@link RunEvent.Step#endMillis}. */
     SLEEP,
     /** A wait for a signal. Its detail is the name of the signal. */
     SIGNAL,
     /** A time, a random number or the outcome of a race, which must be the same when the run is replayed. */
     VALUE,
-    /** A time limit around other steps. Its detail is the time at which it ends. */
+    /** A time limit around other steps, until {@link RunEvent.Step#endMillis}. */
     LIMIT,
     /** A slot of a pool that is held while other steps run. Its detail describes its {@link PoolTicket} to people. */
     POOL,

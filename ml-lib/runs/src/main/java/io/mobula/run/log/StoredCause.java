@@ -6,6 +6,7 @@ import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,10 @@ public record StoredCause(
 
     private static final String CHAIN = "chain";
 
+    // The interval is among the details, where earlier releases read it or skip it (ADR 101).
+    private static final String INTERVAL_START = "interval-start";
+    private static final String INTERVAL_END = "interval-end";
+
     public StoredCause {
         details = new TreeMap<>(details);
     }
@@ -54,20 +59,20 @@ public record StoredCause(
     /**
      * The cause of a run that another run brings about. It keeps that run's zone and interval.
      *
-     * @param earlier the details of that run's own cause
+     * @param earlier that run's own cause
      */
-    public static StoredCause ofRun(String source, String run, String state, Map<String, String> earlier) {
-        String chain = Integer.toString(1 + chain(earlier));
+    public static StoredCause ofRun(String source, String run, String state, StoredCause earlier) {
+        String chain = Integer.toString(1 + earlier.chain());
         return new StoredCause("RUN", source, List.of(), Map.of("run", run, "state", state, CHAIN, chain))
-                .in(Optional.ofNullable(earlier.get(ZONE)).map(ZoneId::of))
-                .covering(StoredInterval.in(earlier));
+                .in(Optional.ofNullable(earlier.details.get(ZONE)).map(ZoneId::of))
+                .covering(earlier.interval());
     }
 
     public boolean isCycle() {
-        return chain(details) > MAX_CHAIN;
+        return chain() > MAX_CHAIN;
     }
 
-    private static int chain(Map<String, String> details) {
+    private int chain() {
         return Integer.parseInt(details.getOrDefault(CHAIN, "0"));
     }
 
@@ -80,8 +85,25 @@ public record StoredCause(
     /** Gives the run an interval, unless the cause has one. */
     public StoredCause covering(Optional<StoredInterval> interval) {
         var more = new TreeMap<>(details);
-        interval.ifPresent(known -> known.details().forEach(more::putIfAbsent));
+        interval.ifPresent(known -> {
+            more.putIfAbsent(INTERVAL_START, known.start().toString());
+            more.putIfAbsent(INTERVAL_END, known.end().toString());
+        });
         return new StoredCause(kind, source, files, more, slice);
+    }
+
+    public Optional<StoredInterval> interval() {
+        String start = details.get(INTERVAL_START);
+        String end = details.get(INTERVAL_END);
+        if (start == null || end == null) return Optional.empty();
+        return Optional.of(new StoredInterval(ZonedDateTime.parse(start), ZonedDateTime.parse(end)));
+    }
+
+    public StoredCause withoutInterval() {
+        var fewer = new TreeMap<>(details);
+        fewer.remove(INTERVAL_START);
+        fewer.remove(INTERVAL_END);
+        return new StoredCause(kind, source, files, fewer, slice);
     }
 
     /** Saves the cause as bytes, so that it can be read without any program's classes. */

@@ -19,7 +19,6 @@ import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredCause;
-import io.mobula.run.log.StoredInterval;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
 import java.time.Duration;
@@ -242,7 +241,7 @@ public record RunNotes(RunClient client) {
     public Optional<String> interval(String id) {
         return new RunFeed(client.journal())
                 .start(id)
-                .flatMap(start -> StoredInterval.in(StoredCause.detailsOf(start, client.storage())))
+                .flatMap(start -> StoredCause.of(start, client.storage()).interval())
                 .map(its -> "Interval: " + its.start().toOffsetDateTime() + " to "
                         + its.end().toOffsetDateTime());
     }

@@ -61,7 +61,7 @@ final class FailedAttempts {
                 pause,
                 block,
                 pause.atMillis(),
-                describe("An attempt", Long.parseLong(pause.step().detail())) + cause);
+                describe("An attempt", pause.step().endMillis()) + cause);
     }
 
     private static String describe(String attempt, long nextMillis) {

@@ -16,7 +16,6 @@ import io.mobula.trigger.log.Source;
 import io.mobula.trigger.log.StoredTrigger;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +67,8 @@ final class EndedRuns implements CauseFinder {
     private void handle(StoredTrigger trigger, RunFeed.Event end) {
         RunSummary summary = end.run();
         Optional<RunCommand.Start> start = feed.start(summary.id());
-        Map<String, String> earlier = start.map(found -> StoredCause.detailsOf(found, client.storage()))
-                .orElse(Map.of());
+        StoredCause earlier =
+                start.map(found -> StoredCause.of(found, client.storage())).orElse(StoredCause.NONE);
         String state = Words.of(summary.state());
         StoredCause cause = StoredCause.ofRun(trigger.name(), summary.id(), state, earlier);
         Optional<String> obstacle = obstacle(summary, cause);

@@ -67,7 +67,7 @@ public record StartRecipe(Expression workflow, Expression input, boolean waits) 
     private static String start(RunClient client, String name, String json) {
         StepContext step = StepContext.current();
         RunCommand.Start own = client.store().commands(step.run()).start();
-        StoredCause cause = StoredCause.ofRun("", step.run(), "running", StoredCause.detailsOf(own, client.storage()));
+        StoredCause cause = StoredCause.ofRun("", step.run(), "running", StoredCause.of(own, client.storage()));
         if (cause.isCycle())
             throw new OtherRunException("Could not start another run: " + StoredCause.MAX_CHAIN
                     + " runs in a row have started each other. Use a loop within one workflow");

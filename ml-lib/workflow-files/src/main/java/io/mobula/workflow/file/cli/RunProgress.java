@@ -85,7 +85,8 @@ final class RunProgress {
         String detail = began.step().detail();
         switch (began.step().kind()) {
             case TASK, UNDO -> begin(began, began.attempt() == 1 ? started(began) : "attempt " + began.attempt());
-            case SLEEP -> begin(began, "sleeps until " + Instant.ofEpochMilli(Long.parseLong(detail)));
+            case SLEEP ->
+                begin(began, "sleeps until " + Instant.ofEpochMilli(began.step().endMillis()));
             case SIGNAL -> begin(began, "waits for " + run.runs("signal", detail, "JSON"));
             case POOL -> say(began, "asks for a slot of pool " + detail);
             case SKIPPED -> say(began, "skipped: " + detail);
