@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 /**
  * The files of a folder that a trainable or a training loop has captured. The folder may hold data or get results, so a
  * difference counts only if it has come about while the work was not running (ADR 106).
- *
- * <p>Its stored text has a hash of the files, the time of the newest one, and their types.
  */
 final class CapturedFolder {
     private static final int MAX_ENTRIES = 20_000;
@@ -33,6 +31,27 @@ final class CapturedFolder {
         String type() {
             String suffix = name.substring(name.lastIndexOf('.') + 1);
             return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
+        }
+    }
+
+    /**
+     * The state of a folder at a start of the work. It is stored as the text of a fact, because the hashes of saved
+     * fingerprints contain that text (ADR 101).
+     *
+     * @param hash of the files that have one of the types
+     * @param newestMillis when the newest file was changed
+     */
+    record Summary(String hash, long newestMillis, List<String> types) {
+        /** Empty for the text of a file. */
+        static Optional<Summary> parse(String text) {
+            List<String> words = List.of(text.split(" ", -1));
+            if (words.size() < 3) return Optional.empty();
+            return Optional.of(
+                    new Summary(words.getFirst(), Long.parseLong(words.get(1)), words.subList(2, words.size())));
+        }
+
+        String text() {
+            return hash + " " + newestMillis + " " + String.join(" ", types);
         }
     }
 
@@ -73,7 +92,7 @@ final class CapturedFolder {
         Set<String> types = files.stream().map(Entry::type).collect(Collectors.toCollection(TreeSet::new));
         List<String> stored = types.stream().limit(MAX_TYPES).toList();
         long newestMillis = files.stream().mapToLong(Entry::changedMillis).max().orElseThrow();
-        return hash(stored) + " " + newestMillis + " " + String.join(" ", stored);
+        return new Summary(hash(stored), newestMillis, stored).text();
     }
 
     /**
@@ -82,14 +101,14 @@ final class CapturedFolder {
      * @param endMillis when the work last ended; empty if it was killed or is running, so that it may have written any new file
      */
     boolean differsFrom(String text, OptionalLong endMillis) {
-        List<String> words = List.of(text.split(" ", -1));
-        if (words.size() < 3) return true; // it was a file
-        long newestMillis = Long.parseLong(words.get(1));
+        return Summary.parse(text).map(before -> differsFrom(before, endMillis)).orElse(true);
+    }
+
+    private boolean differsFrom(Summary before, OptionalLong endMillis) {
         long lastWriteMillis = endMillis.orElse(Long.MAX_VALUE) - RunLease.FILE_TICK_MILLIS;
-        List<String> types = words.subList(2, words.size());
-        boolean getsResults = ofTypes(types).stream()
-                .anyMatch(file -> file.changedMillis > newestMillis && file.changedMillis <= lastWriteMillis);
-        return !getsResults && !hash(types).equals(words.getFirst());
+        boolean getsResults = ofTypes(before.types).stream()
+                .anyMatch(file -> file.changedMillis > before.newestMillis && file.changedMillis <= lastWriteMillis);
+        return !getsResults && !hash(before.types).equals(before.hash);
     }
 
     private List<Entry> ofTypes(List<String> types) {
