@@ -15,6 +15,7 @@ import io.mobula.tune.TrialHost.Order;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.setup.SweepSetup;
@@ -213,12 +214,12 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     }
 
     @Override
-    public void reply(TaskId task, int iteration, Optional<String> end) {
-        order(task, new Order.Answer(new Reply(task, iteration, end)));
+    public void reply(TaskId task, TrialCall call, Optional<String> end) {
+        order(task, new Order.Answer(new Reply(task, call, end)));
     }
 
     @Override
-    public void answer(TaskId task, int call, SweepAnswer answer) {
+    public void answer(TaskId task, TrialCall call, SweepAnswer answer) {
         order(task, new Order.Answer(new Reply(task, call, answer)));
     }
 

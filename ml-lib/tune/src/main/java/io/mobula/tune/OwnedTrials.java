@@ -7,6 +7,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.run.host.StepRelay;
 import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.setup.SweepSetup;
@@ -70,12 +71,12 @@ final class OwnedTrials<C, M> implements TrialRunner<C> {
     }
 
     @Override
-    public void reply(TaskId task, int iteration, Optional<String> end) {
-        replies.add(new Reply(task, iteration, end));
+    public void reply(TaskId task, TrialCall call, Optional<String> end) {
+        replies.add(new Reply(task, call, end));
     }
 
     @Override
-    public void answer(TaskId task, int call, SweepAnswer answer) {
+    public void answer(TaskId task, TrialCall call, SweepAnswer answer) {
         replies.add(new Reply(task, call, answer));
     }
 

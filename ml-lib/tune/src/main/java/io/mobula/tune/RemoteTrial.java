@@ -15,6 +15,7 @@ import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
 import io.mobula.train.group.Drains;
 import io.mobula.tune.exec.CheckpointIgnored;
+import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.request.SweepAnswer;
 import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.setup.KeepsFiles;
@@ -210,8 +211,9 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     private TrialMessage.Requested nextRequest(SweepRequest.Action action) {
         requests++;
-        int call = -worker.map(one -> requests * one.size() + one.rank()).orElse(requests);
-        return new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call, action);
+        var call = TrialCall.request(
+                worker.map(one -> requests * one.size() + one.rank()).orElse(requests));
+        return new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call.code(), action);
     }
 
     @Override

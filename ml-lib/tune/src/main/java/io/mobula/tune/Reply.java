@@ -2,13 +2,14 @@ package io.mobula.tune;
 
 import io.mobula.api.spi.AddedField;
 import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.request.SweepAnswer;
 import java.util.Optional;
 
 /**
  * The sweep's reply to a report or a request.
  *
- * @param iteration the iteration of the report, or the call of the request. It identifies the report, because the reply to a repeated one may come when the trial has already continued
+ * @param iteration the {@linkplain TrialCall#code code} of the {@link #call}. It identifies the report, because the reply to a repeated one may come when the trial has already continued
  * @param reason why the trial must end; empty if it continues
  * @param answer present for a request after which the trial continues
  */
@@ -24,15 +25,19 @@ record Reply(
         END
     }
 
-    Reply(TaskId task, int iteration, Optional<String> end) {
-        this(task.trial(), task.run(), iteration, end.isEmpty() ? Verdict.GO_ON : Verdict.END, end.orElse(""));
+    Reply(TaskId task, TrialCall call, Optional<String> end) {
+        this(task.trial(), task.run(), call.code(), end.isEmpty() ? Verdict.GO_ON : Verdict.END, end.orElse(""));
     }
 
     Reply(int trial, int run, int iteration, Verdict verdict, String reason) {
         this(trial, run, iteration, verdict, reason, Optional.empty());
     }
 
-    Reply(TaskId task, int call, SweepAnswer answer) {
-        this(task.trial(), task.run(), call, Verdict.GO_ON, "", Optional.of(answer));
+    Reply(TaskId task, TrialCall call, SweepAnswer answer) {
+        this(task.trial(), task.run(), call.code(), Verdict.GO_ON, "", Optional.of(answer));
+    }
+
+    TrialCall call() {
+        return TrialCall.ofCode(iteration);
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import io.mobula.run.host.Threads;
+import io.mobula.tune.exec.TrialCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,10 +23,10 @@ sealed class ReportInbox implements AutoCloseable permits TrialHost {
     /** How long a call may wait for an answer before the caller must repeat it. While a node drains, no new calls reach its actors, so calls without this limit would never end and would keep this actor on the node. */
     static final Duration LONGEST = Duration.ofSeconds(5);
 
-    private record Report(int trial, int run, int iteration) {}
+    private record OpenCall(int trial, int run, TrialCall call) {}
 
     private final Duration longest;
-    private final Map<Report, CompletableFuture<Optional<Reply>>> open = new HashMap<>();
+    private final Map<OpenCall, CompletableFuture<Optional<Reply>>> open = new HashMap<>();
     private final List<TrialMessage> arrived = new ArrayList<>();
     private final ReportBatching batching = new ReportBatching();
     private Optional<CompletableFuture<List<TrialMessage>>> sweep = Optional.empty();
@@ -55,19 +56,19 @@ sealed class ReportInbox implements AutoCloseable permits TrialHost {
         arrived.removeIf(earlier -> earlier instanceof TrialMessage.Reported
                 && earlier.trial() == message.trial()
                 && earlier.run() == message.run());
-        return passAndWait(message, message.iteration());
+        return passAndWait(message, TrialCall.report(message.iteration()));
     }
 
     /** Answers a request in the same way. */
     synchronized CompletionStage<Optional<Reply>> request(TrialMessage.Requested message) {
         arrived.remove(message);
-        return passAndWait(message, message.call());
+        return passAndWait(message, message.id());
     }
 
-    private CompletionStage<Optional<Reply>> passAndWait(TrialMessage message, int number) {
+    private CompletionStage<Optional<Reply>> passAndWait(TrialMessage message, TrialCall call) {
         CompletableFuture<Optional<Reply>> answer = new CompletableFuture<>();
         open.values().removeIf(CompletableFuture::isDone);
-        open.put(new Report(message.trial(), message.run(), number), answer);
+        open.put(new OpenCall(message.trial(), message.run(), call), answer);
         batching.reported(message.trial(), System.nanoTime());
         pass(message);
         return answer.completeOnTimeout(Optional.empty(), longest.toMillis(), TimeUnit.MILLISECONDS);
@@ -79,7 +80,7 @@ sealed class ReportInbox implements AutoCloseable permits TrialHost {
     synchronized void reply(List<Reply> replies) {
         for (Reply reply : replies) {
             CompletableFuture<Optional<Reply>> answer =
-                    open.remove(new Report(reply.trial(), reply.run(), reply.iteration()));
+                    open.remove(new OpenCall(reply.trial(), reply.run(), reply.call()));
             if (answer == null) continue;
             if (reply.verdict() == Reply.Verdict.END) batching.ended(reply.trial());
             else batching.replied(reply.trial(), System.nanoTime());

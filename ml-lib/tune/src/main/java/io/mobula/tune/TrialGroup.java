@@ -9,6 +9,7 @@ import io.mobula.train.TrainLoop;
 import io.mobula.train.Trainer;
 import io.mobula.train.Worker;
 import io.mobula.train.collective.CollectiveException;
+import io.mobula.tune.exec.TrialCall;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -62,7 +63,7 @@ record TrialGroup(String sweep, int size, Resources each) {
                 worker,
                 own.filter(reply -> reply.verdict() == Reply.Verdict.END).isPresent());
         Optional<String> end = ends ? Optional.of("the sweep has told rank 0 to end") : Optional.empty();
-        return own.orElseGet(() -> new Reply(report.task(), report.iteration(), end));
+        return own.orElseGet(() -> new Reply(report.task(), TrialCall.report(report.iteration()), end));
     }
 
     /** Gives all workers the value of rank 0. */

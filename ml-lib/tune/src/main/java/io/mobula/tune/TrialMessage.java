@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.spi.AddedField;
 import io.mobula.tune.exec.TaskId;
+import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.request.SweepRequest;
 import io.mobula.tune.state.Checkpoint;
@@ -24,7 +25,7 @@ sealed interface TrialMessage {
     default void passTo(TrialRunner.Listener sweep) {
         switch (this) {
             case Began _ -> sweep.began(task(), node());
-            case Requested it -> sweep.requested(task(), it.call, it.action);
+            case Requested it -> sweep.requested(task(), it.id(), it.action);
             case Reported it -> {
                 Optional<Checkpoint> saved = it.checkpoint instanceof TrialCheckpoint.State(int iteration, Object value)
                         ? Optional.of(new Checkpoint(iteration, value))
@@ -72,7 +73,11 @@ sealed interface TrialMessage {
     /**
      * The trial waits for the answer to a request, which it may send more than once.
      *
-     * @param call identifies the request within its task. It is negative, so that it differs from every iteration
+     * @param call the {@linkplain TrialCall#code code} of its {@link #id}
      */
-    record Requested(int trial, int run, String node, int call, SweepRequest.Action action) implements TrialMessage {}
+    record Requested(int trial, int run, String node, int call, SweepRequest.Action action) implements TrialMessage {
+        TrialCall id() {
+            return TrialCall.ofCode(call);
+        }
+    }
 }

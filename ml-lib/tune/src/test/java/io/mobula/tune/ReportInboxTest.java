@@ -3,6 +3,8 @@ package io.mobula.tune;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mobula.tune.exec.TrialCall;
+import io.mobula.tune.request.SweepRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,5 +47,17 @@ class ReportInboxTest {
         assertFalse(next.isDone());
         inbox.reply(List.of(goOn(2)));
         assertEquals(Optional.of(goOn(2)), get(next));
+    }
+
+    @Test
+    void aRequestKeepsItsReleasedNegativeNumberAndGetsNoReplyOfAReport() throws Exception {
+        var inbox = new ReportInbox(NEVER);
+        var request = new TrialMessage.Requested(3, 1, "node-1", -2, new SweepRequest.Prune());
+        assertEquals(TrialCall.request(2), request.id());
+        CompletableFuture<Optional<Reply>> answer = inbox.request(request).toCompletableFuture();
+        inbox.reply(List.of(goOn(2)));
+        assertFalse(answer.isDone());
+        inbox.reply(List.of(new Reply(request.task(), request.id(), Optional.empty())));
+        assertEquals(Optional.of(goOn(-2)), get(answer));
     }
 }

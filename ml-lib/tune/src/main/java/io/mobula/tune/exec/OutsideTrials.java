@@ -19,12 +19,12 @@ record OutsideTrials<C>(TrialRunner.Listener sweep) implements TrialRunner<C> {
     }
 
     @Override
-    public void reply(TaskId task, int iteration, Optional<String> end) {
+    public void reply(TaskId task, TrialCall call, Optional<String> end) {
         if (end.isPresent()) cancel(task);
     }
 
     @Override
-    public void answer(TaskId task, int call, SweepAnswer answer) {}
+    public void answer(TaskId task, TrialCall call, SweepAnswer answer) {}
 
     @Override
     public void cancel(TaskId task) {

@@ -70,7 +70,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     /** The running tasks. One that was told to end has the time at which it is cancelled. */
     private final Map<TaskId, OptionalLong> running = new LinkedHashMap<>();
     /** The tasks whose report has no reply yet, with the iteration of that report. */
-    private final Map<TaskId, Integer> openReports = new HashMap<>();
+    private final Map<TaskId, TrialCall> openReports = new HashMap<>();
 
     private final Map<Integer, Throwable> lastErrors = new HashMap<>();
     private final Map<Integer, Throwable> causes = new TreeMap<>();
@@ -214,10 +214,11 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     }
 
     @Override
-    public void requested(TaskId task, int call, SweepRequest.Action action) {
+    public void requested(TaskId task, TrialCall call, SweepRequest.Action action) {
         if (action instanceof SweepRequest.KeepFiles(Optional<SavedFolder> files)) {
             running.replace(task, OptionalLong.empty());
-            if (journal != null && files.isPresent()) journal.writeFiles(task.trial(), task.run(), call, files.get());
+            if (journal != null && files.isPresent())
+                journal.writeFiles(task.trial(), task.run(), call.number(), files.get());
             runner.reply(task, call, Optional.of("its code has ended"));
             return;
         }
@@ -241,7 +242,7 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
         int trial = task.trial();
         records.setNode(trial, task.run(), node);
         if (running.containsKey(task)) nodes.add(task, node);
-        openReports.put(task, sent.iteration());
+        openReports.put(task, TrialCall.report(sent.iteration()));
         TrialState state = records.state().trials().get(trial);
         boolean current = isCurrent(task);
         // The result must count even if an earlier attempt has made more reports than this one.
@@ -418,8 +419,8 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
     }
 
     private void answer(TaskId run, Optional<String> end) {
-        Integer iteration = openReports.remove(run);
-        if (iteration != null) runner.reply(run, iteration, end);
+        TrialCall call = openReports.remove(run);
+        if (call != null) runner.reply(run, call, end);
     }
 
     /** Ends the task of a trial. If it waits for a reply, the reply tells it to end; otherwise the task is cancelled. */

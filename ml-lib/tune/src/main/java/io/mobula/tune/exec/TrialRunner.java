@@ -27,7 +27,7 @@ public interface TrialRunner<C> {
         void reported(TaskId task, String node, Report report);
 
         /** @param call identifies the request in its reply, as the iteration does for a report */
-        void requested(TaskId task, int call, SweepRequest.Action action);
+        void requested(TaskId task, TrialCall call, SweepRequest.Action action);
 
         /** Whether the trial with this number is running or about to. */
         boolean takesPlace(int trial);
@@ -45,10 +45,10 @@ public interface TrialRunner<C> {
     void start(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from, C config);
 
     /** @param end the reason for which the trial must end; empty if it continues */
-    void reply(TaskId task, int iteration, Optional<String> end);
+    void reply(TaskId task, TrialCall call, Optional<String> end);
 
     /** Answers a request after which the trial continues. */
-    void answer(TaskId task, int call, SweepAnswer answer);
+    void answer(TaskId task, TrialCall call, SweepAnswer answer);
 
     void cancel(TaskId task);
 

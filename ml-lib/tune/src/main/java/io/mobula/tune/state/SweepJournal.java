@@ -165,11 +165,11 @@ public final class SweepJournal<C, M> {
         newCheckpoints.put(trial, checkpoint);
     }
 
-    /** Saves the files that one call of a task has brought. Their names may fill a third of a transaction. */
-    public void writeFiles(int trial, int run, int call, SavedFolder files) {
+    /** Saves the files that one request of a task has brought. Their names may fill a third of a transaction. */
+    public void writeFiles(int trial, int run, int request, SavedFolder files) {
         Value value = FolderParts.keptWith(values.save(files, "the files of " + records.id(trial)), files);
         var change = new Transaction();
-        lease.data().put(change, TrialFiles.slot(start, trial, run, call), new RunData.OneValue(value));
+        lease.data().put(change, TrialFiles.slot(start, trial, run, request), new RunData.OneValue(value));
         write(setup, lease, change);
     }
 

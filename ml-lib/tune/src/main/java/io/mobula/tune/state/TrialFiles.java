@@ -41,8 +41,8 @@ public final class TrialFiles {
     }
 
     /** @param start counted from 1 */
-    static String slot(int start, int trial, int run, int call) {
-        return String.format(Locale.ROOT, "%s%d/%d/%09d-%09d", PREFIX, start, trial, run, -call);
+    static String slot(int start, int trial, int run, int request) {
+        return String.format(Locale.ROOT, "%s%d/%d/%09d-%09d", PREFIX, start, trial, run, request);
     }
 
     private void follow(SweepEntry entry) {
