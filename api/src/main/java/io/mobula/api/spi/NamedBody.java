@@ -9,4 +9,13 @@ public interface NamedBody {
     String UNLISTED = " (unlisted)";
 
     String taskName();
+
+    /** Marks the name. The mark is a part of it, because earlier releases write and read it there (ADR 101). */
+    static String unlisted(String name) {
+        return name + UNLISTED;
+    }
+
+    static boolean isUnlisted(String name) {
+        return name.endsWith(UNLISTED);
+    }
 }

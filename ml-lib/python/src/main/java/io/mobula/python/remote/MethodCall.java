@@ -39,7 +39,7 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
     @Override
     public String taskName() {
         String name = method.substring(method.lastIndexOf('\t') + 1);
-        return isUnlisted ? name + UNLISTED : name;
+        return isUnlisted ? NamedBody.unlisted(name) : name;
     }
 
     /** For an async or threaded actor. Its calls reach Python in their order, and Python limits how many run. */

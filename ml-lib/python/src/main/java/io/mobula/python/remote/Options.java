@@ -93,7 +93,7 @@ record Options(
 
     TaskBuilder task(Mobula session) {
         TaskBuilder task = placed(session.task()).maxRetries(number("retries"));
-        if (flag("isUnlisted")) task = task.name(fields.text("name") + NamedBody.UNLISTED);
+        if (flag("isUnlisted")) task = task.name(NamedBody.unlisted(fields.text("name")));
         if (flag("retriesExceptions")) task = task.retry(retry());
         return flag("spreads") ? task.strategy(Strategy.SPREAD) : task;
     }

@@ -27,7 +27,7 @@ public final class InternalCalls {
 
     /** @param name the name of a task or an actor call, such as {@code hits.increment} */
     public static boolean contains(String name) {
-        if (name.endsWith(NamedBody.UNLISTED)) return true;
+        if (NamedBody.isUnlisted(name)) return true;
         // Requests are lambdas, whose names end with a bracket.
         if (name.startsWith("replica "))
             return !name.endsWith(")") && REPLICA_CALLS.matcher(name).matches();
