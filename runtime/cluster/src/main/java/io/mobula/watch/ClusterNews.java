@@ -187,8 +187,9 @@ public final class ClusterNews {
 
     /** A library's plain {@code kill()} is no fault. A kill that gives a reason keeps it. */
     private static String why(ActorSpec spec, ActorRecord.Dead dead) {
-        boolean isPlainKill = dead.cause() == ActorEnd.KILLED && dead.detail().startsWith("it was killed by");
-        return isPlainKill && LIBRARY_ACTOR.matcher(spec.type()).matches() ? "Mobula has stopped it" : dead.why();
+        return dead.isPlainKill() && LIBRARY_ACTOR.matcher(spec.type()).matches()
+                ? "Mobula has stopped it"
+                : dead.why();
     }
 
     private static Severity severity(ActorRecord.Dead dead) {

@@ -13,6 +13,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.Bodies;
 import io.mobula.api.spi.Body;
+import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.message.ActorEnd;
@@ -185,7 +186,7 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
     @Override
     public void kill() {
         session.checkOpen();
-        killer().accept("it was killed by " + session.here().describeCaller());
+        killer().accept(ActorRecord.Dead.plainKillBy(session.here().describeCaller()));
     }
 
     /** Takes a reason, and kills the actor. It does not hold this handle. */

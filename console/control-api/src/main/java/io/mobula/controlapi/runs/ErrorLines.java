@@ -1,6 +1,7 @@
 package io.mobula.controlapi.runs;
 
 import io.mobula.run.log.ShortText;
+import io.mobula.run.view.CommandExits;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,15 +11,11 @@ final class ErrorLines {
     private static final int MAX_CHARS = 300;
     private static final Pattern STEP = Pattern.compile("step .+?: ");
 
-    /** The text before the first line of a failed command's standard error. */
-    private static final Pattern COMMAND_PREFIX =
-            Pattern.compile("^(?:java\\.io\\.IOException: )?\\S+ ended with exit code \\d+\\. ");
-
     private ErrorLines() {}
 
     /** The last line that is not indented, as the frames of a stack are. For a command, only its own output. */
     static String last(String message) {
-        return COMMAND_PREFIX.matcher(lastUnindented(message)).replaceFirst("");
+        return CommandExits.withoutExit(lastUnindented(message));
     }
 
     private static String lastUnindented(String message) {

@@ -11,10 +11,16 @@ import java.util.stream.Collectors;
 /**
  * Shortens the failure of a command for a reader of its log. The stored exception repeats the end of the standard error,
  * because alerts and lists show it without the log. Confined to one thread.
+ *
+ * <p>Only this class knows the form of that exception's message, which is all that stored runs have (ADR 101).
  */
 public final class CommandExits {
-    private static final Pattern EXIT =
-            Pattern.compile("java\\.io\\.IOException: (.+? ended with exit code \\d+\\.) ?");
+    private static final String CLASS = "java\\.io\\.IOException: ";
+    private static final String ENDED = " ended with exit code ";
+    private static final Pattern EXIT = Pattern.compile(CLASS + "(.+?" + ENDED + "\\d+\\.) ?");
+
+    /** The text before the first line of a failed command's standard error. */
+    private static final Pattern BEFORE_ERRORS = Pattern.compile("^(?:" + CLASS + ")?\\S+" + ENDED + "\\d+\\. ");
 
     /** The mark of a cut in the standard error, and the rest of a character that was cut. */
     private static final Pattern CUT = Pattern.compile("^…\\x{FFFD}*");
@@ -23,6 +29,16 @@ public final class CommandExits {
 
     /** The output of each attempt that has not ended. The journal has a limited part of it. */
     private final Map<String, StringBuilder> outputs = new HashMap<>();
+
+    /** The message of a command's {@code IOException}. */
+    public static String message(String program, int exitCode, String lastErrors) {
+        return (program + ENDED + exitCode + ". " + lastErrors).strip();
+    }
+
+    /** If the line begins a {@link #message} with errors, returns only those. Otherwise returns the line. */
+    public static String withoutExit(String line) {
+        return BEFORE_ERRORS.matcher(line).replaceFirst("");
+    }
 
     /** Takes the next event of the run. If it reports a command's exit code, returns the text to show for it. */
     public Optional<String> read(RunEvent event) {

@@ -43,4 +43,12 @@ class CommandExitsTest {
     void otherFailuresAreNotShortened() {
         assertEquals(Optional.empty(), attempt("disk full\n", "disk full" + FRAME));
     }
+
+    @Test
+    void theMessageKeepsItsReleasedForm() {
+        assertEquals(EXIT, CommandExits.message("sh", 1, ""));
+        assertEquals(EXIT + " locked", CommandExits.message("sh", 1, "locked\n"));
+        assertEquals("locked", CommandExits.withoutExit("java.io.IOException: " + EXIT + " locked"));
+        assertEquals(EXIT, CommandExits.withoutExit(EXIT));
+    }
 }

@@ -8,6 +8,7 @@ import io.mobula.api.spi.Sigterm;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
+import io.mobula.run.view.CommandExits;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
@@ -178,9 +179,7 @@ public final class CommandRun {
     }
 
     private IOException exitFailure(int code, CommandOutput output, String hint) {
-        return new IOException((program + " ended with exit code " + code + ". " + output.lastErrors()).strip()
-                + hint
-                + missingFileHint());
+        return new IOException(CommandExits.message(program, code, output.lastErrors()) + hint + missingFileHint());
     }
 
     private interface End {

@@ -51,6 +51,17 @@ public record ActorRecord(ActorSpec spec, long version, int epoch, State state) 
      * @param failure the encoded exception of the actor's factory; empty if there is none
      */
     public record Dead(ActorEnd cause, String detail, Opaque failure) implements State {
+        private static final String KILLED_BY = "it was killed by";
+
+        /** The detail for a {@code kill()} without a reason. Control logs of earlier releases have this form (ADR 101). */
+        public static String plainKillBy(String caller) {
+            return KILLED_BY + " " + caller;
+        }
+
+        public boolean isPlainKill() {
+            return cause == ActorEnd.KILLED && detail.startsWith(KILLED_BY);
+        }
+
         /** The reason why the actor ended, in words. */
         public String why() {
             if (detail.isEmpty()) return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
