@@ -17,13 +17,15 @@ import java.util.TreeMap;
  * @param file the place of the file with the definition; empty for a program
  * @param pools the pools that a workflow's file uses, sorted by name. A name may come with several sizes
  * @param deployed the applied state of a deployment; empty during a deploy
+ * @param environment the environment that the last apply of a workflow has chosen
  */
 @StoredRecord(22)
 public record Claim(
         @Field(1) String source,
         @Field(2) Optional<String> file,
         @Field(3) List<Pool> pools,
-        @Field(4) Optional<Deployed> deployed) {
+        @Field(4) Optional<Deployed> deployed,
+        @Field(5) Optional<String> environment) {
     public enum Kind {
         WORKFLOW,
         DEPLOYMENT;
@@ -48,7 +50,7 @@ public record Claim(
     public record Deployed(@Field(1) String hash, @Field(2) Optional<Long> version) {}
 
     public Claim(String source, Optional<String> file) {
-        this(source, file, List.of(), Optional.empty());
+        this(source, file, List.of(), Optional.empty(), Optional.empty());
     }
 
     public static Header<Claim> find(RecordJournal journal, Kind kind, String name) {
@@ -83,10 +85,14 @@ public record Claim(
     }
 
     public Claim withPools(List<Pool> used) {
-        return new Claim(source, file, used, deployed);
+        return new Claim(source, file, used, deployed, environment);
+    }
+
+    public Claim withEnvironment(Optional<String> chosen) {
+        return new Claim(source, file, pools, deployed, chosen);
     }
 
     public Claim withDeployed(Deployed state) {
-        return new Claim(source, file, pools, Optional.of(state));
+        return new Claim(source, file, pools, Optional.of(state), environment);
     }
 }

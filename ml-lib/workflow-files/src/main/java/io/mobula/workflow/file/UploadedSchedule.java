@@ -54,7 +54,8 @@ final class UploadedSchedule {
                 function.ifSecretIsMissing(),
                 function.pools(),
                 problems.references(),
-                function.parts());
+                function.parts(),
+                function.environments());
     }
 
     private static YamlNode parse(Path file) {

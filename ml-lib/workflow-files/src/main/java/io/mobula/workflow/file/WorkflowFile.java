@@ -2,9 +2,11 @@ package io.mobula.workflow.file;
 
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.workflow.file.spi.FileExtension;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,9 +66,12 @@ public final class WorkflowFile {
         Class<?> input = hasInput ? Object.class : Void.class;
         Workflow<Object, Object> workflow =
                 model.describe(Workflow.define(model.name(), (Class<Object>) input, definition));
+        Optional<CatalogFile.Contents> catalog = reader.readCatalog(main, environment);
         return new LoadedFile(
                 path,
-                reader.readCatalog(main, environment).map(workflow::catalog).orElse(workflow),
+                catalog.map(CatalogFile.Contents::catalog)
+                        .map(workflow::catalog)
+                        .orElse(workflow),
                 model.input(),
                 json -> givenInput(json, model),
                 model.zone(),
@@ -75,7 +80,10 @@ public final class WorkflowFile {
                 reader.problems().ifSecretIsMissing(),
                 reader.problems().pools(),
                 reader.problems().references(),
-                files.parts());
+                files.parts(),
+                new LoadedFile.Environments(
+                        environment,
+                        catalog.map(CatalogFile.Contents::environments).orElse(List.of())));
     }
 
     private static @Nullable Object givenInput(@Nullable Object json, FileModel model) {

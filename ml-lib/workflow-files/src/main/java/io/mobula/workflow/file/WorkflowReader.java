@@ -2,7 +2,6 @@ package io.mobula.workflow.file;
 
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.log.Metadata;
-import io.mobula.workflow.Catalog;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.file.body.CauseFields;
@@ -104,17 +103,19 @@ final class WorkflowReader {
      * Reads the catalog of the outermost file. A run stores the result, so deciders do not call this. Throws {@link
      * WorkflowFileException} with all mistakes.
      */
-    Optional<Catalog> readCatalog(Path main, Optional<String> environment) {
+    Optional<CatalogFile.Contents> readCatalog(Path main, Optional<String> environment) {
         Path file = files.onDisk(main);
         if (catalog.isEmpty() && environment.isPresent() && !shared.hasEnvironments())
             problems.add(
                     new Mistake(
                             Place.startOf(file.toString()),
                             "an environment is given, but the file has no \"catalog\", and no mobula.yaml above it has \"environments\""));
-        Optional<Catalog> read = catalog.flatMap(node -> problems.attempt(() -> node.checked(() -> node.isSingle()
-                        ? CatalogFile.read(file.resolveSibling(node.text()), environment, problems::add)
-                        : Optional.of(new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
-                                .read(node, environment)))))
+        Optional<CatalogFile.Contents> read = catalog.flatMap(node ->
+                        problems.attempt(() -> node.checked(() -> node.isSingle()
+                                ? CatalogFile.read(file.resolveSibling(node.text()), environment, problems::add)
+                                : Optional.of(
+                                        new CatalogFile(file.toAbsolutePath().resolveSibling(""), problems::add)
+                                                .read(node, environment)))))
                 .flatMap(found -> found);
         throwMistakes();
         return read;

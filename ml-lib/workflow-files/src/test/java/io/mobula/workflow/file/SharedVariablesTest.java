@@ -161,4 +161,27 @@ class SharedVariablesTest extends FolderTests {
         put("p/team/mobula.yaml", "{vars: {bucket: team-test}, environments: {prod: {vars: {bucket: team}}}}");
         assertEquals("team", result(WorkflowFile.load(file, "prod")));
     }
+
+    @Test
+    void aCatalogNeedsAnEnvironmentOnceTheWorkflowWasAppliedWithOne() throws IOException {
+        put("p/mobula.yaml", "source: shop\n");
+        put("p/catalog.yaml", "root: test\nenvironments: {dev: {}, prod: {root: live}}\n");
+        Path file = put("p/a.yaml", "name: a\ncatalog: catalog.yaml\nsteps: {a: {value: 1}}\n");
+        run(0, "apply p");
+        run(0, "apply p");
+        run(0, "apply p --env prod");
+
+        String refusal = "was applied with the environment \"prod\", and now no environment is chosen."
+                + " Add --env with one of: dev, prod";
+        assertContains(refusal, run(1, "plan p"));
+        assertContains(refusal, run(1, "apply p --take-over"));
+        assertContains(refusal, command(() -> mobula, "apply", file.toString()).err());
+        run(0, "plan p --env prod --check");
+
+        assertContains("1 changed", run(0, "apply p --env dev"));
+        put("p/catalog.yaml", "root: test\n");
+        assertContains("No changes", run(0, "apply p"));
+        put("p/catalog.yaml", "root: test\nenvironments: {prod: {root: live}}\n");
+        run(0, "apply p");
+    }
 }

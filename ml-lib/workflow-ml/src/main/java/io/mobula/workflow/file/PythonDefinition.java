@@ -66,7 +66,8 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                 Map.of(),
                 Set.of(),
                 Set.of(),
-                List.of());
+                List.of(),
+                LoadedFile.Environments.NONE);
     }
 
     @SuppressWarnings("unchecked") // the result may be null, as for a file

@@ -30,11 +30,14 @@ public record CatalogFile(Path folder, Consumer<Mistake> mistakes) {
     private static final String ENVIRONMENTS = "environments";
     private static final int MAX_SHOWN = 100;
 
+    /** The catalog for the chosen environment, and the names of all environments. */
+    public record Contents(Catalog catalog, List<String> environments) {}
+
     /** Throws {@link IllegalArgumentException} with all mistakes. */
     public static Catalog load(Path file, Optional<String> environment) {
         var mistakes = new ArrayList<Mistake>();
-        Optional<Catalog> catalog = read(file, environment, mistakes::add);
-        if (mistakes.isEmpty()) return catalog.orElseThrow();
+        Optional<Contents> contents = read(file, environment, mistakes::add);
+        if (mistakes.isEmpty()) return contents.orElseThrow().catalog();
         throw new IllegalArgumentException(mistakes.stream()
                 .map(Mistake::getMessage)
                 .distinct()
@@ -42,7 +45,7 @@ public record CatalogFile(Path folder, Consumer<Mistake> mistakes) {
                 .collect(Collectors.joining("\n")));
     }
 
-    public static Optional<Catalog> read(Path file, Optional<String> environment, Consumer<Mistake> mistakes) {
+    public static Optional<Contents> read(Path file, Optional<String> environment, Consumer<Mistake> mistakes) {
         var reader = new CatalogFile(file.toAbsolutePath().resolveSibling(""), mistakes);
         return reader.attempt(() -> {
             try {
@@ -57,7 +60,7 @@ public record CatalogFile(Path folder, Consumer<Mistake> mistakes) {
     }
 
     /** Throws {@link Mistake} if the node is no catalog at all, or lacks the environment. */
-    public Catalog read(YamlNode node, Optional<String> environment) {
+    public Contents read(YamlNode node, Optional<String> environment) {
         node.otherKeys(Stream.concat(KEYS.stream(), Stream.of(ENVIRONMENTS)).toList())
                 .forEach(mistakes);
         Catalog base = change(Catalog.at(folder.toString()), node);
@@ -69,9 +72,11 @@ public record CatalogFile(Path folder, Consumer<Mistake> mistakes) {
                                 change(base, field.value()), field.value().has("share-cache") ? field.value() : node);
                     })
                     .ifPresent(catalog -> environments.put(field.key().text(), catalog));
-        if (environment.isEmpty()) return sharing(base, node);
+        List<String> names = List.copyOf(environments.keySet());
+        if (environment.isEmpty()) return new Contents(sharing(base, node), names);
         String name = environment.get();
         return Optional.ofNullable(environments.get(name))
+                .map(catalog -> new Contents(catalog, names))
                 .orElseThrow(() -> node.find(ENVIRONMENTS)
                         .orElse(node)
                         .mistake("the catalog has no environment " + Mistake.quote(name)

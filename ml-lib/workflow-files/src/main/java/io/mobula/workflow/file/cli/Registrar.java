@@ -98,6 +98,7 @@ record Registrar(Console console, Optional<String> source, boolean takesOver, bo
         var refusals = new ArrayList<String>();
         for (WorkflowChange change : changes) {
             if (!takesOver) refusals(change, state).forEach(refusals::add);
+            change.forgottenEnvironment().ifPresent(refusals::add);
             if (!dropsWaiting) refusals.addAll(change.attached().losses());
         }
         refusals.forEach(refusal -> console.warn(refusal + "."));

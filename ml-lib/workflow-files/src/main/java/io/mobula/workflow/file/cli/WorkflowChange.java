@@ -10,6 +10,7 @@ import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.folder.SharedVariables;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
@@ -102,7 +103,9 @@ final class WorkflowChange {
     }
 
     Claim claim() {
-        return origin.claim(owner).withPools(Declarations.poolsOf(file));
+        return origin.claim(owner)
+                .withPools(Declarations.poolsOf(file))
+                .withEnvironment(file.environments().chosen());
     }
 
     AttachmentChanges attached() {
@@ -144,6 +147,24 @@ final class WorkflowChange {
         return owner.map(origin::owns).orElse(isNew())
                 ? Optional.empty()
                 : Optional.of(origin.refusal("workflow " + name(), owner));
+    }
+
+    /**
+     * The refusal of a forgotten {@code --env}, which would move the workflow's data to the catalog's base. Unlike a
+     * manifest, a catalog needs no choice before the first one, because released commands use its base.
+     */
+    Optional<String> forgottenEnvironment() {
+        LoadedFile.Environments environments = file.environments();
+        if (isNew()
+                || environments.chosen().isPresent()
+                || environments.ofCatalog().isEmpty()) return Optional.empty();
+        return owner.flatMap(Claim::environment)
+                .map(last -> "%s: the workflow %s was applied with the environment %s, and now %s"
+                        .formatted(
+                                file.path(),
+                                name(),
+                                Mistake.quote(last),
+                                SharedVariables.noChoice(environments.ofCatalog())));
     }
 
     /** The triggers and notifications of other workflows that those of the file would replace. */

@@ -78,6 +78,7 @@ final class WorkflowUpdate {
                     changes.put(file.name(), change);
                     jobs.put(file.name(), job);
                     change.refusal().ifPresent(plan::refuseUnlessTakenOver);
+                    change.forgottenEnvironment().ifPresent(plan::refuse);
                     change.foreignAttachments().forEach(old -> plan.refuseUnlessTakenOver(change.refusal(old)));
                     change.attached().losses().forEach(plan::refuseUnlessDropped);
                     change.missingSecrets().forEach(plan::warn);

@@ -3,7 +3,6 @@ package io.mobula.workflow.file.folder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.run.exec.DefinitionFiles;
-import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.Mistake;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -71,10 +71,14 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
         return new SharedVariables(values, !environments.isEmpty());
     }
 
+    /** The words for a command that lacks {@code --env}. They fit the environments of a catalog too. */
+    public static String noChoice(Collection<String> known) {
+        return "no environment is chosen. Add --env with one of: " + String.join(", ", known)
+                + ". An empty environment, such as \"dev: {}\", has the defaults";
+    }
+
     private static String wrongChoice(Optional<String> environment, Set<String> known) {
-        if (environment.isEmpty())
-            return "no environment is chosen. Add --env with one of: " + String.join(", ", known)
-                    + ". An empty environment, such as \"dev: {}\", has the defaults";
+        if (environment.isEmpty()) return noChoice(known);
         return "the manifest has no environment " + Mistake.quote(environment.get()) + ". "
                 + Spelling.advice(environment.get(), known, ENVIRONMENTS);
     }
@@ -123,7 +127,8 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
     /** The variables that {@link #store} has put among the files of a workflow. */
     public static SharedVariables stored(Map<String, byte[]> files) {
         var values = new TreeMap<String, YamlNode>();
-        DefinitionFiles.variables(files).forEach((name, value) -> values.put(name, YamlParser.parse(Manifest.FILE, value)));
+        DefinitionFiles.variables(files)
+                .forEach((name, value) -> values.put(name, YamlParser.parse(Manifest.FILE, value)));
         return new SharedVariables(values, false);
     }
 

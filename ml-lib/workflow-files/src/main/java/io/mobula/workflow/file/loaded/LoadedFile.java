@@ -8,6 +8,7 @@ import io.mobula.yaml.Mistake;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,13 @@ public record LoadedFile(
         Map<String, Mistake> ifSecretIsMissing,
         Set<Pool> pools,
         Set<Reference> references,
-        List<Path> parts) {
+        List<Path> parts,
+        Environments environments) {
+    /** The environment that the file was read with, and those that its catalog offers. */
+    public record Environments(Optional<String> chosen, List<String> ofCatalog) {
+        public static final Environments NONE = new Environments(Optional.empty(), List.of());
+    }
+
     public String name() {
         return workflow.name();
     }
