@@ -37,7 +37,10 @@ final class Questions {
         };
     }
 
-    /** Lists of tasks name a call after its method. These methods never run. */
+    /**
+     * Lists of tasks name a call after its method. These methods never run. They stay, because the id of a call from a
+     * key contains the name of its method (ADR 101).
+     */
     private interface Names {
         Body TIMER = Body.of((ActorAction<Names>) Names::onTimer);
         Body SEND = Body.of((ActorAction<Names>) Names::savedSend);
