@@ -1,12 +1,12 @@
 package io.mobula.api.spi;
 
-import java.util.Collection;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

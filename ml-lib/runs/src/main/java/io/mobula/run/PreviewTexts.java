@@ -1,6 +1,5 @@
 package io.mobula.run;
 
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
@@ -9,6 +8,7 @@ import io.mobula.run.log.RunHistory;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.view.StepView;
 import io.mobula.run.view.Words;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.mobula.run;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.Streams;
@@ -21,10 +21,17 @@ import java.util.Optional;
  * @param files the contents of its source files by their paths, the main file first; nothing for a program
  */
 public record StoredWorkflow(
-        Registration registration, RunCommand.Define code, Value fingerprint, Value files, RecipeStore.Recipes recipes) {
+        Registration registration,
+        RunCommand.Define code,
+        Value fingerprint,
+        Value files,
+        RecipeStore.Recipes recipes) {
     /** The record that only the stream of a version has. */
     @StoredRecord(21)
-    public record Sources(@Field(1) Value files, @Field(2) List<AssetRecipe> recipes, @Field(3) ProjectDigests project) {}
+    public record Sources(
+            @Field(1) Value files,
+            @Field(2) List<AssetRecipe> recipes,
+            @Field(3) ProjectDigests project) {}
 
     public Registration.Version version() {
         return registration.version().orElseThrow();

@@ -107,7 +107,12 @@ public class Asset {
 
     TaskAssets.Output output(Supplier<String> codeHash, String settings) {
         return new TaskAssets.Output(
-                name, statedAge(), isNewEachTime, Objects.requireNonNullElseGet(codeVersion, codeHash), partitionSet(), settings);
+                name,
+                statedAge(),
+                isNewEachTime,
+                Objects.requireNonNullElseGet(codeVersion, codeHash),
+                partitionSet(),
+                settings);
     }
 
     @Override

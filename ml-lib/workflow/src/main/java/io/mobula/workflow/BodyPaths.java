@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.FileUse;
 import io.mobula.run.cache.ProjectCall;
-import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.reads.ReadTracker;
+import io.mobula.workflow.internal.MapWithContents;
+import io.mobula.workflow.io.CommandOptions;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -41,7 +42,9 @@ final class BodyPaths {
             if (input instanceof Ending.Succeeded(Value result) && result.sizeBytes() <= MAX_RESULT_BYTES)
                 reads.nameInValue(values.load(result));
         IN_CODE.get(owner)
-                .computeIfAbsent(body.code(), _ -> new TreeSet<>(FileUse.of(body, Set.of()).read()))
+                .computeIfAbsent(
+                        body.code(),
+                        _ -> new TreeSet<>(FileUse.of(body, Set.of()).read()))
                 .forEach(reads::name);
     }
 

@@ -1,12 +1,11 @@
 package io.mobula.workflow;
 
-import io.mobula.run.cache.CacheIdentity;
-import io.mobula.run.cache.ProjectCall;
-import io.mobula.api.spi.ValueDigest;
-import java.util.HexFormat;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
+import io.mobula.api.spi.ValueDigest;
+import io.mobula.run.cache.CacheIdentity;
+import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.exec.Digest;
 import io.mobula.run.exec.FactNames;
 import io.mobula.run.exec.ForeignCode;
@@ -25,6 +24,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ final class BodyValues {
         for (Digest value : values) contents.add(value.contents());
         if (recipe.isEmpty()) return new StepArguments(overridesHash(values), order, contents);
         Digest whole = scope.digest(recipe);
-        boolean hasProject = !foreignCode.isEmpty() || whole.classes().stream().anyMatch(CacheIdentity.class::isAssignableFrom);
+        boolean hasProject =
+                !foreignCode.isEmpty() || whole.classes().stream().anyMatch(CacheIdentity.class::isAssignableFrom);
         return new StepArguments(whole.contents(), order, contents, hasProject ? reached(scope) : 0);
     }
 

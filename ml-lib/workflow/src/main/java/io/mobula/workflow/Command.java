@@ -1,12 +1,12 @@
 package io.mobula.workflow;
 
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.Secret;
 import io.mobula.api.Task;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.workflow.container.Image;
 import io.mobula.workflow.internal.MapWithContents;
 import io.mobula.workflow.internal.OutText;

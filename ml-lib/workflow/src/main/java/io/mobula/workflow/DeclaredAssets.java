@@ -180,7 +180,9 @@ record DeclaredAssets(
     Optional<String> partitionRules(Asset asset) {
         var rules = new HashInput();
         addPartitionRules(rules);
-        return rules.isEmpty() || asset.statedCodeVersion().isPresent() ? Optional.empty() : Optional.of(rules.sha256());
+        return rules.isEmpty() || asset.statedCodeVersion().isPresent()
+                ? Optional.empty()
+                : Optional.of(rules.sha256());
     }
 
     private void addPartitionRules(HashInput code) {

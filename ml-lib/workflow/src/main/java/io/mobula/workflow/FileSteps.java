@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.exec.Blocks;
 import io.mobula.run.exec.FactNames;
@@ -15,6 +14,7 @@ import io.mobula.run.exec.TaskStep;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;

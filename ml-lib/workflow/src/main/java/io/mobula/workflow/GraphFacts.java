@@ -1,10 +1,9 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
-import java.util.Optional;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.exec.TaskOptions;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.log.ValueText;
@@ -15,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 

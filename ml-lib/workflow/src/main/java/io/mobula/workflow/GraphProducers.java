@@ -1,8 +1,8 @@
 package io.mobula.workflow;
 
-import io.mobula.run.cache.CacheIdentity;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.ProducerFacts;
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.NamedInput;
 import io.mobula.run.exec.Scope;
@@ -96,7 +96,8 @@ final class GraphProducers {
 
     /** The scope in which a producing step runs. */
     synchronized Scope scopeOf(String step, Scope scope) {
-        return scope.producing(asset -> of(new Output(step, asset)), before(step), !upstream().isResultUsed(step));
+        return scope.producing(
+                asset -> of(new Output(step, asset)), before(step), !upstream().isResultUsed(step));
     }
 
     /** The scope in which an inner workflow runs. */
@@ -146,9 +147,8 @@ final class GraphProducers {
         var inputs = new HashSet<ProducerFacts.Input>();
         StoredFingerprint whole = collect(Form.WHOLE_PROJECTS, output, ofOwnStep, codeVersion, inputs);
         // Such a step keeps the outputs of earlier runs, whose reads are not known.
-        boolean isByFile = Optional.ofNullable(outputs.get(output))
-                .flatMap(Asset::byFile)
-                .isPresent();
+        boolean isByFile =
+                Optional.ofNullable(outputs.get(output)).flatMap(Asset::byFile).isPresent();
         return new ProducerFacts(
                 output.step,
                 whole,
@@ -191,9 +191,15 @@ final class GraphProducers {
     }
 
     private void add(
-            Form form, String step, String shownAs, Predicate<String> chosen, List<Fact> found, Set<ProducerFacts.Input> inputs) {
+            Form form,
+            String step,
+            String shownAs,
+            Predicate<String> chosen,
+            List<Fact> found,
+            Set<ProducerFacts.Input> inputs) {
         for (GraphFacts.Noted noted : bySteps.getOrDefault(step, List.of())) {
-            boolean isDeclared = form == Form.REACHED && noted.name().equals("files") && chosen.test(StoredFingerprint.BODY);
+            boolean isDeclared =
+                    form == Form.REACHED && noted.name().equals("files") && chosen.test(StoredFingerprint.BODY);
             if (!chosen.test(noted.name()) && !isDeclared) continue;
             Described value = described.computeIfAbsent(new Key(form, step, noted.name()), _ -> describe(form, noted));
             found.add(new Fact(shownAs, noted.name(), true, ValueText.hash(value.text)));

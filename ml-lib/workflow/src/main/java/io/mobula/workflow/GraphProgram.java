@@ -1,12 +1,12 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.graph.AssetFlow;

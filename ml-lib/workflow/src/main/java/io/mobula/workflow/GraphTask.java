@@ -187,10 +187,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         return add(
                 Graph.Kind.WORKFLOW,
                 List.of(input),
-                call -> inner.program()
-                        .run(
-                                producers.scopeOfWorkflow(id, call.scope()),
-                                call.value(input)));
+                call -> inner.program().run(producers.scopeOfWorkflow(id, call.scope()), call.value(input)));
     }
 
     /** Runs the condition as a task, and then the steps of one side. */

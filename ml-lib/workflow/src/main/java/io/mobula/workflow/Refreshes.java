@@ -1,14 +1,13 @@
 package io.mobula.workflow;
 
-import io.mobula.run.asset.Acceptance;
-import io.mobula.run.asset.AssetAddress;
-import io.mobula.run.reads.ReadCheck;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.Acceptance;
+import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.MadeWith;
@@ -17,6 +16,7 @@ import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.record.DryStart;
 import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.refresh.RefreshPlan;
@@ -95,7 +95,8 @@ public final class Refreshes {
             throw new IllegalArgumentException("The " + refresh + " must name workflow " + workflow.name());
         WorkflowProgram program = workflow.program();
         var edit = new NewlyStale(workflow.name(), program.recipesWithFacts(), program.assetCode(), scheduledInputs);
-        List<String> assets = edit.recipes().all().stream().map(AssetRecipe::asset).toList();
+        List<String> assets =
+                edit.recipes().all().stream().map(AssetRecipe::asset).toList();
         if (assets.isEmpty()) return new LinkedHashMap<>();
         var after = new AssetReader(store.journal(), client.now());
         edit.assumeIn(after);
@@ -197,14 +198,16 @@ public final class Refreshes {
     @CanIgnoreReturnValue
     public List<String> accept(Refresh refresh) {
         if (refresh.isForced || refresh.request.inputJson().isPresent())
-            throw new IllegalArgumentException("Accepting makes nothing, so the " + refresh + " can have neither force nor an input");
+            throw new IllegalArgumentException(
+                    "Accepting makes nothing, so the " + refresh + " can have neither force nor an input");
         RefreshRequest request = request(refresh);
         return FileLook.ask(client, FileLook.Reach.OUTPUTS, reader -> {
             List<String> addresses = request.addresses(reader);
             if (addresses.stream().allMatch(address -> reader.current(address).isEmpty()))
                 throw new WorkflowException(
                         WorkflowException.Code.ASSET_UNKNOWN,
-                        PrintableText.of("There is no version of " + request + " to accept. `mobula assets` lists the assets"));
+                        PrintableText.of(
+                                "There is no version of " + request + " to accept. `mobula assets` lists the assets"));
             return new Acceptance(reader, new ReadCheck(client.storage()))
                     .accept(addresses).stream().map(AssetAddress::describe).toList();
         });

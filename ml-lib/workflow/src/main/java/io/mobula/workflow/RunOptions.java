@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.Fn;
 import io.mobula.api.Priority;
 import io.mobula.run.asset.AssetRecipe;
@@ -14,6 +13,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskOptions;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.graph.SlicePlan;
 import java.io.Serializable;

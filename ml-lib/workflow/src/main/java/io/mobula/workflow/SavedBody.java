@@ -1,11 +1,10 @@
 package io.mobula.workflow;
 
-import io.mobula.run.exec.LoadedBody;
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
 import io.mobula.run.core.AttemptId;
+import io.mobula.run.exec.LoadedBody;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.host.StepReports;
@@ -13,6 +12,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.workflow.container.Image;
 import io.mobula.workflow.internal.OutText;
 import java.io.Serializable;
@@ -48,7 +48,9 @@ record SavedBody(
         BodyLoader loader = LOADERS.get(owner);
         Body body = loader.body(code, load(captured, values));
         Body bound = inputs.isEmpty() ? body : bind(body, values);
-        ReadTracker.find().filter(_ -> !namesItsPaths(body, owner)).ifPresent(reads -> BodyPaths.name(body, owner, inputs.values(), values, reads));
+        ReadTracker.find()
+                .filter(_ -> !namesItsPaths(body, owner))
+                .ifPresent(reads -> BodyPaths.name(body, owner, inputs.values(), values, reads));
         Object result = new StepContext(attempt, effectId).call(() -> bound.invoke(load(arguments, values)));
         ReadTracker.find().ifPresent(reads -> reads.noteResult(result));
         refuseForgottenCall(result);
@@ -81,6 +83,12 @@ record SavedBody(
         };
     }
 
+    /** Commands and the steps of files know their paths only when they run. */
+    private static boolean namesItsPaths(Body body, Class<?> owner) {
+        Object self = body.captured().length == 1 ? body.captured()[0] : null;
+        return self != null && owner.isInstance(self) && (self instanceof LoadedBody || isBuiltIn(self));
+    }
+
     private static @Nullable Object[] load(List<Value> saved, Values values) {
         @Nullable Object[] loaded = new Object[saved.size()];
         for (int i = 0; i < loaded.length; i++) loaded[i] = values.load(saved.get(i));
@@ -97,12 +105,6 @@ record SavedBody(
     }
 
     /** A forgotten {@code get()} or {@code call()} compiles, and the step would succeed. */
-    /** Commands and the steps of files know their paths only when they run. */
-    private static boolean namesItsPaths(Body body, Class<?> owner) {
-        Object self = body.captured().length == 1 ? body.captured()[0] : null;
-        return self != null && owner.isInstance(self) && (self instanceof LoadedBody || isBuiltIn(self));
-    }
-
     private static void refuseForgottenCall(@Nullable Object result) {
         if (result instanceof String text) OutText.refuseIn("The result of the body", text);
         if (result != null && isBuiltIn(result))

@@ -1,11 +1,9 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
-import io.mobula.run.cache.ProjectCall;
-import java.util.stream.Stream;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.SetUse;
+import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.exec.Debuggable;
 import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.FactNames;
@@ -15,6 +13,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.TaskCode;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.container.Pod;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

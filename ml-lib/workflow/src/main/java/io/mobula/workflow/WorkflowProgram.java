@@ -1,15 +1,15 @@
 package io.mobula.workflow;
 
-import io.mobula.run.log.ProjectDigests;
-import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.ProducerFacts;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.StoredSlice;
 import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.RunProgram;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.workflow.graph.SlicePlan;
 import java.util.List;
 import java.util.Map;

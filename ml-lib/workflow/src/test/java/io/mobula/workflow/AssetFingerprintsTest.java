@@ -58,7 +58,7 @@ class AssetFingerprintsTest extends OneSession {
         workflows.start(priced(asset, 1, 1, 1), null).result();
         var store = new AssetStore(RecordJournal.of(RunStorage.of(mobula)));
         StoredVersion made = store.current("earlier").orElseThrow();
-        store.correct(made, made.withFingerprint(Optional.empty()));
+        store.correct(made, made.withProducer(made.producer().orElseThrow().with(Optional.empty())));
         assertEquals(List.of(), reasonsWith(priced(asset, 2, 2, 1)));
     }
 

@@ -1,14 +1,12 @@
 package io.mobula.runstorage;
 
-import java.util.Collection;
-import io.mobula.api.spi.ReadWatch;
-import io.mobula.folders.OpenedFiles;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
@@ -19,6 +17,7 @@ import io.mobula.code.JobLoader;
 import io.mobula.code.Sha256;
 import io.mobula.core.message.Demand;
 import io.mobula.durable.DurableValues;
+import io.mobula.folders.OpenedFiles;
 import io.mobula.secret.ProjectSecrets;
 import io.mobula.secret.SealedValues;
 import io.mobula.session.Demands;
@@ -28,6 +27,7 @@ import io.mobula.session.state.StateStorage;
 import io.mobula.session.value.SavedValueCodec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -171,7 +171,7 @@ abstract class JobRunStorage implements StateStorage {
 
     @Override
     public final String hashFile(Path file) throws IOException {
-        return Sha256.of(file);
+        return file.toString().endsWith(".jar") ? Sha256.of(file) : Sha256.ofData(file);
     }
 
     @Override

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  * to it at once, and invalid lines are ignored. Without this file, all files are read at every start.
  */
 final class FileFacts {
-    /** The size at which the file is deleted and started again. */
-    private static final long MAX_BYTES = 1 << 20;
+    /** Enough for the class paths of a user, and quick to read at each start. */
+    private static final long USUAL_BYTES = 1 << 20;
 
     private static final char SEPARATOR = ' ';
 
@@ -33,23 +33,30 @@ final class FileFacts {
 
     private final Optional<Path> kept;
     private final Predicate<String> isValid;
+    /** The size at which the file is deleted and started again. */
+    private final long maxBytes;
 
     /** The facts by the rest of their line. They are checked only when they are used, because most belong to other programs. */
     private final Map<String, String> facts = new ConcurrentHashMap<>();
 
-    private FileFacts(Optional<Path> kept, Predicate<String> isValid) {
+    private FileFacts(Optional<Path> kept, Predicate<String> isValid, long maxBytes) {
+        this.maxBytes = maxBytes;
         this.kept = kept;
         this.isValid = isValid;
         kept.ifPresent(this::load);
     }
 
     static FileFacts in(Path file, Predicate<String> isValid) {
-        return new FileFacts(Optional.of(file), isValid);
+        return new FileFacts(Optional.of(file), isValid, USUAL_BYTES);
     }
 
     /** The facts with this name in the {@link UserCache}. */
     static FileFacts ofThisUser(String name, Predicate<String> isValid) {
-        return new FileFacts(UserCache.folder().map(folder -> folder.resolve(name)), isValid);
+        return ofThisUser(name, isValid, USUAL_BYTES);
+    }
+
+    static FileFacts ofThisUser(String name, Predicate<String> isValid, long maxBytes) {
+        return new FileFacts(UserCache.folder().map(folder -> folder.resolve(name)), isValid, maxBytes);
     }
 
     /** The fact about the file. It is read only if the file has changed since the last time. */
@@ -82,7 +89,7 @@ final class FileFacts {
         try {
             // Read bytes: reading as text would fail for the whole file at one invalid character.
             byte[] lines = Files.readAllBytes(from);
-            if (lines.length <= MAX_BYTES) parse(new String(lines, StandardCharsets.UTF_8));
+            if (lines.length <= maxBytes) parse(new String(lines, StandardCharsets.UTF_8));
             else Files.delete(from);
         } catch (IOException noneOrUnreadable) {
             // All files are read again.

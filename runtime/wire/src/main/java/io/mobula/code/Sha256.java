@@ -19,6 +19,11 @@ public final class Sha256 {
         static final FileFacts HASHES = FileFacts.ofThisUser("hashes", Sha256::isName);
     }
 
+    /** About 200,000 files. Only a process that hashes data reads them. */
+    private static final class KnownData {
+        static final FileFacts HASHES = FileFacts.ofThisUser("data-hashes", Sha256::isName, 32 << 20);
+    }
+
     /** Created at first use too. Copying it is much faster than asking the security providers. */
     private static final class Unused {
         static final MessageDigest DIGEST = fromProviders();
@@ -42,6 +47,11 @@ public final class Sha256 {
     /** The file's hash. Computed only if the file has changed since this user's programs last hashed it. */
     public static String of(Path file) throws IOException {
         return Known.HASHES.of(file, Sha256::ofContent);
+    }
+
+    /** Like {@link #of(Path)}, for files of which a user may have very many. */
+    public static String ofData(Path file) throws IOException {
+        return KnownData.HASHES.of(file, Sha256::ofContent);
     }
 
     /** The hash of the file's present content, always computed. */

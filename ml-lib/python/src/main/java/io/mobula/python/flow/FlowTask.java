@@ -1,20 +1,19 @@
 package io.mobula.python.flow;
 
-import io.mobula.run.cache.ProjectCall;
-import io.mobula.run.log.ProjectDigests;
-import io.mobula.python.project.ProjectVersion;
-import io.mobula.python.worker.WorkerReads;
 import io.mobula.api.Task;
 import io.mobula.api.spi.AddedField;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.python.project.ProjectVersion;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.worker.PythonWorker;
-import io.mobula.run.cache.CacheIdentity;
+import io.mobula.python.worker.WorkerReads;
+import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.exec.Debuggable;
 import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.ForeignCode;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.workflow.io.StepVariables;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -76,10 +75,12 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
             Asks asks = (name, values) -> name.equals("raised")
                     ? raised.add(values.getFirst().as(byte[].class))
                     : Asks.NONE.answer(name, values);
-            return WorkerReads.call(worker, function.source, function.target, Optional.empty(), asks, (all, isWatched) -> {
-                Stream<Object> given = Stream.concat(Stream.of(function.target, isWatched), function.values.stream());
-                return worker.call(all, Object.class, "mobula._worker.flow:attempt_task", given.toArray());
-            });
+            return WorkerReads.call(
+                    worker, function.source, function.target, Optional.empty(), asks, (all, isWatched) -> {
+                        Stream<Object> given =
+                                Stream.concat(Stream.of(function.target, isWatched), function.values.stream());
+                        return worker.call(all, Object.class, "mobula._worker.flow:attempt_task", given.toArray());
+                    });
         } catch (PythonException failure) {
             raised.forEach(failure::setPickle);
             throw failure;

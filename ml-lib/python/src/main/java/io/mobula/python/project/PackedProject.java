@@ -218,13 +218,13 @@ public record PackedProject(String code, Environment environment, List<String> p
 
     /** Only Java sources did not count, and Python counted with its comments. */
     @Override
-    public Map<String, String> earlierFileVersions(Mobula mobula) {
+    public Optional<Map<String, String>> earlierFileVersions() {
         var digests = new TreeMap<String, String>();
         files().forEach((name, bytes) -> {
             if (!name.endsWith(".java") && !SnapshotFiles.isUnstable(name))
                 digests.put(name, Digests.hex(Digests.sha256(bytes)));
         });
-        return labelled(digests);
+        return Optional.of(labelled(digests));
     }
 
     private static Map<String, String> labelled(Map<String, String> digests) {

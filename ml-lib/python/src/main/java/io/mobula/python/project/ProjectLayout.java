@@ -45,9 +45,7 @@ public record ProjectLayout(
     /** Empty for a project that no running program has packed. */
     public static Optional<ProjectLayout> in(Path copy) throws IOException {
         Path file = copy.resolve(FILE);
-        return Files.exists(file)
-                ? Optional.of(of(Files.readAllBytes(file)))
-                : Optional.empty();
+        return Files.exists(file) ? Optional.of(of(Files.readAllBytes(file))) : Optional.empty();
     }
 
     static ProjectLayout of(byte[] file) {

@@ -40,9 +40,11 @@ public final class ProjectVersion {
         });
         var importFolders = new ArrayList<>(List.of("", "src"));
         Optional.ofNullable(files.get(ProjectLayout.FILE))
-                .ifPresent(layout -> importFolders.addAll(ProjectLayout.of(layout).importFolders()));
+                .ifPresent(
+                        layout -> importFolders.addAll(ProjectLayout.of(layout).importFolders()));
         index = new ProjectIndex(ofUser, importFolders);
-        installsFolder = Environment.installsFolder(new String(files.getOrDefault(Environment.LOCK, new byte[0]), UTF_8));
+        installsFolder =
+                Environment.installsFolder(new String(files.getOrDefault(Environment.LOCK, new byte[0]), UTF_8));
     }
 
     public static ProjectVersion of(PackedProject project) {
@@ -79,7 +81,8 @@ public final class ProjectVersion {
         ProjectVersion version = of(project);
         // A preloaded module runs before any step, and may read any file.
         boolean preloadsOwn = project.preload().stream()
-                .anyMatch(module -> !version.index.reachedBy(module + ":").digests().isEmpty());
+                .anyMatch(module ->
+                        !version.index.reachedBy(module + ":").digests().isEmpty());
         if (version.installsFolder || preloadsOwn) return inKey(project);
         var all = new TreeMap<>(version.own);
         if (hasOwnVersion) all.remove(SnapshotFiles.VERSIONS);

@@ -1,11 +1,5 @@
 package io.mobula.python.project;
 
-import io.mobula.run.log.Digests;
-import io.mobula.run.log.HashInput;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-
 /** The files in which the Python client sends code that no worker can import. {@code mobula._snapshot} describes them. */
 final class SnapshotFiles {
     static final String MODULE = "__main__";

@@ -68,7 +68,8 @@ final class Lines {
         if (tokens.isEmpty()) indent(start - lineStart);
         while (isWordPart(text.charAt(at))) at++;
         String word = text.substring(start, at);
-        if (isQuote(text.charAt(at)) && (word.isEmpty() || STRING_PREFIX.matcher(word).matches()))
+        if (isQuote(text.charAt(at))
+                && (word.isEmpty() || STRING_PREFIX.matcher(word).matches()))
             skipString(word.matches("(?i).?[ft].?"), 0);
         else if (word.isEmpty()) {
             at++;

@@ -100,7 +100,8 @@ public final class ProjectIndex {
 
     private static boolean isAboutTheProject(String path, byte[] bytes) {
         return ABOUT_THE_PROJECT.matcher(path).matches()
-                || (path.matches(".*\\.ya?ml") && WORKFLOW_KEY.matcher(decode(bytes)).find());
+                || (path.matches(".*\\.ya?ml")
+                        && WORKFLOW_KEY.matcher(decode(bytes)).find());
     }
 
     private static String decode(byte[] bytes) {
@@ -190,6 +191,8 @@ public final class ProjectIndex {
     }
 
     private void addModule(String path, List<String> found) {
-        Stream.of(path + ".py", path + "/__init__.py").filter(modules::containsKey).forEach(found::add);
+        Stream.of(path + ".py", path + "/__init__.py")
+                .filter(modules::containsKey)
+                .forEach(found::add);
     }
 }

@@ -26,8 +26,24 @@ import java.util.regex.Pattern;
 public final class ReachedCode {
     /** With these, code finds a definition whose name it does not mention. */
     private static final Set<String> LOOKUPS = Set.of(
-            "getattr", "globals", "vars", "locals", "eval", "exec", "__dict__", "getmembers", "attrgetter",
-            "methodcaller", "pickle", "cloudpickle", "joblib", "dill", "hydra", "pydoc", "pkgutil", "runpy");
+            "getattr",
+            "globals",
+            "vars",
+            "locals",
+            "eval",
+            "exec",
+            "__dict__",
+            "getmembers",
+            "attrgetter",
+            "methodcaller",
+            "pickle",
+            "cloudpickle",
+            "joblib",
+            "dill",
+            "hydra",
+            "pydoc",
+            "pkgutil",
+            "runpy");
 
     private static final Set<String> LISTINGS =
             Set.of("glob", "iglob", "rglob", "listdir", "scandir", "iterdir", "walk", "copytree", "make_archive");

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * @param strings without their quotes
  * @param imports the modules that it may import. A relative one begins with dots
  */
-record Statement(Optional<String> defines, String digest, Set<String> words, List<String> strings, List<String> imports) {
+record Statement(
+        Optional<String> defines, String digest, Set<String> words, List<String> strings, List<String> imports) {
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
     /** Other decorators may register their function somewhere. */
     private static final Pattern PLAIN_DECORATOR = Pattern.compile(
@@ -91,8 +92,7 @@ record Statement(Optional<String> defines, String digest, Set<String> words, Lis
             case "async" -> head.token(2);
             case "class" -> head.token(2).equals(":") ? head.token(1) : "";
             case "if" ->
-                MAIN.matcher(joined(head)).matches()
-                                && lines.stream().skip(1).allMatch(line -> line.depth() > 0)
+                MAIN.matcher(joined(head)).matches() && lines.stream().skip(1).allMatch(line -> line.depth() > 0)
                         ? OF_SCRIPT
                         : "";
             default -> lines.size() == 1 && isPlainAssignment(head) ? head.token(0) : "";

@@ -1,12 +1,12 @@
 package io.mobula.python.step;
 
-import io.mobula.python.worker.WorkerReads;
-import io.mobula.python.protocol.Asks;
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.Task;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.python.protocol.Asks;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.python.worker.WorkerReads;
 import io.mobula.run.host.ProcessGroup;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.workflow.StepFiles;
 import io.mobula.workflow.folder.LocalFiles;
 import io.mobula.workflow.io.StepVariables;
@@ -50,8 +50,20 @@ public record FunctionStep(
             try (PythonWorker worker = PythonWorker.start(source, variables)) {
                 worker.peer().passOn(environment);
                 ReadTracker.find().ifPresent(reads -> environment.values().forEach(reads::nameInCode));
-                result = WorkerReads.call(worker, source, target, Optional.of(folder), Asks.NONE, (asks, isWatched) ->
-                        worker.call(asks, Object.class, "mobula._worker.step:run", target, folder.toString(), arguments, isWatched));
+                result = WorkerReads.call(
+                        worker,
+                        source,
+                        target,
+                        Optional.of(folder),
+                        Asks.NONE,
+                        (asks, isWatched) -> worker.call(
+                                asks,
+                                Object.class,
+                                "mobula._worker.step:run",
+                                target,
+                                folder.toString(),
+                                arguments,
+                                isWatched));
             }
             if (files.isPresent()) files.get().collect(folder);
             return result;

@@ -1,11 +1,11 @@
 package io.mobula.python.step;
 
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.python.Notebook;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.ProcessGroup;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.artifact.KeptArtifacts;
 import java.io.IOException;

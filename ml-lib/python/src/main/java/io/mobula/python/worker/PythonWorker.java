@@ -1,6 +1,5 @@
 package io.mobula.python.worker;
 
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.Providers;
@@ -14,6 +13,7 @@ import io.mobula.python.protocol.OpenCall;
 import io.mobula.python.remote.Peer;
 import io.mobula.python.values.Received;
 import io.mobula.python.values.Value;
+import io.mobula.run.reads.ReadTracker;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,7 +1,5 @@
 package io.mobula.python.worker;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.python.project.Launch;
 import io.mobula.python.protocol.Connection;
@@ -10,8 +8,10 @@ import io.mobula.python.remote.Peer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

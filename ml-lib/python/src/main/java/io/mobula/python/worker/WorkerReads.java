@@ -82,7 +82,8 @@ public final class WorkerReads {
             return null;
         };
         Optional<ReadWatch> watch = isInCopies ? tracker.watch(folders()) : Optional.empty();
-        Set<String> read = tracker.need() == ReadTracker.Need.WITHOUT_RESULT ? new TreeSet<>() : worker.process.readFiles;
+        Set<String> read =
+                tracker.need() == ReadTracker.Need.WITHOUT_RESULT ? new TreeSet<>() : worker.process.readFiles;
         Object result;
         try {
             result = call.make(withPaths, true);
@@ -114,7 +115,8 @@ public final class WorkerReads {
 
     private List<Path> folders() {
         return copies.stream()
-                .flatMap(copy -> index.folders().stream().map(folder -> copy.resolve(folder).normalize()))
+                .flatMap(copy -> index.folders().stream()
+                        .map(folder -> copy.resolve(folder).normalize()))
                 .toList();
     }
 
@@ -149,8 +151,11 @@ public final class WorkerReads {
         modules.removeIf(path -> !index.has(path));
         // A module that was found by a computed name may use any definition of the others.
         if (!modules.stream().allMatch(code::has)) paths.addAll(modules);
-        boolean isListed = paths.size() < ReadTracker.MAX_READS / 2 && index.entries().keySet().containsAll(paths);
-        if (!isListed) paths.removeIf(path -> !ProjectIndex.isPython(path) || !index.entries().containsKey(path));
+        boolean isListed = paths.size() < ReadTracker.MAX_READS / 2
+                && index.entries().keySet().containsAll(paths);
+        if (!isListed)
+            paths.removeIf(
+                    path -> !ProjectIndex.isPython(path) || !index.entries().containsKey(path));
         if (!isListed) paths.add(ProjectDigests.ALL_DATA);
         for (String path : paths)
             tracker.add(Read.of(Kind.OF_PROJECT, path, index.entries().getOrDefault(path, "")));

@@ -39,9 +39,9 @@ public record Acceptance(AssetReader reader, ReadCheck files) {
         String code = reader.registeredCode(old.workflow(), CodeKey.ofCode(old.step(), made.asset()))
                 .orElse(old.code());
         var inputs = new LinkedHashMap<>(made.inputs());
-        inputs.replaceAll((input, read) -> Staleness.version(
-                        Staleness.sources(made, input, reader), made.partition(), reader)
-                .orElse(read));
+        inputs.replaceAll(
+                (input, read) -> Staleness.version(Staleness.sources(made, input, reader), made.partition(), reader)
+                        .orElse(read));
         StoredVersion now = made.withInputs(inputs)
                 .withProducer(
                         reader.wanted().accepting(made.asset(), old, files).withCode(code));

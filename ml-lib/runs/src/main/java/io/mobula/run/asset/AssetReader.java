@@ -1,8 +1,8 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.StepReads;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.CodeKey;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;

@@ -1,12 +1,12 @@
 package io.mobula.run.asset;
 
-import java.util.Optional;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.record.Field;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -61,7 +61,8 @@ public record MadeWith(
     MadeWith accepting(ProducerFacts now, Wanted wanted) {
         StoredFingerprint values = wanted.jsons.stream()
                 .map(now::inputsOf)
-                .min(Comparator.comparingInt(given -> changedInputs(given, wanted).size()))
+                .min(Comparator.comparingInt(
+                        given -> changedInputs(given, wanted).size()))
                 .orElse(StoredFingerprint.EMPTY);
         for (Fact fact : inputs.facts()) if (chosenInputs.contains(fact.name())) values = values.with(fact);
         return new MadeWith(now.fixed(), values, chosenInputs, reached.flatMap(_ -> now.reached()));

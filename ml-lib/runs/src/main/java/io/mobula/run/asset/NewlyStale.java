@@ -17,7 +17,10 @@ import java.util.function.Function;
  * @param scheduledInputs the inputs of the workflow's schedules afterwards, if they change
  */
 public record NewlyStale(
-        String workflow, RecipeStore.Recipes recipes, Map<CodeKey, String> code, Optional<List<String>> scheduledInputs) {
+        String workflow,
+        RecipeStore.Recipes recipes,
+        Map<CodeKey, String> code,
+        Optional<List<String>> scheduledInputs) {
     /** Lets the reader judge the assets as if the registration were stored. */
     public void assumeIn(AssetReader reader) {
         reader.assumeCode(workflow, code);

@@ -1,9 +1,9 @@
 package io.mobula.run.asset;
 
 import io.mobula.run.log.StepReads;
-import java.util.List;
 import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.record.Field;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordJournal;
@@ -19,7 +19,8 @@ public record RecipeStore(RecordJournal journal) {
 
     /** The one record in the stream of a workflow's recipes. */
     @StoredRecord(44)
-    public record Recipes(@Field(1) List<AssetRecipe> all, @Field(2) ProjectDigests project) {
+    public record Recipes(
+            @Field(1) List<AssetRecipe> all, @Field(2) ProjectDigests project) {
         public static final Recipes NONE = new Recipes(List.of(), ProjectDigests.NONE);
     }
 

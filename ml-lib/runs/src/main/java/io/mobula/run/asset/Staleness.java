@@ -180,8 +180,7 @@ public final class Staleness {
                 .filter(_ -> !differences.isEmpty() || !records.isComparedByReach(made.asset(), step))
                 .isPresent();
         if (hasOtherCode || !moved.isEmpty()) changes.add(new Reason(Kind.CODE_CHANGED, step.workflow()));
-        for (String phrase : differences)
-            changes.add(new Reason(Kind.STEP_CHANGED, phrase));
+        for (String phrase : differences) changes.add(new Reason(Kind.STEP_CHANGED, phrase));
         for (String asset : moved)
             changes.add(new Reason(Kind.STEP_CHANGED, "the location or format of " + asset + " has changed"));
         return changes;

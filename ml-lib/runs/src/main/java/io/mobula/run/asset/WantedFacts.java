@@ -1,10 +1,10 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.StepReads;
-import java.util.ArrayList;
-import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.record.RecordJournal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -78,7 +78,8 @@ public final class WantedFacts {
         nearest(asset, producer).ifPresent(now -> all.addAll(now.differencesFrom(producer)));
         producer.reads().stream()
                 .flatMap(reads -> reads.reads().stream())
-                .flatMap(read -> ReadCheck.phrase(read, inProject(asset, producer, read).digest()).stream())
+                .flatMap(read ->
+                        ReadCheck.phrase(read, inProject(asset, producer, read).digest()).stream())
                 .limit(Producer.MAX_CHANGES)
                 .forEach(all::add);
         all.addAll(producer.changedReads());

@@ -2,8 +2,6 @@ package io.mobula.run.cache;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.util.TreeMap;
-import io.mobula.run.log.Digests;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
@@ -11,9 +9,8 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.ValueDigest;
+import io.mobula.run.log.Digests;
 import io.mobula.run.log.Values;
-import java.io.File;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -22,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;

@@ -52,7 +52,8 @@ public interface SharedCache {
                             use.isRead() ? ArtifactUse.Origin.UNKNOWN : step,
                             use.store()))
                     .toList();
-            return new Entry(key, madeMillis, ageMillis, new StepCache.Entry(result.value(), uses, result.reads()), versions);
+            return new Entry(
+                    key, madeMillis, ageMillis, new StepCache.Entry(result.value(), uses, result.reads()), versions);
         }
 
         /** Release {@code f9ca2fbd} takes an entry in today's format for a miss, and its prunes keep the entry. */

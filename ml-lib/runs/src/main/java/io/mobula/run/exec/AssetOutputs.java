@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetStore;
@@ -16,6 +15,7 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.record.RecordJournal;
@@ -153,8 +153,7 @@ final class AssetOutputs {
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
         for (TaskAssets.Output output : declared.produces()) {
-            StoredVersion made =
-                    version(output, success, reports, cacheKey).begunAt(attempt.atMillis());
+            StoredVersion made = version(output, success, reports, cacheKey).begunAt(attempt.atMillis());
             AssetStore.add(change, made);
             if (output.partitions().isPresent()) declare(change, output);
             versions.put(made.asset(), made.version());
@@ -182,7 +181,8 @@ final class AssetOutputs {
             PartitionStore.declare(change, output.name(), output.partitions());
     }
 
-    private StoredVersion version(TaskAssets.Output output, RunEvent.Succeeded success, StepReports reports, String cacheKey) {
+    private StoredVersion version(
+            TaskAssets.Output output, RunEvent.Succeeded success, StepReports reports, String cacheKey) {
         Value result = success.value();
         VersionReport report = reports.of(output.name());
         if (report.version().isEmpty()) {

@@ -1,10 +1,10 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import java.util.HexFormat;
 import java.util.List;

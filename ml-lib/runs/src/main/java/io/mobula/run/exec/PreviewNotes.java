@@ -1,12 +1,12 @@
 package io.mobula.run.exec;
 
-import java.util.List;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.host.StepBody;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepPaths;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +87,8 @@ public final class PreviewNotes {
                         new AttemptId(run.id, scope.path(), run.generation, 1)))
                 : Optional.empty();
         Cache cache = mayUseCache ? Cache.UNKNOWN : Cache.UNUSED;
-        tasks.put(scope.path(), new Due(identity, code.factNames(), isCertain, cache, Optional.empty(), List.of(), work));
+        tasks.put(
+                scope.path(), new Due(identity, code.factNames(), isCertain, cache, Optional.empty(), List.of(), work));
     }
 
     void noteHit(String path, List<String> unseen) {

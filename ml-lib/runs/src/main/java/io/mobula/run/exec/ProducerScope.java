@@ -1,13 +1,13 @@
 package io.mobula.run.exec;
 
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import io.mobula.run.log.StepPaths;
 import io.mobula.run.asset.ProducerFacts;
+import io.mobula.run.log.StepPaths;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The knowledge of the graphs around a scope about the step that produces assets there.

@@ -61,7 +61,8 @@ final class ReadsOfSteps {
         List<Read> inputs = all.stream()
                 .filter(read -> switch (read.kind()) {
                     case WRITTEN -> false;
-                    case DECLARED, CONTENTS -> !written.contains(place(read)) || !read.types().isEmpty();
+                    case DECLARED, CONTENTS ->
+                        !written.contains(place(read)) || !read.types().isEmpty();
                     case NAMES, PACKAGE, OF_PROJECT -> true;
                 })
                 .distinct()

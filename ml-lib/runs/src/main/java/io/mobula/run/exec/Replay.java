@@ -1,13 +1,13 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
-import io.mobula.run.reads.ReadCheck;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StoredFingerprint;
+import io.mobula.run.reads.ReadCheck;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
-import io.mobula.run.asset.Producer;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.MadeWith;
+import io.mobula.run.asset.Producer;
 import io.mobula.run.asset.ScheduledInputs;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import io.mobula.run.record.RecordJournal;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.cache.ArgumentDigests;
 import io.mobula.run.cache.CacheKey;
 import io.mobula.run.cache.SharedCache;
@@ -10,6 +8,8 @@ import io.mobula.run.log.HashInput;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepCache;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import java.io.IOException;
@@ -42,7 +42,13 @@ final class TaskCache {
     /** Why a stored result with the right key was not used. */
     private Optional<String> refusal = Optional.empty();
 
-    TaskCache(Scope scope, TaskCode.Saved code, AssetOutputs outputs, TaskPlaces places, TaskReads reads, CacheFacts facts) {
+    TaskCache(
+            Scope scope,
+            TaskCode.Saved code,
+            AssetOutputs outputs,
+            TaskPlaces places,
+            TaskReads reads,
+            CacheFacts facts) {
         this.reads = reads;
         this.facts = facts;
         this.places = places;

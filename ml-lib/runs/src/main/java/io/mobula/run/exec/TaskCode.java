@@ -1,9 +1,9 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.SetUse;
 import io.mobula.run.host.StepBody;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.Value;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.StepReads;
 import io.mobula.api.Retry;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
@@ -21,6 +20,7 @@ import io.mobula.run.log.StepCache;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import java.time.Duration;
 import java.util.ArrayList;

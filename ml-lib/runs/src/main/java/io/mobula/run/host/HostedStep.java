@@ -1,8 +1,5 @@
 package io.mobula.run.host;
 
-import io.mobula.run.log.StepReads;
-import io.mobula.run.reads.ReadTracker;
-import io.mobula.run.partition.StoredPartition;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Outcome;
 import io.mobula.api.error.ObjectStoreFullException;
@@ -20,8 +17,11 @@ import io.mobula.run.core.Wait;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.partition.StoredPartition;
+import io.mobula.run.reads.ReadTracker;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -215,7 +215,8 @@ final class HostedStep {
                 stopped == null || (ending instanceof Ending.Succeeded && stopped.reason() == Failure.Reason.CANCELLED)
                         ? ending
                         : new Ending.Failed(stopped);
-        return new Result(counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads.map(Result::pack));
+        return new Result(
+                counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads.map(Result::pack));
     }
 
     /** The nodes of release {@code f9ca2fbd} name the quota only in the message. */

@@ -1,12 +1,12 @@
 package io.mobula.run.host;
 
 import io.mobula.api.spi.AddedField;
-import io.mobula.run.log.StepReads;
-import java.util.Base64;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.record.RecordCodec;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +17,12 @@ import java.util.Optional;
  * @param usage empty for a short body
  */
 public record Result(
-        Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage, AssetReports assets, @AddedField Optional<String> reads) {
+        Ending ending,
+        String output,
+        List<ArtifactUse> artifacts,
+        Optional<ThreadUsage> usage,
+        AssetReports assets,
+        @AddedField Optional<String> reads) {
     /** Reads the results of a host of an earlier release. */
     public Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
         this(ending, output, artifacts, usage, AssetReports.NONE, Optional.empty());

@@ -1,9 +1,9 @@
 package io.mobula.run.host;
 
 import io.mobula.api.spi.AddedField;
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.core.Demand;
 import io.mobula.run.partition.StepPartitions;
+import io.mobula.run.reads.ReadTracker;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -34,6 +34,8 @@ public record ProjectDigests(@Field(1) List<Project> projects) {
         List<String> all = projects.stream()
                 .map(project -> project.byPath.getOrDefault(read.path(), ""))
                 .toList();
-        return all.contains(read.digest()) ? Optional.of(read.digest()) : all.stream().max(String::compareTo);
+        return all.contains(read.digest())
+                ? Optional.of(read.digest())
+                : all.stream().max(String::compareTo);
     }
 }

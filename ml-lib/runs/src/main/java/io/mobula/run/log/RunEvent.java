@@ -142,7 +142,8 @@ public sealed interface RunEvent {
             @Field(2) Value value,
             @Field(3) boolean cached,
             @Field(4) long atMillis,
-            @Field(5) Optional<StepReads> reads) implements RunEvent {
+            @Field(5) Optional<StepReads> reads)
+            implements RunEvent {
         public Succeeded(String path, Value value, boolean cached, long atMillis) {
             this(path, value, cached, atMillis, Optional.empty());
         }

@@ -33,7 +33,9 @@ public record StepCache(RunStorage storage) {
      * @param reads must be unchanged for a hit. Earlier releases have stored none
      */
     public record Entry(
-            @Field(1) Value value, @Field(2) List<ArtifactUse> artifacts, @Field(3) Optional<StepReads> reads) {
+            @Field(1) Value value,
+            @Field(2) List<ArtifactUse> artifacts,
+            @Field(3) Optional<StepReads> reads) {
         public Entry(Value value, List<ArtifactUse> artifacts) {
             this(value, artifacts, Optional.empty());
         }

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * @param unseen phrases for the data that the step probably uses, and whose changes Mobula cannot notice
  */
 @StoredRecord(35)
-public record StepReads(@Field(1) List<Read> reads, @Field(2) List<String> unseen) {
+public record StepReads(
+        @Field(1) List<Read> reads, @Field(2) List<String> unseen) {
     public static final StepReads NONE = new StepReads(List.of(), List.of());
 
     /** The order is stored. */

@@ -47,7 +47,10 @@ record FileDigests(RunStorage storage) {
         List<String> types = read.types();
         if (!types.isEmpty()) counted.keySet().removeIf(file -> !types.contains(FileTree.type(file)));
         boolean isHashed = read.kind() == Kind.DECLARED
-                || counted.values().stream().mapToLong(FileTree.Stamp::sizeBytes).sum() <= MAX_HASHED_BYTES;
+                || counted.values().stream()
+                                .mapToLong(FileTree.Stamp::sizeBytes)
+                                .sum()
+                        <= MAX_HASHED_BYTES;
         var hash = new HashInput();
         for (Map.Entry<Path, FileTree.Stamp> file : counted.entrySet()) {
             hash.text(root.relativize(file.getKey()).toString());
@@ -61,7 +64,9 @@ record FileDigests(RunStorage storage) {
         if (!Files.isRegularFile(path) || isDatabase(path)) return Files.exists(path) ? EXISTS : "";
         long sizeBytes = Files.size(path);
         if (sizeBytes <= read.sizeBytes() || read.sizeBytes() > MAX_APPENDED_BYTES)
-            return sizeBytes > MAX_HASHED_BYTES ? stamp(path) : storage.hashFile(path).substring(0, DIGITS);
+            return sizeBytes > MAX_HASHED_BYTES
+                    ? stamp(path)
+                    : storage.hashFile(path).substring(0, DIGITS);
         try (InputStream in = Files.newInputStream(path)) {
             return Digests.hex(Digests.sha256(in.readNBytes((int) read.sizeBytes())))
                     .substring(0, DIGITS);

@@ -22,7 +22,8 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
     private static final int MAX_DECLARED_ENTRIES = 100_000;
 
     /** @param key differs if the file was replaced */
-    record Stamp(long sizeBytes, FileTime modified, @Nullable Object key) {}
+    record Stamp(
+            long sizeBytes, FileTime modified, @Nullable Object key) {}
 
     /** Leaves out hidden files and compiled Python. Empty above the limit. */
     static Optional<FileTree> named(Path root) throws IOException {

@@ -64,7 +64,8 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch) {
                 .filter(file -> !isUnchanged(file, after))
                 .toList();
         List<Path> inputs = after.files().keySet().stream()
-                .filter(file -> isUnchanged(file, after) && opened.orElse(Set.of()).contains(file))
+                .filter(file ->
+                        isUnchanged(file, after) && opened.orElse(Set.of()).contains(file))
                 .toList();
         var reads = new ArrayList<Read>();
         var unseen = new ArrayList<String>();

@@ -31,7 +31,9 @@ final class PathTexts {
         if (text.indexOf('/') < 0 || text.length() > MAX_CODE_CHARS) return List.of();
         if (text.startsWith("/") && new File(text).exists())
             return absolute(text).stream().toList();
-        return Stream.concat(Stream.of(text).filter(PathTexts::isOneWord), IN_CODE.matcher(text).results().map(found -> found.group()))
+        return Stream.concat(
+                        Stream.of(text).filter(PathTexts::isOneWord),
+                        IN_CODE.matcher(text).results().map(found -> found.group()))
                 .flatMap(word -> absolute(word).stream())
                 .toList();
     }

@@ -1,11 +1,11 @@
 package io.mobula.run.reads;
 
-import io.mobula.run.cache.CacheIdentity;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -126,9 +125,11 @@ public final class ReadTracker implements AutoCloseable {
                     }
                     case Path path when path.getFileSystem().equals(FileSystems.getDefault()) -> action.accept(path);
                     case File file -> PathTexts.parse(file.getPath()).ifPresent(action);
-                    case URI uri when "file".equals(uri.getScheme()) && !uri.isOpaque() ->
+                    case URI uri
+                    when "file".equals(uri.getScheme()) && !uri.isOpaque() ->
                         PathTexts.parse(uri.getPath()).ifPresent(action);
-                    case String text when countText() -> {
+                    case String text
+                    when countText() -> {
                         PathTexts.inValue(text).ifPresent(action);
                         if (text.contains("://")) noteClients(text);
                     }
@@ -189,8 +190,8 @@ public final class ReadTracker implements AutoCloseable {
         var found = new LinkedHashSet<>(given);
         for (NamedPath one : named.values())
             try {
-                StepReads its = one.end(
-                        partition.map(one.path().toString()::contains).orElse(true));
+                StepReads its =
+                        one.end(partition.map(one.path().toString()::contains).orElse(true));
                 found.addAll(its.reads());
                 unseen.addAll(its.unseen());
             } catch (IOException unreadable) {

@@ -3,11 +3,11 @@ package io.mobula.run.asset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.asset.Staleness.Kind;
 import io.mobula.run.asset.Staleness.Reason;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
@@ -266,7 +266,11 @@ class PartitionStalenessTest {
         assertEquals(List.of(), reasons("raw", Optional.empty()));
 
         var change = new Transaction();
-        RecipeStore.set(change, "etl", new RecipeStore.Recipes(List.of(new AssetRecipe("raw", "load", Optional.empty(), Map.of())), ProjectDigests.NONE));
+        RecipeStore.set(
+                change,
+                "etl",
+                new RecipeStore.Recipes(
+                        List.of(new AssetRecipe("raw", "load", Optional.empty(), Map.of())), ProjectDigests.NONE));
         journal.commit(change);
         assertEquals(List.of(new Reason(Kind.CODE_CHANGED, "etl")), reasons("raw", Optional.empty()));
 

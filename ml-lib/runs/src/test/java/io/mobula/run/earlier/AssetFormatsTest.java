@@ -4,7 +4,6 @@ import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.AssetReport;
@@ -25,6 +24,7 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.VersionReport;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StoredCause;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
@@ -155,7 +155,8 @@ class AssetFormatsTest {
                         "a", "load", Optional.of(new PartitionSet.Added("shops")), Map.of("b", InputMapping.BY_PATH)),
                 new AssetRecipe("b", "get", Optional.empty(), Map.of()));
         assertTranslates(
-                "01020161046c6f616401030573686f707301016204000162036765740000", new RecipeStore.Recipes(recipes, ProjectDigests.NONE));
+                "01020161046c6f616401030573686f707301016204000162036765740000",
+                new RecipeStore.Recipes(recipes, ProjectDigests.NONE));
 
         var change = new Transaction();
         AssetStore.add(change, source(ONE.withMetadata(ModelStore.MARK, "true")));

@@ -4,7 +4,6 @@ import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.run.StoredWorkflow;
 import io.mobula.run.asset.AssetRecipe;
@@ -20,6 +19,7 @@ import io.mobula.run.log.DeciderStarts;
 import io.mobula.run.log.HostEntry;
 import io.mobula.run.log.Metadata;
 import io.mobula.run.log.PoolShares;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Retention;
 import io.mobula.run.log.StepCache;

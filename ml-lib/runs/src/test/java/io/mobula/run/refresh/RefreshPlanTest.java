@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.api.spi.Transaction;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.log.Counter;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Streams;
 import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;

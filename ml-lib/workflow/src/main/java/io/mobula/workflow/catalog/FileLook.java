@@ -1,6 +1,5 @@
 package io.mobula.workflow.catalog;
 
-import io.mobula.run.reads.ReadCheck;
 import io.mobula.files.Location;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetReader;
@@ -8,6 +7,7 @@ import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.StoredVersion.Flaw;
+import io.mobula.run.reads.ReadCheck;
 import io.mobula.workflow.spi.Glob;
 import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;

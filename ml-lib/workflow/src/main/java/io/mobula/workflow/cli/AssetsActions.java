@@ -1,9 +1,9 @@
 package io.mobula.workflow.cli;
 
-import io.mobula.run.log.ShortText;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
+import io.mobula.run.log.ShortText;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetCheck;
 import io.mobula.workflow.AssetOutput;
@@ -260,7 +260,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         Refreshes refreshes = Refreshes.on(console.connect("assets"));
         List<String> accepted = refreshes.accept(options.refresh(name));
         if (!accepted.isEmpty()) console.terminal().recordChange("acceptAsset", name);
-        console.print(accepted.isEmpty() ? "Nothing was accepted." : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
+        console.print(
+                accepted.isEmpty() ? "Nothing was accepted." : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
         assets().find(name).ifPresent(status -> console.print(AssetTables.headline(status)));
     }
 

@@ -25,6 +25,8 @@ public final class WorkFacts {
     static final String PATH = "the path ";
 
     private final StoredFingerprint fingerprint;
+    /** See {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}. */
+    private final StoredFingerprint earlierFiles;
     /** The words for facts whose stored names must not depend on the compiler's options or show a text. */
     private final Map<String, String> labels;
     /** By the names of their facts. */
@@ -34,10 +36,12 @@ public final class WorkFacts {
 
     WorkFacts(
             StoredFingerprint fingerprint,
+            StoredFingerprint earlierFiles,
             Map<String, String> labels,
             Map<String, CapturedFolder> folders,
             OptionalLong endMillis) {
         this.fingerprint = fingerprint;
+        this.earlierFiles = earlierFiles;
         this.labels = labels;
         this.folders = folders;
         this.endMillis = endMillis;
@@ -56,7 +60,8 @@ public final class WorkFacts {
     public WorkFacts against(Optional<FoundRun> saved) {
         Optional<RunSummary> ended =
                 saved.map(FoundRun::whenFound).filter(run -> run.state().hasEnded());
-        return ended.map(run -> new WorkFacts(fingerprint, labels, folders, OptionalLong.of(run.changedMillis())))
+        return ended.map(run ->
+                        new WorkFacts(fingerprint, earlierFiles, labels, folders, OptionalLong.of(run.changedMillis())))
                 .orElse(this);
     }
 
@@ -64,11 +69,19 @@ public final class WorkFacts {
     public WorkFacts after(Optional<StoredFingerprint> lastStart) {
         StoredFingerprint aligned = fingerprint;
         for (Fact before : lastStart.orElse(StoredFingerprint.EMPTY).facts()) {
+            if (isOfEarlierForm(before)) aligned = aligned.with(before);
             if (!before.name().startsWith(PATH)) continue;
             for (Fact now : fingerprint.facts())
                 if (now.name().equals(before.name()) && !mayDiffer(before, now)) aligned = aligned.with(before);
         }
-        return new WorkFacts(aligned, labels, folders, endMillis);
+        return new WorkFacts(aligned, earlierFiles, labels, folders, endMillis);
+    }
+
+    /** Whether the fact is of a file that has not changed since an earlier release stored it, or that no longer counts. */
+    private boolean isOfEarlierForm(Fact before) {
+        return earlierFiles.facts().contains(before)
+                || (names(earlierFiles).contains(before.name())
+                        && !names(fingerprint).contains(before.name()));
     }
 
     private boolean mayDiffer(Fact before, Fact now) {

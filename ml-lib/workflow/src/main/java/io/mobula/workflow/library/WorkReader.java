@@ -61,6 +61,7 @@ final class WorkReader {
     private final List<Body> bodies = new ArrayList<>();
     private final Set<Class<?>> classes = new HashSet<>();
     private final NavigableMap<String, String> files = new TreeMap<>();
+    private final NavigableMap<String, String> earlierFiles = new TreeMap<>();
     private final Set<File> paths = new TreeSet<>();
     /** The texts that may be relative paths. */
     private final Set<File> fileNames = new TreeSet<>();
@@ -90,9 +91,10 @@ final class WorkReader {
             if (paths.size() + fileNames.size() <= MAX_NAMED_FILES) paths.addAll(fileNames);
             addPathsInCode();
         }
-        addFiles();
+        facts = withFiles(facts, files);
         addPaths();
-        return new WorkFacts(facts, labels, folders, OptionalLong.empty());
+        return new WorkFacts(
+                facts, withFiles(StoredFingerprint.EMPTY, earlierFiles), labels, folders, OptionalLong.empty());
     }
 
     private void addBody(Body body) {
@@ -131,9 +133,9 @@ final class WorkReader {
         switch (part) {
             case CapturedFiles holder -> {
                 try {
-                    holder.fileVersions(mobula)
-                            .forEach((name, version) ->
-                                    files.merge(name, version, (one, other) -> one.equals(other) ? one : one + other));
+                    Map<String, String> versions = holder.fileVersions(mobula);
+                    merge(versions, files);
+                    merge(holder.earlierFileVersions().orElse(versions), earlierFiles);
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }
@@ -148,6 +150,11 @@ final class WorkReader {
             default -> {}
         }
         return part;
+    }
+
+    private static void merge(Map<String, String> versions, Map<String, String> all) {
+        versions.forEach(
+                (name, version) -> all.merge(name, version, (one, other) -> one.equals(other) ? one : one + other));
     }
 
     private boolean mayBeRelativePath(String text) {
@@ -208,9 +215,11 @@ final class WorkReader {
         }
     }
 
-    private void addFiles() {
-        if (files.size() > MAX_NAMED_FILES) facts = facts.withDigest("one of the files", files.toString());
-        else files.forEach((name, version) -> facts = facts.withDigest(name, version));
+    private StoredFingerprint withFiles(StoredFingerprint others, Map<String, String> versions) {
+        if (earlierFiles.size() > MAX_NAMED_FILES) return others.withDigest("one of the files", versions.toString());
+        StoredFingerprint all = others;
+        for (var file : versions.entrySet()) all = all.withDigest(file.getKey(), file.getValue());
+        return all;
     }
 
     private void addPaths() {

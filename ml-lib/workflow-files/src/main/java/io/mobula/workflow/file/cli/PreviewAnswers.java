@@ -1,16 +1,15 @@
 package io.mobula.workflow.file.cli;
 
-import java.util.Collection;
-import io.mobula.run.asset.AssetReader;
-import io.mobula.run.asset.AssetRecipe;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
+import io.mobula.run.asset.AssetReader;
+import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.cli.Console;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Refresh;
 import io.mobula.workflow.Refreshes;
@@ -22,6 +21,7 @@ import io.mobula.workflow.cli.RefreshReports;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -139,7 +139,8 @@ record PreviewAnswers(
                     .forEach(all::add);
             List<String> unseen = reader.unseen(asset);
             if (!unseen.isEmpty())
-                console.print(PrintableText.of("For " + asset + ", Mobula cannot see " + StoredFingerprint.sentence(unseen) + "."));
+                console.print(PrintableText.of(
+                        "For " + asset + ", Mobula cannot see " + StoredFingerprint.sentence(unseen) + "."));
         }
     }
 

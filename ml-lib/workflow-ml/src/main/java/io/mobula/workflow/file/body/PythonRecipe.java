@@ -1,13 +1,13 @@
 package io.mobula.workflow.file.body;
 
-import io.mobula.run.cache.ProjectCall;
-import io.mobula.run.log.ProjectDigests;
-import io.mobula.python.project.ProjectVersion;
 import io.mobula.api.Task;
 import io.mobula.python.Notebook;
 import io.mobula.python.PythonProject;
+import io.mobula.python.project.ProjectVersion;
 import io.mobula.python.step.FunctionStep;
+import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.exec.Debugger;
+import io.mobula.run.log.ProjectDigests;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
@@ -64,13 +64,16 @@ public record PythonRecipe(
     /** Nobody watches the files that a notebook reads. */
     @Override
     public Object inCacheKey() {
-        Object counted = code instanceof OfFunction(String target) ? project.source().inKeyOfCall(target, false) : project;
+        Object counted =
+                code instanceof OfFunction(String target) ? project.source().inKeyOfCall(target, false) : project;
         return List.of(counted, code, arguments, environment, secrets);
     }
 
     @Override
     public ProjectDigests projectDigests() {
-        return code instanceof OfFunction ? ProjectVersion.of(project.source().packed()).digests() : ProjectDigests.NONE;
+        return code instanceof OfFunction
+                ? ProjectVersion.of(project.source().packed()).digests()
+                : ProjectDigests.NONE;
     }
 
     /** As a recipe, its project and its arguments count as the code of an asset. */

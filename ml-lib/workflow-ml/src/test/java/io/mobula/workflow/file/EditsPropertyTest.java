@@ -6,15 +6,16 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dtests.seeds=N} tries more pipelines. */
-class AssetEditsPropertyTest extends AssetEditsContract {
+/** {@code -Dtests.seeds=N} tries more pipelines, from {@code -Dtests.firstSeed} on. */
+class EditsPropertyTest extends EditsContract {
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("tests.seeds", 2));
+        return LongStream.iterate(Long.getLong("tests.firstSeed", 1), seed -> seed + 1)
+                .limit(Long.getLong("tests.seeds", 4));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void aRefreshMakesExactlyTheDataThatAnEditChanges(long seed) throws Exception {
+    void exactlyTheWorkThatAnEditChangesRunsAgain(long seed) throws Exception {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("home")))) {
             checkEdits(mobula, seed);
         }
