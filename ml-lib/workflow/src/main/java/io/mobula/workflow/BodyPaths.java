@@ -53,7 +53,7 @@ final class BodyPaths {
             reads.noteUnseen("the files and services that its container uses");
             return;
         }
-        command.words().forEach(reads::nameInCode);
+        command.words().forEach(reads::nameInCommand);
         command.environment().values().forEach(reads::nameInCode);
         for (byte[] script : MapWithContents.entries(files).values())
             if (script.length <= MAX_SCRIPT_BYTES) reads.nameInCode(new String(script, UTF_8));

@@ -8,6 +8,7 @@ import io.mobula.run.log.HashInput;
 import io.mobula.run.log.ProjectDigests;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -123,6 +124,18 @@ public final class ProjectIndex {
     /** @param target {@code module:name} */
     public ReachedCode reachedBy(String target) {
         return reached.computeIfAbsent(target, _ -> new ReachedCode(this, target));
+    }
+
+    /** The file of a module, and all that it may import. */
+    public Set<String> withImports(String path) {
+        var found = new TreeSet<>(Set.of(path));
+        for (var due = new ArrayDeque<>(found); !due.isEmpty(); ) {
+            String importer = due.remove();
+            for (Statement statement : statements(importer))
+                for (String module : statement.imports())
+                    findModules(module, importer).stream().filter(found::add).forEach(due::add);
+        }
+        return found;
     }
 
     /** The files that count for work whose reads nobody watches: all but a README, workflow files and the like. */

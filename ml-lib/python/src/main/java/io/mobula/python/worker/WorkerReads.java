@@ -149,8 +149,8 @@ public final class WorkerReads {
             else modules.add(top.get().relativize(file).toString());
         }
         modules.removeIf(path -> !index.has(path));
-        // A module that was found by a computed name may use any definition of the others.
-        if (!modules.stream().allMatch(code::has)) paths.addAll(modules);
+        // A module that was found by a computed name may use any definition of those that it imports.
+        for (String module : modules) if (!code.has(module)) paths.addAll(index.withImports(module));
         boolean isListed = paths.size() < ReadTracker.MAX_READS / 2
                 && index.entries().keySet().containsAll(paths);
         if (!isListed)

@@ -1,11 +1,16 @@
 package io.mobula.run.reads;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,6 +29,8 @@ final class PathTexts {
     private static final Pattern NO_DATA = Pattern.compile(
             "/(proc|sys|dev(?!/shm/)|(usr/)?(s?bin|lib\\w*))(/.*)?|/(tmp|var|var/tmp|etc|usr|opt|run|home|root|home/[^/]+)?");
 
+    private static final Set<String> SCRIPTS = Set.of(".sh", ".py", ".R", ".sql", ".pl", ".rb", ".js");
+
     private PathTexts() {}
 
     /** The text itself if it is an absolute path, and the absolute paths within it. */
@@ -33,9 +40,22 @@ final class PathTexts {
             return absolute(text).stream().toList();
         return Stream.concat(
                         Stream.of(text).filter(PathTexts::isOneWord),
-                        IN_CODE.matcher(text).results().map(found -> found.group()))
+                        IN_CODE.matcher(text).results().map(MatchResult::group))
                 .flatMap(word -> absolute(word).stream())
                 .toList();
+    }
+
+    /** The code in the file, if it is a short script. */
+    static Optional<String> script(Path file) {
+        boolean isNamedSo = SCRIPTS.contains(FileTree.type(file));
+        try {
+            if (!Files.isRegularFile(file) || Files.size(file) > MAX_CODE_CHARS) return Optional.empty();
+            if (!isNamedSo && !Files.isExecutable(file)) return Optional.empty();
+            return Optional.of(new String(Files.readAllBytes(file), UTF_8))
+                    .filter(code -> isNamedSo || code.startsWith("#!"));
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isOneWord(String text) {

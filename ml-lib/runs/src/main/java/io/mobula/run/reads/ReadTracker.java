@@ -97,6 +97,13 @@ public final class ReadTracker implements AutoCloseable {
         noteClients(text);
     }
 
+    /** Like {@link #nameInCode}, and also for the code of each script that the word names. */
+    public void nameInCommand(String word) {
+        nameInCode(word);
+        for (Path path : PathTexts.inCode(word))
+            if (mayBeStored(path)) PathTexts.script(path).ifPresent(this::nameInCode);
+    }
+
     /** Notes the databases and services that the text mentions. */
     public synchronized void noteClients(String text) {
         unseen.addAll(OutsideData.in(text));

@@ -1,0 +1,175 @@
+package io.mobula.workflow.file;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.asset.AssetStore;
+import io.mobula.run.asset.MadeWith;
+import io.mobula.run.asset.Producer;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.record.RecordJournal;
+import io.mobula.workflow.AssetStatus;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.Cache;
+import io.mobula.workflow.Refresh;
+import io.mobula.workflow.Refreshes;
+import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
+import io.mobula.workflow.Workflows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files that a step names count for its cache and its assets without a declaration. */
+@Timeout(120)
+class NamedFilesTest extends FileTests {
+    private static final Workflow<String, String> READ = Workflow.durable(
+            "read",
+            String.class,
+            (w, path) ->
+                    w.task("read").cache(Cache.forTime(Duration.ofDays(1))).run(() -> Files.readString(Path.of(path))));
+
+    private Mobula mobula;
+
+    @BeforeEach
+    void connect(@TempDir Path home) {
+        mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(home));
+    }
+
+    @AfterEach
+    void close() {
+        mobula.close();
+    }
+
+    @Test
+    void aJavaStepRunsAgainForTheFileThatItsValueNames() {
+        String path = write("rate.txt", "1").toString();
+        assertEquals("1", Workflows.on(mobula).start(READ, path).result());
+        write("rate.txt", "2");
+        assertEquals("2", Workflows.on(mobula).start(READ, path).result());
+    }
+
+    @Test
+    void aFileThatAppearsIsAChange() {
+        String step = "shell: cat DATA/extra.txt || echo none";
+        assertContains("none", cached(step).out());
+        assertContains("a cached", cached(step).err());
+        write("extra.txt", "some");
+        assertContains("extra.txt is new", cached(step).err());
+    }
+
+    @Test
+    void anOutputThatAnotherRunHasOverwrittenIsWrittenAgain() throws IOException {
+        for (String country : List.of("italy", "france", "italy")) {
+            cached("shell: printf " + country + " >DATA/out.txt");
+            assertEquals(country, Files.readString(folder.resolve("out.txt")));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void inAFolderWithOutputsTheOpenedFilesCount() throws IOException {
+        String step = "shell: cd DATA && cat *.csv >sum.txt";
+        write("a.csv", "1");
+        cached(step);
+        write("notes.md", "");
+        assertContains("a cached", cached(step).err());
+        write("a.csv", "2");
+        assertContains("a.csv has changed", cached(step).err());
+        write("b.csv", "3");
+        assertContains("has other files", cached(step).err());
+        assertEquals("23", Files.readString(folder.resolve("sum.txt")));
+    }
+
+    @Test
+    void acceptingMakesAnAssetFreshUntilTheNextChange() throws Exception {
+        write("rate.txt", "1");
+        applyCopy("");
+        Assets.on(mobula).refresh("copy");
+        write("rate.txt", "2");
+        applyCopy("; true");
+        assertEquals(AssetStatus.State.STALE, status().state());
+        assertEquals(List.of("copy"), Refreshes.on(mobula).accept(Refresh.of("w")));
+        assertEquals(List.of(), status().reasons());
+        assertEquals(List.of(), Refreshes.on(mobula).accept(Refresh.of("copy")));
+        assertEquals("1", Files.readString(folder.resolve("copy.txt")));
+        write("rate.txt", "3");
+        assertContains("rate.txt has changed", status().reasons().toString());
+    }
+
+    @Test
+    void acceptingRefusesAnUnknownAssetAndOptionsThatItWouldIgnore() {
+        Refreshes refreshes = Refreshes.on(mobula);
+        assertThrows(WorkflowException.class, () -> refreshes.accept(Refresh.of("none")));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> refreshes.accept(Refresh.of("none").force()));
+    }
+
+    @Test
+    void aVersionOfAnEarlierReleaseIsComparedAsBefore() throws Exception {
+        write("rate.txt", "1");
+        applyCopy("");
+        Assets.on(mobula).refresh("copy");
+        var store = new AssetStore(RecordJournal.of(RunStorage.of(mobula)));
+        StoredVersion made = store.current("copy").orElseThrow();
+        Producer step = made.producer().orElseThrow();
+        store.correct(
+                made,
+                made.withProducer(
+                        step.with(step.madeWith().map(MadeWith::inEarlierForm)).withReads(Optional.empty())));
+        assertEquals(List.of(), status().reasons());
+        applyCopy("; true");
+        assertFalse(status().reasons().isEmpty());
+    }
+
+    @Test
+    void aRetrySaysThatItKeepsTheResultOfAChangedFile() {
+        write("rate.txt", "1");
+        Path file = write("w.yaml", """
+                name: w
+                steps:
+                  a: {command: [cat, %1$s/rate.txt], cache: 1d}
+                  b: {command: [cat, %1$s/gate.txt], after: a, retry: 0}
+                """.formatted(folder));
+        assertEquals(1, command(() -> mobula, "run", file).exitCode());
+        write("rate.txt", "2");
+        write("gate.txt", "");
+        assertContains(
+                "rate.txt has changed, and the retry keeps the old result",
+                command(() -> mobula, "run", file, "--retry", "w-1").err());
+    }
+
+    private Printed cached(String body) {
+        String text = "name: w\nsteps:\n  a:\n    cache: 1d\n    " + body.replace("DATA", folder.toString());
+        Printed printed = command(() -> mobula, "run", write("w.yaml", text));
+        assertEquals(0, printed.exitCode(), printed.err());
+        return printed;
+    }
+
+    private void applyCopy(String more) {
+        String text = "name: w\nsteps:\n  a:\n    produces: copy\n    shell: cp %1$s/rate.txt %1$s/copy.txt%2$s";
+        assertEquals(
+                0,
+                command(() -> mobula, "apply", write("w.yaml", text.formatted(folder, more)))
+                        .exitCode());
+    }
+
+    private AssetStatus status() {
+        return Assets.on(mobula).find("copy").orElseThrow();
+    }
+}
