@@ -60,10 +60,10 @@ class Steps:
 
         Args:
             return_exceptions: a map runs all items, and has the exception in the place of each one that fails.
-            cache: for how long any run reuses the result, if the project, the arguments and the variables are equal.
+            cache: for how long any run reuses the result, if its code, files, arguments and variables are equal.
                 None or False turns off the cache of these steps.
             cache_keys: further texts that must be equal, such as the version of a table.
-            cache_files: the absolute paths of files or folders whose contents must be equal.
+            cache_files: the absolute paths of files or folders that count, although no argument names them.
             env: environment variables. They are stored with the run, so they must hold no password.
             secrets: for each further variable, the name of a secret from `mobula secret set`.
         """

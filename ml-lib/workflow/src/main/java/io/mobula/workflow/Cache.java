@@ -9,7 +9,7 @@ import java.util.List;
  * Lets a task reuse the result of an earlier one, from any run, that had the same code and the same captured values.
  *
  * <p>The key also covers the classes of those values, and the static fields, resources and libraries that the code
- * uses. Declare the files that it reads with {@link Policies#readsFile}. Databases and other services are not part of
+ * uses. A file counts if a value or the code names it; declare others with {@link Policies#readsFile}. Databases and other services are not part of
  * it: add their versions with {@link #key}.
  *
  * <p>The key has the work of the steps that the task only waits for. In a graph, these are the steps in {@code after} and

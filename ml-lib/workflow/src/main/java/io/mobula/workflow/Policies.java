@@ -99,7 +99,7 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
     }
 
     /**
-     * Declares a file or a folder that the step reads, so that its contents belong to the key of the {@link #cache}. On
+     * Declares a file or a folder that the step reads, so that its contents count for its {@link #cache} and its assets. On
      * a cluster all nodes must see the same file at this path. If it is missing, the step runs without its cache. When it
      * changes, a {@linkplain Partitions#files step for each file} processes all files again.
      */
