@@ -69,12 +69,12 @@ def task(target: str, arguments: tuple[Any, ...], *item: object, is_watched: boo
     Two more may follow: the globals that the workflow has changed, and the function if it travels by value.
     """
     changed, by_value = arguments[2:] and arguments[2], arguments[3] if arguments[3:] else None
+    if is_watched:
+        reads.begin((item, arguments[:2], by_value))
     changed_globals.use(changed if isinstance(changed, StepChanges) else changed_globals.NONE)
     function = remote_functions.unwrapped(resolve(target))[0] if by_value is None else by_value
     if not isinstance(changed, StepChanges):
         checksums.refuse_other_values(changed, _project_folder())
-    if is_watched:
-        reads.name_paths((item, arguments[:2], by_value))
     result = hook.around(function)(*item, *arguments[0], **arguments[1])
     if inspect.iscoroutine(result):
         import asyncio

@@ -9,42 +9,90 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import islice
 from types import FunctionType, ModuleType
+from typing import Any
 
+from mobula._protocol import connection
 from mobula._protocol.caller import ask
+from mobula._snapshot import digest
 
 _MAX_PARTS = 100_000
-_MAX_PATHS = 2_000
+_MAX_PATHS = 10_001
 _MAX_CHARS = 10_000
 _NUMBERS = frozenset((type(None), bool, int, float, bytes))
-_MENTION = re.compile(r"(?:^|[\s='\"])/|://")
+_MENTION = re.compile(r"(?:^|[\s='\"])~?/|://")
 """An absolute path or an address, also within a query or a command."""
+_NO_DATA = re.compile(r"/(etc|usr/share|usr/local/share)/.*|.*/(\.[^/]*|__pycache__|(site|dist)-packages)/.*")
+"""Settings of the system, caches and logins in hidden folders, and the files of packages."""
+_EVENTS = frozenset(("open", "os.listdir", "os.scandir"))
+_OWN_MODULES = ("mobula", "__main__", "__mp_main__")
 
-_returned: list[str] = []
+_used: set[tuple[str, str]] = set()
+"""The paths of the present call, each with its use: read, written, appended or listed."""
+_is_hooked = False
 
 
-def name_paths(value: object) -> None:
-    """Call it before the step uses the paths in the value."""
-    if texts := sorted(islice(_texts(value), _MAX_PATHS)):
+def top() -> str:
+    return (connection.active.project_top if connection.active else None) or os.getcwd()
+
+
+def begin(arguments: object) -> None:
+    """Call it before the step's code is imported."""
+    global _is_hooked
+    _used.clear()
+    if not _is_hooked:
+        _is_hooked = True
+        sys.addaudithook(_note)
+    if texts := sorted(islice(_texts(arguments), _MAX_PATHS)):
         ask("paths", *texts)
 
 
 def note_result(value: object) -> None:
-    _returned[:] = islice((text for text in _texts(value) if text.startswith("/")), _MAX_PATHS)
+    for text in islice(_texts(value), _MAX_PATHS):
+        if text.startswith("/") and (text, "read") not in _used:
+            _used.add((text, "written"))
+
+
+def _note(event: str, arguments: tuple[Any, ...]) -> None:
+    if event not in _EVENTS or len(_used) >= _MAX_PATHS or not isinstance(arguments[0] or ".", str | os.PathLike):
+        return
+    caller = sys._getframe().f_back
+    if caller is None or str(caller.f_globals.get("__name__")).startswith(("importlib", "_frozen", "mobula.")):
+        return
+    try:
+        path = os.path.abspath(os.fsdecode(arguments[0] or "."))
+    except (OSError, ValueError):
+        return
+    if event != "open":
+        _used.add((path, "listed"))
+        return
+    flags = arguments[2]
+    if flags & (os.O_WRONLY | os.O_RDWR):
+        _used.add((path, "appended" if flags & os.O_APPEND else "written"))
+    if not flags & (os.O_WRONLY | os.O_TRUNC):
+        _used.add((path, "read"))
 
 
 def report() -> dict[str, list[str]]:
     """The modules are those outside Python's own library and outside installed packages."""
+    used = set(_used)
     modules, packages = set(), set()
     for name, module in list(sys.modules.items()):
         file = _variables(module).get("__file__")
-        if not isinstance(file, str) or not os.path.isabs(file) or name.partition(".")[0] in ("mobula", "__main__"):
+        if not isinstance(file, str) or not os.path.isabs(file) or name.partition(".")[0] in _OWN_MODULES:
             continue
         owners = _owners_of(file)
         packages.update(owners or ())
         if owners is None:
             modules.add(file)
-    returned, _returned[:] = list(_returned), []
-    return {"modules": sorted(modules), "packages": sorted(packages), "returned": returned}
+    tops = [top(), *digest.tops]
+    found: dict[str, list[str]] = {"read": [], "written": [], "appended": [], "listed": []}
+    for path, use in sorted(used):
+        is_data = path.startswith(tuple(tops)) or not (_NO_DATA.fullmatch(path) or path.startswith(_own_library()))
+        is_input = not (path.endswith(".py") or os.path.isdir(path))
+        is_log = (path, "written") not in used
+        if is_data and path.isprintable() and (use != "read" or is_input) and (use != "appended" or is_log):
+            found[use].append(path)
+    return {"tops": tops, "modules": sorted(modules), "packages": sorted(packages), **found}
 
 
 def _texts(value: object) -> Iterator[str]:

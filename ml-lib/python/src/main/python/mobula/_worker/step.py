@@ -13,7 +13,7 @@ def run(target: str, folder: str, arguments: dict[str, Any], is_watched: bool = 
     os.chdir(folder)
     ignored.guard(folder)
     if is_watched:
-        reads.name_paths(arguments)
+        reads.begin(arguments)
     result = hook.around(resolve(target))(**arguments)
     if inspect.iscoroutine(result):
         import asyncio

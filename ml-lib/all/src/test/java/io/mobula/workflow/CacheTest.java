@@ -164,17 +164,7 @@ class CacheTest {
     }
 
     @Test
-    void anUndeclaredPathIsReportedAlsoWithAHit() {
-        Workflow<List<Path>, Integer> flow = Workflow.define(
-                "paths", (w, in) -> w.task("size").cache(DAY).run(() -> in.get().size()));
-        assertEquals("1", run(flow, List.of(folder)));
-        assertEquals("1 cached", run(flow, List.of(folder)));
-        for (String run : List.of("paths-1", "paths-2"))
-            assertTrue(log(run).contains("is cached and uses the path " + folder), log(run));
-    }
-
-    @Test
-    void theStoreOfAnArtifactIsNoUndeclaredPath() {
+    void theStoreOfAnArtifactIsNoInput() throws IOException {
         ArtifactStore store = ArtifactStore.folder(folder.resolve("store"));
         Workflow<Void, String> flow = Workflow.define(
                 "saving",
@@ -183,7 +173,8 @@ class CacheTest {
                         .cache(DAY)
                         .run(() -> store.saveJson("model", 1).name()));
         assertEquals("model", run(flow, null));
-        assertFalse(log("saving-1").contains("Warning"), log("saving-1"));
+        var _ = store.saveJson("other", 2);
+        assertEquals("model cached", run(flow, null));
     }
 
     @Test
@@ -215,11 +206,12 @@ class CacheTest {
     }
 
     @Test
-    void aCommandIsWarnedOfAFileThatItDoesNotDeclare() throws IOException {
+    void aCommandNoticesAFileThatItDoesNotDeclare() throws IOException {
         Path data = Files.writeString(folder.resolve("input.txt"), "one");
         String other = Files.createFile(folder.resolve("other.txt")).toString();
         assertEquals("read one", run(file(other), Map.of("path", data.toString())));
-        assertTrue(log("cat-1").contains("is cached and uses the path " + data), log("cat-1"));
+        Files.writeString(data, "two");
+        assertEquals("read two", run(file(other), Map.of("path", data.toString())));
     }
 
     @Test

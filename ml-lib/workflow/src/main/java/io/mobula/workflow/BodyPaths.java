@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.FileUse;
+import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Names the paths of a body to its {@link ReadTracker}, before the body runs. */
 final class BodyPaths {
@@ -37,15 +39,28 @@ final class BodyPaths {
     /** Python names its paths itself, when it has its arguments. */
     static void name(Body body, Class<?> owner, Collection<Ending> inputs, Values values, ReadTracker reads) {
         if (Arrays.stream(body.held()).anyMatch(ProjectCall.class::isInstance)) return;
-        reads.nameInValue(body.held());
+        reads.nameInValue(body.held(), BodyPaths::isTrackedOtherwise);
         for (Ending input : inputs)
             if (input instanceof Ending.Succeeded(Value result) && result.sizeBytes() <= MAX_RESULT_BYTES)
-                reads.nameInValue(values.load(result));
+                reads.nameInValue(values.load(result), BodyPaths::isTrackedOtherwise);
         IN_CODE.get(owner)
                 .computeIfAbsent(
                         body.code(),
                         _ -> new TreeSet<>(FileUse.of(body, Set.of()).read()))
                 .forEach(reads::name);
+    }
+
+    static void noteResult(@Nullable Object result, ReadTracker reads) {
+        reads.noteResult(result, BodyPaths::isTrackedOtherwise);
+    }
+
+    /** These count by their hashes, and the folders that they name hold the data of many steps. */
+    private static boolean isTrackedOtherwise(Object value) {
+        return value instanceof ArtifactStore
+                || value instanceof Artifact
+                || value instanceof FolderStore
+                || value instanceof FolderSnapshot
+                || value instanceof CacheIdentity;
     }
 
     static void name(Command command, Map<String, byte[]> files, ReadTracker reads) {

@@ -4,6 +4,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
+import io.mobula.run.cache.CountedFiles;
 import io.mobula.run.exec.NamedInput;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.StoredFingerprint;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -230,14 +232,21 @@ final class GraphProducers {
 
     private Described describe(Form form, Object value) {
         var inputs = new HashSet<ProducerFacts.Input>();
+        var files = new TreeMap<String, String>();
         var texts = new ValueText(part -> switch (part) {
+            case CountedFiles counted -> {
+                counted.digests().forEach((path, digest) -> files.put(path, ValueText.hash(digest)));
+                yield counted;
+            }
             case WiredOut<?> out -> new ValueText.Verbatim("<" + describeOut(out.node(), inputs) + ">");
             case Asset asset -> asset.name();
             case CacheIdentity project when form == Form.REACHED -> project.inCacheKey();
             case CapturedCode code -> code.codeVersion();
             default -> part;
         });
-        return new Described(texts.of(value), inputs, texts.files());
+        String text = texts.of(value);
+        files.putAll(texts.files());
+        return new Described(text, inputs, files);
     }
 
     private String describeOut(String node, Set<ProducerFacts.Input> inputs) {

@@ -68,7 +68,7 @@ record GraphProgram(
 
     @Override
     public Value run(Scope scope, Value input) {
-        Scope own = partitioned(facts.mayReuseWork() ? scope.beforeReuse() : scope);
+        Scope own = partitioned(facts.mayReuseWork() ? scope.inGraphWithReuse() : scope);
         applySlice(own);
         return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input))
                 .orElse(Value.NOTHING);

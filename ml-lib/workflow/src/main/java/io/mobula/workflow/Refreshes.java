@@ -189,7 +189,7 @@ public final class Refreshes {
     }
 
     /**
-     * Takes stale versions for fresh without making them again: those that the refresh names, but not their inputs. This
+     * Marks stale versions as fresh without making them again: those that the refresh names, but not their inputs. This
      * holds until their code, settings, files or inputs change once more. A failed check, an age, a new location and
      * changed files of the asset itself stay reasons.
      *

@@ -52,7 +52,7 @@ record SavedBody(
                 .filter(_ -> !namesItsPaths(body, owner))
                 .ifPresent(reads -> BodyPaths.name(body, owner, inputs.values(), values, reads));
         Object result = new StepContext(attempt, effectId).call(() -> bound.invoke(load(arguments, values)));
-        ReadTracker.find().ifPresent(reads -> reads.noteResult(result));
+        ReadTracker.find().ifPresent(reads -> BodyPaths.noteResult(result, reads));
         refuseForgottenCall(result);
         if (isMessage(result)) ArtifactTracker.find().ifPresent(ArtifactTracker::noteEmptyResult);
         if (result instanceof FolderSnapshot snapshot)

@@ -95,22 +95,20 @@ class CachedResultsTest {
     }
 
     @Test
-    void aMapSaysOnceWhyItSharesNothingAlsoAfterAnotherWarning() {
-        Path undeclared = folder;
+    void aMapSaysOnceWhyItSharesNothing() {
         Workflow<Void, List<String>> workflow = Workflow.durable(
                 "large",
                 (w, _) -> w.map(
                         "each",
                         List.of("a", "b"),
-                        letter -> w.task("fill").cache(DAY).run(() -> undeclared + letter.repeat(1 << 20))));
+                        letter -> w.task("fill").cache(DAY).run(() -> letter.repeat(1 << 20))));
         assertEquals(2, run(mobula, workflow.catalog(sharingCatalog())).size());
 
         String text = logs(mobula, "large-1");
         List<String> warnings =
                 text.lines().filter(line -> line.contains("Warning")).toList();
 
-        assertEquals(2, warnings.size(), text);
-        assertTrue(text.contains("is cached and uses the path " + undeclared), text);
+        assertEquals(1, warnings.size(), text);
         assertTrue(text.contains("does not share its result, because its result is larger"), text);
     }
 

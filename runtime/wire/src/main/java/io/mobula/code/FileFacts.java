@@ -23,6 +23,9 @@ final class FileFacts {
     /** Enough for the class paths of a user, and quick to read at each start. */
     private static final long USUAL_BYTES = 1 << 20;
 
+    /** A node may see ever new states of files. */
+    private static final int MAX_FACTS = 500_000;
+
     private static final char SEPARATOR = ' ';
 
     /** Reads the fact from a file. The fact is one word. */
@@ -74,6 +77,7 @@ final class FileFacts {
     }
 
     private void remember(String key, String fact) {
+        if (facts.size() >= MAX_FACTS) facts.clear();
         facts.put(key, fact);
         if (kept.isEmpty() || key.contains("\n")) return;
         try {

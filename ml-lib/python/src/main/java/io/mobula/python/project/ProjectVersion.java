@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Says which parts of a {@link PackedProject} count in a fingerprint (ADR 106). Thread safety: any thread. */
 public final class ProjectVersion {
+    private static final String OWN = ".mobula-";
     private static final int MAX_KNOWN = 16;
     /** A reason names no more files. */
     private static final int MAX_NAMED = 8;
@@ -34,7 +35,7 @@ public final class ProjectVersion {
     private ProjectVersion(Map<String, byte[]> files) {
         var ofUser = new TreeMap<String, byte[]>();
         files.forEach((name, bytes) -> {
-            if (!name.startsWith(".mobula-") && !name.equals(Environment.LOCK)) ofUser.put(name, bytes);
+            if (!name.startsWith(OWN) && !name.equals(Environment.LOCK)) ofUser.put(name, bytes);
             else if (!UNCOUNTED.contains(name) && !SnapshotFiles.isUnstable(name))
                 own.put(name, Digests.hex(Digests.sha256(bytes)));
         });
@@ -91,8 +92,10 @@ public final class ProjectVersion {
     }
 
     private static Object inKey(PackedProject project, SortedMap<String, String> files) {
-        var named = new TreeMap<String, byte[]>();
-        if (files.size() <= MAX_NAMED) files.forEach((path, digest) -> named.put(path, digest.getBytes(UTF_8)));
+        var named = new TreeMap<>(files);
+        named.keySet().removeIf(path -> path.startsWith(OWN));
+        Optional.ofNullable(named.remove(Environment.LOCK)).ifPresent(lock -> named.put("with its packages", lock));
+        if (named.size() > MAX_NAMED) named.clear();
         return List.of(
                 new CountedFiles(named),
                 new HashInput().map(files, HashInput::text).sha256(),

@@ -35,7 +35,10 @@ public final class ProjectIndex {
     private static final int DIGITS = 24;
     private static final Pattern ABOUT_THE_PROJECT = Pattern.compile(
             "(?i)(.*/)?((readme|changelog|licen[cs]e|contributing|notice)(\\.(md|rst|txt))?|\\.gitignore|.*\\.java)");
-    private static final Pattern WORKFLOW_KEY = Pattern.compile("(?m)^(steps|deployments):");
+    /** Such a key has entries with keys of their own, unlike a setting such as {@code steps: 1000}. */
+    private static final Pattern WORKFLOW_KEY = Pattern.compile(
+            "(?m)^(?:steps|deployments):\\s*+(?:#.*\\s*+)*+(?:\\{\\s*+)?[\\w-]++:\\s*+(?:#.*\\s*+)*+(?:\\{|[\\w-]++:)");
+
     private static final Pattern NAME_ENDS = Pattern.compile("[/\\s'\"=]");
 
     private final SortedMap<String, String> digests = new TreeMap<>();
@@ -46,7 +49,7 @@ public final class ProjectIndex {
 
     private final SortedSet<String> data = new TreeSet<>();
     private final List<String> importFolders;
-    private final Map<String, ReachedCode> reached = new ConcurrentHashMap<>();
+    private final Map<String, ReachedStatements> reached = new ConcurrentHashMap<>();
     private final Map<String, String> entries;
 
     /**
@@ -122,8 +125,8 @@ public final class ProjectIndex {
     }
 
     /** @param target {@code module:name} */
-    public ReachedCode reachedBy(String target) {
-        return reached.computeIfAbsent(target, _ -> new ReachedCode(this, target));
+    public ReachedStatements reachedBy(String target) {
+        return reached.computeIfAbsent(target, _ -> new ReachedStatements(this, target));
     }
 
     /** The file of a module, and all that it may import. */

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 record Statement(
         Optional<String> defines, String digest, Set<String> words, List<String> strings, List<String> imports) {
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
+    private static final Pattern QUOTED = Pattern.compile("\\w*(\"{3}|'{3}|\"|')(.*)\\1", Pattern.DOTALL);
     /** Other decorators may register their function somewhere. */
     private static final Pattern PLAIN_DECORATOR = Pattern.compile(
             "@(mobula\\.|ray\\.|functools\\.|dataclasses\\.)?(workflow|remote|cache|lru_cache|dataclass)(\\(.*)?",
@@ -76,7 +77,7 @@ record Statement(
             for (String token : line.tokens()) {
                 if (onlyImports && token.equals("import")) break; // the code mentions those names that it uses
                 WORD.matcher(token).results().map(MatchResult::group).forEach(words::add);
-                if (Lines.isString(token)) strings.add(token.replaceAll("^\\w*[\"']+|[\"']{1,3}$", ""));
+                if (Lines.isString(token)) strings.add(QUOTED.matcher(token).replaceFirst("$2"));
             }
         }
         return new Statement(defines, hash.sha256(), words, strings, imports);

@@ -38,7 +38,7 @@ public record NotebookRun(Notebook notebook, ArtifactTracker step, Path scratch)
     }
 
     private Command.Result execute() throws Exception {
-        ReadTracker.find().ifPresent(reads -> reads.nameInValue(notebook.parameters()));
+        ReadTracker.find().ifPresent(reads -> reads.nameInValue(notebook.parameters(), _ -> false));
         Command command = prepare();
         Command.Result result;
         try {

@@ -33,6 +33,8 @@ final class WorkerProcess {
     final SentCodes codes = new SentCodes();
     /** The entries of its project that its calls have read. See {@link WorkerReads}. */
     final Set<String> readFiles = ConcurrentHashMap.newKeySet();
+    /** The other files that its calls have read without naming them. */
+    final Set<String> otherFiles = ConcurrentHashMap.newKeySet();
 
     /** Completes if the process ends against the will of its owner. */
     final CompletableFuture<WorkerLostException> loss = new CompletableFuture<>();

@@ -6,18 +6,21 @@ import io.mobula.python.project.ProjectSource;
 import io.mobula.python.project.ProjectVersion;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.reach.ProjectIndex;
-import io.mobula.python.reach.ReachedCode;
+import io.mobula.python.reach.ReachedStatements;
 import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
 import io.mobula.run.reads.ReadTracker;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +37,33 @@ public final class WorkerReads {
         Object make(Asks asks, boolean isWatched) throws Exception;
     }
 
-    /** The answer of {@code mobula._worker.reads:report}. All paths are absolute. */
-    record Report(List<String> modules, List<String> packages, List<String> returned) {}
+    /**
+     * The answer of {@code mobula._worker.reads:report}. All paths are absolute.
+     *
+     * @param tops the places at which the worker sees its project
+     * @param read the files that Python has opened for reading. Native code opens others
+     * @param listed the folders that Python has listed, other than for an import
+     */
+    record Report(
+            List<String> tops,
+            List<String> modules,
+            List<String> packages,
+            Set<String> read,
+            Set<String> written,
+            Set<String> appended,
+            List<String> listed) {}
+
+    private static final int MAX_KEPT_FILES = 200;
 
     private final ReadTracker tracker;
     private final PythonWorker worker;
     private final PackedProject project;
     private final ProjectIndex index;
-    private final ReachedCode code;
-    /** The copies of the project in which the call works. The workers of a run share the first, and import from it. */
+    private final ReachedStatements code;
+    /** The folders of the project in which the call works. The workers of a run or a program share the first. */
     private final List<Path> copies = new ArrayList<>();
+    /** Whether the call works in the folder of the program that has started it. */
+    private final boolean isOfProgram;
 
     private WorkerReads(ReadTracker tracker, PythonWorker worker, ProjectSource source, String target) {
         this.tracker = tracker;
@@ -51,7 +71,7 @@ public final class WorkerReads {
         this.project = source.packed();
         this.index = ProjectVersion.of(project).index();
         this.code = index.reachedBy(target);
-        copies.add(RunFolder.of(worker.process.launch(), RunFolder.owner()));
+        this.isOfProgram = !(source instanceof PackedProject);
     }
 
     /** @param ownCopy the step's working folder, if it has one for itself */
@@ -61,8 +81,12 @@ public final class WorkerReads {
         Optional<ReadTracker> tracker = ReadTracker.find();
         if (tracker.isEmpty()) return call.make(asks, false);
         var reads = new WorkerReads(tracker.get(), worker, source, target);
+        reads.copies.add(
+                reads.isOfProgram
+                        ? Path.of(worker.call(String.class, "mobula._worker.reads:top"))
+                        : RunFolder.of(worker.process.launch(), RunFolder.owner()));
         ownCopy.ifPresent(reads.copies::add);
-        return reads.watch(source instanceof PackedProject, asks, call);
+        return reads.watch(asks, call);
     }
 
     /** Notes the packages of a call whose whole project counts. */
@@ -72,8 +96,7 @@ public final class WorkerReads {
             addPackages(tracker.get(), project, report(worker));
     }
 
-    /** @param isInCopies false for the work of a running program, which uses that program's folder */
-    private @Nullable Object watch(boolean isInCopies, Asks asks, Call call) throws Exception {
+    private @Nullable Object watch(Asks asks, Call call) throws Exception {
         code.strings().forEach(this::name);
         tracker.noteClients(code.names());
         Asks withPaths = (name, values) -> {
@@ -81,7 +104,7 @@ public final class WorkerReads {
             values.forEach(text -> name(text.as(String.class)));
             return null;
         };
-        Optional<ReadWatch> watch = isInCopies ? tracker.watch(folders()) : Optional.empty();
+        Optional<ReadWatch> watch = tracker.watch(folders());
         Set<String> read =
                 tracker.need() == ReadTracker.Need.WITHOUT_RESULT ? new TreeSet<>() : worker.process.readFiles;
         Object result;
@@ -120,19 +143,25 @@ public final class WorkerReads {
                 .toList();
     }
 
-    /** Other workers import from the shared copy at the same time, so its modules are left to the report. */
+    /** Other workers import from the shared folder at the same time, so its modules are left to the report. */
     private List<String> counted(Set<Path> opened) {
         var paths = new ArrayList<String>();
         for (Path copy : copies)
             for (Path file : opened) {
                 if (!file.startsWith(copy)) continue;
                 String path = copy.relativize(file).toString();
-                String folder = path.isEmpty() ? "./" : path + "/";
-                if (index.has(folder) && (code.mayList() || !index.hasModules(folder))) paths.add(folder);
+                String folder = asFolder(path);
+                if (index.has(folder) && (!index.hasModules(folder) || code.mayGlob(folder))) paths.add(folder);
                 boolean isImport = ProjectIndex.isPython(path) && copy.equals(copies.getFirst());
-                if (index.has(path) && !code.has(path) && !isImport) paths.add(path);
+                // A file that an earlier step has written into a program's folder is in the project of the next start.
+                boolean isOfProject = isOfProgram ? Files.isRegularFile(file) : index.has(path);
+                if (isOfProject && !isImport && !code.has(path)) paths.add(path);
             }
         return paths;
+    }
+
+    private static String asFolder(String path) {
+        return path.isEmpty() ? "./" : path + "/";
     }
 
     private static Report report(PythonWorker worker) throws InterruptedException {
@@ -140,27 +169,59 @@ public final class WorkerReads {
     }
 
     private void add(Set<String> read, Report report) {
-        var paths = new TreeSet<>(read);
-        var modules = new TreeSet<String>();
-        for (String module : report.modules) {
-            Path file = Path.of(module);
-            Optional<Path> top = tops().filter(file::startsWith).findFirst();
-            if (top.isEmpty()) tracker.add(Read.of(Kind.CONTENTS, module, ""));
-            else modules.add(top.get().relativize(file).toString());
+        List<Path> tops =
+                Stream.concat(tops(), report.tops.stream().map(Path::of)).toList();
+        Function<String, Optional<String>> inProject = file -> tops.stream()
+                .filter(Path.of(file)::startsWith)
+                .findFirst()
+                .map(top -> top.relativize(Path.of(file)).toString());
+        for (String folder : report.listed)
+            inProject
+                    .apply(folder)
+                    .map(WorkerReads::asFolder)
+                    .filter(index::has)
+                    .ifPresent(read::add);
+        for (String file : report.written) {
+            Optional<String> path = inProject.apply(file);
+            if (!report.read.contains(file)) path.ifPresent(read::remove);
+            if (isOfProgram || path.isEmpty()) tracker.noteOutput(file);
         }
-        modules.removeIf(path -> !index.has(path));
-        // A module that was found by a computed name may use any definition of those that it imports.
-        for (String module : modules) if (!code.has(module)) paths.addAll(index.withImports(module));
-        boolean isListed = paths.size() < ReadTracker.MAX_READS / 2
-                && index.entries().keySet().containsAll(paths);
-        if (!isListed)
-            paths.removeIf(
-                    path -> !ProjectIndex.isPython(path) || !index.entries().containsKey(path));
-        if (!isListed) paths.add(ProjectDigests.ALL_DATA);
-        for (String path : paths)
-            tracker.add(Read.of(Kind.OF_PROJECT, path, index.entries().getOrDefault(path, "")));
+        for (String file : report.appended) {
+            if (!report.read.contains(file)) inProject.apply(file).ifPresent(read::remove);
+            tracker.noteLog(file);
+        }
+        addOtherFiles(report.read.stream()
+                .filter(file -> inProject.apply(file).isEmpty()
+                        && !report.written.contains(file)
+                        && !report.appended.contains(file))
+                .toList());
+        var paths = new TreeSet<>(read);
+        for (String module : report.modules) {
+            Optional<String> path = inProject.apply(module);
+            if (path.isEmpty()) tracker.add(Read.of(Kind.CONTENTS, module, ""));
+            // A module that was found by a computed name may use any definition of those that it imports.
+            else if (index.has(path.get()) && !code.has(path.get())) paths.addAll(index.withImports(path.get()));
+        }
+        addOfProject(paths);
         addPackages(tracker, project, report);
-        report.returned.forEach(tracker::noteResult);
+    }
+
+    private void addOtherFiles(List<String> read) {
+        Set<String> kept = worker.process.otherFiles;
+        var all = new TreeSet<>(read);
+        if (tracker.need() != ReadTracker.Need.WITHOUT_RESULT) all.addAll(kept);
+        for (String file : all) if (tracker.noteInput(file) && kept.size() < MAX_KEPT_FILES) kept.add(file);
+    }
+
+    private void addOfProject(Set<String> paths) {
+        Map<String, String> entries = index.entries();
+        boolean isListed = paths.size() < ReadTracker.MAX_READS / 2
+                && paths.stream().allMatch(path -> entries.containsKey(path) || !index.has(path));
+        if (!isListed) {
+            paths.removeIf(path -> !ProjectIndex.isPython(path) || !entries.containsKey(path));
+            paths.add(ProjectDigests.ALL_DATA);
+        }
+        for (String path : paths) tracker.add(Read.of(Kind.OF_PROJECT, path, entries.getOrDefault(path, "")));
     }
 
     /** A lock is in the key already. */

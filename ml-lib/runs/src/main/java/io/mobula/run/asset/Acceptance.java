@@ -28,8 +28,7 @@ public record Acceptance(AssetReader reader, ReadCheck files) {
         var store = new AssetStore(reader.journal());
         var accepted = new ArrayList<String>();
         changes.forEach((made, now) -> {
-            store.correct(made, now);
-            accepted.add(made.address());
+            if (store.correct(made, now)) accepted.add(made.address());
         });
         return accepted;
     }

@@ -254,8 +254,8 @@ public final class AssetReader implements Staleness.Records {
     }
 
     @Override
-    public boolean isComparedByReach(String asset, Producer producer) {
-        return wanted.isComparedByReach(asset, producer);
+    public boolean hasPresentForm(String asset, Producer producer) {
+        return wanted.hasPresentForm(asset, producer);
     }
 
     @Override

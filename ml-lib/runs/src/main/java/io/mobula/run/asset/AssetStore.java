@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.log.CodeKey;
@@ -67,16 +68,18 @@ public record AssetStore(RecordJournal journal) {
      * Records what was learned about the newest version: another version of a source, or a further fact about the same
      * one. Does nothing if a newer version has come.
      */
-    public void correct(StoredVersion known, StoredVersion learned) {
+    @CanIgnoreReturnValue
+    public boolean correct(StoredVersion known, StoredVersion learned) {
         Header<StoredVersion> head = head(known.address());
         if (head.value()
                 .filter(now -> now.version().equals(known.version()) && now.recordedMillis() == known.recordedMillis())
-                .isEmpty()) return;
+                .isEmpty()) return false;
         var change = new Transaction();
         if (learned.version().equals(known.version())) head.replace(change, learned);
         else add(head.expect(change), learned);
-        if (journal.commit(change).isEmpty()) return;
+        if (journal.commit(change).isEmpty()) return false;
         trim(known.address());
+        return true;
     }
 
     /** The newest version, with all its checks. */

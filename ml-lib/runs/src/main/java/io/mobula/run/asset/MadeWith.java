@@ -53,7 +53,7 @@ public record MadeWith(
     }
 
     /** Whether both have the facts that replace all earlier hashes. */
-    boolean isComparedByReach(ProducerFacts now) {
+    boolean hasPresentForm(ProducerFacts now) {
         return reached.isPresent() && now.reached().isPresent();
     }
 
@@ -71,8 +71,8 @@ public record MadeWith(
     /** One phrase for each fact that a new run would have otherwise, in the words of a plan. */
     List<String> differencesTo(ProducerFacts now, Wanted wanted) {
         var all = new ArrayList<String>();
-        StoredFingerprint before = isComparedByReach(now) ? reached.orElseThrow() : fixed;
-        StoredFingerprint after = isComparedByReach(now) ? now.reached().orElseThrow() : now.fixed();
+        StoredFingerprint before = hasPresentForm(now) ? reached.orElseThrow() : fixed;
+        StoredFingerprint after = hasPresentForm(now) ? now.reached().orElseThrow() : now.fixed();
         if (!before.equals(after)) all.addAll(named(after, now.step()).differencesFrom(named(before, now.step())));
         wanted.jsons.stream()
                 .map(json -> changedInputs(now.inputsOf(json), wanted))

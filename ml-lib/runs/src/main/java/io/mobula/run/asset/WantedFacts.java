@@ -87,9 +87,9 @@ public final class WantedFacts {
     }
 
     /** Whether the fingerprint alone decides, and not the {@linkplain Producer#code hash of earlier releases}. */
-    boolean isComparedByReach(String asset, Producer producer) {
+    boolean hasPresentForm(String asset, Producer producer) {
         return nearest(asset, producer)
-                .filter(now -> producer.madeWith().orElseThrow().isComparedByReach(now.facts))
+                .filter(now -> producer.madeWith().orElseThrow().hasPresentForm(now.facts))
                 .isPresent();
     }
 

@@ -9,7 +9,6 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.ValueDigest;
-import io.mobula.run.log.Digests;
 import io.mobula.run.log.Values;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,8 +80,7 @@ final class Contents {
             case CacheIdentity replaced -> {
                 return replaced.inCacheKey();
             }
-            case CountedFiles(Map<String, byte[]> digests) ->
-                digests.forEach((path, digest) -> projectFiles.put(path, Digests.hex(digest)));
+            case CountedFiles(Map<String, String> digests) -> projectFiles.putAll(digests);
             case Class<?> type when !type.isArray() && !type.isPrimitive() -> types.add(type.getName());
             case String text
             when text.length() <= MAX_NAME_CHARS && CLASS_NAME.matcher(text).matches() -> addTexts(List.of(text));

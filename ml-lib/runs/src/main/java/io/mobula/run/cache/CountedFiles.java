@@ -7,4 +7,4 @@ import java.util.Map;
  *
  * @param digests by path
  */
-public record CountedFiles(Map<String, byte[]> digests) {}
+public record CountedFiles(Map<String, String> digests) {}

@@ -18,6 +18,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,9 +102,20 @@ final class AssetOutputs {
 
     /** The key of the cache shows that the present work gives this version too, even if a step whose result it reads has other code. */
     private void confirm(StoredVersion made, StepReads reads) {
-        Producer now = run.assets.describe(made.producer().orElseThrow(), scope, made.asset(), Optional.of(reads));
+        Producer now = describe(made.producer().orElseThrow(), made.asset(), Optional.of(reads));
         StoredVersion confirmed = made.withProducer(now).withFlaw(Optional.empty());
         if (!confirmed.equals(made)) run.assets.store.correct(made, confirmed);
+    }
+
+    private Producer describe(Producer producer, String asset, Optional<StepReads> reads) {
+        Producer described = run.assets.describe(
+                producer, scope, asset, reads, declared.produces().size());
+        if (described
+                .reads()
+                .filter(all -> all.unseen().contains(ReadTracker.TOO_MANY))
+                .isPresent())
+            run.warnings.event(scope.path(), "this step " + TaskReads.TOO_MANY).ifPresent(run.writer::append);
+        return described;
     }
 
     /** Makes the versions of the scope's step stale, unless another step has replaced them. */
@@ -206,7 +218,7 @@ final class AssetOutputs {
                 report,
                 run.now(),
                 output.maxAge(),
-                Optional.of(run.assets.describe(producer, scope, output.name(), success.reads())),
+                Optional.of(describe(producer, output.name(), success.reads())),
                 inputs.versions(),
                 inputs.partition(),
                 inputs.mappings());

@@ -76,9 +76,9 @@ public final class EarlierWork {
 
     /** Adds the task that has ended in this scope. It counts by its recorded code, even if the run has newer code now. */
     synchronized void addTask(Scope scope, StepHistory ended) {
-        // Without their paths, because a temporary file has another one in each run.
+        // Files count without their paths, because a temporary one has another path in each run.
         List<String> files = TaskReads.of(ended).orElse(StepReads.NONE).inputs().stream()
-                .map(StepReads.Read::digest)
+                .map(read -> read.kind() == StepReads.Kind.PACKAGE ? read.path() : read.digest())
                 .toList();
         RunEvent.Step task = ended.began().step();
         Optional<Value> result = ended.hasSucceeded() ? Optional.of(Scope.result(ended)) : Optional.empty();

@@ -9,13 +9,13 @@ import io.mobula.run.reads.ReadTracker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The {@link StepReads} of a run's finished tasks, from which the assets after them get their files. All items of a map
@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * <p>Thread safety: any thread.
  */
 final class ReadsOfSteps {
+    private static final int BYTES_BESIDE_PATH = 40;
+    private static final int MAX_UNSEEN = 10;
+
     private record OfStep(Map<Read, Read> byPlace, Set<String> unseen) {}
 
     /** By the paths of the steps, without numbers. */
@@ -36,8 +39,8 @@ final class ReadsOfSteps {
                 StepPaths.label(ended.path()), _ -> new OfStep(new LinkedHashMap<>(), new LinkedHashSet<>()));
         for (Read read : reads.reads())
             if (step.byPlace.size() < 2 * ReadTracker.MAX_READS) step.byPlace.put(read.withDigest(""), read);
-            else if (read.kind() != Kind.WRITTEN) step.unseen.add(ReadTracker.tooMany());
-        if (step.unseen.size() < ReadTracker.MAX_READS) step.unseen.addAll(reads.unseen());
+            else if (read.isInput()) step.unseen.add(ReadTracker.TOO_MANY);
+        if (step.unseen.size() < MAX_UNSEEN) step.unseen.addAll(reads.unseen());
     }
 
     /**
@@ -45,8 +48,9 @@ final class ReadsOfSteps {
      * overwrite it.
      *
      * @param before the steps without assets before its step. Each stands for the steps within it too
+     * @param maxBytes the room in the record of the version
      */
-    synchronized StepReads forAsset(StepReads own, Collection<String> before) {
+    synchronized StepReads forAsset(StepReads own, Collection<String> before, int maxBytes) {
         var all = new ArrayList<>(own.reads());
         var unseen = new ArrayList<>(own.unseen());
         steps.forEach((path, step) -> {
@@ -54,21 +58,23 @@ final class ReadsOfSteps {
             all.addAll(step.byPlace.values());
             unseen.addAll(step.unseen);
         });
-        Set<Path> written = all.stream()
-                .filter(read -> read.kind() == Kind.WRITTEN)
-                .map(ReadsOfSteps::place)
-                .collect(Collectors.toSet());
-        List<Read> inputs = all.stream()
-                .filter(read -> switch (read.kind()) {
-                    case WRITTEN -> false;
-                    case DECLARED, CONTENTS ->
-                        !written.contains(place(read)) || !read.types().isEmpty();
-                    case NAMES, PACKAGE, OF_PROJECT -> true;
-                })
-                .distinct()
-                .toList();
-        if (inputs.size() > ReadTracker.MAX_READS) unseen.add(ReadTracker.tooMany());
-        return new StepReads(inputs.stream().limit(ReadTracker.MAX_READS).toList(), unseen);
+        var written = new HashSet<Path>();
+        for (Read read : all)
+            if (read.kind() == Kind.WRITTEN)
+                for (Path path = place(read); path != null && written.add(path); ) path = path.getParent();
+        var inputs = new LinkedHashSet<Read>();
+        int bytes = 0;
+        for (Read read : all) {
+            boolean isWhole = (read.kind() == Kind.DECLARED || read.kind() == Kind.CONTENTS)
+                    && read.types().isEmpty();
+            if (!read.isInput() || (isWhole && written.contains(place(read))) || inputs.contains(read)) continue;
+            bytes += read.path().length() + read.workingFolder().length() + BYTES_BESIDE_PATH;
+            if (bytes <= maxBytes) inputs.add(read);
+            else if (!unseen.contains(ReadTracker.TOO_MANY)) unseen.addFirst(ReadTracker.TOO_MANY);
+        }
+        return new StepReads(
+                List.copyOf(inputs),
+                unseen.stream().distinct().limit(MAX_UNSEEN).toList());
     }
 
     private static Path place(Read read) {

@@ -29,6 +29,9 @@ import tools.jackson.core.JacksonException;
  */
 final class RunAssets {
     private static final Logger LOG = LoggerFactory.getLogger(RunAssets.class);
+    /** For all assets of a step. Each is stored twice, in one transaction. */
+    private static final int MAX_BYTES_OF_READS = 200_000;
+
     private static final int MAX_JSON_INPUT_BYTES = 1 << 20;
 
     private record Timed<T>(T value, long atMillis) {
@@ -80,9 +83,10 @@ final class RunAssets {
      *
      * @param own empty if the step's host has not looked at its files
      */
-    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> own) {
+    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> own, int assetsOfStep) {
         return producer.with(madeWith(scope, asset).map(facts -> own.isPresent() ? facts : facts.inEarlierForm()))
-                .withReads(own.map(its -> reads.forAsset(its, scope.producer.before())));
+                .withReads(own.map(
+                        its -> reads.forAsset(its, scope.producer.before(), MAX_BYTES_OF_READS / assetsOfStep)));
     }
 
     private Optional<MadeWith> madeWith(Scope scope, String asset) {

@@ -78,7 +78,7 @@ public final class Scope {
     ProducerScope producer = ProducerScope.NONE;
 
     /** Whether a graph around this scope has cached steps or assets, which may depend on the files of its other steps. */
-    boolean isBeforeReuse;
+    boolean isInGraphWithReuse;
 
     private String path = "";
     private AtomicInteger generation;
@@ -259,7 +259,7 @@ public final class Scope {
         copy.pools = pools;
         copy.places = places;
         copy.producer = producer;
-        copy.isBeforeReuse = isBeforeReuse;
+        copy.isInGraphWithReuse = isInGraphWithReuse;
         copy.round = round;
         copy.setUse = setUse;
         copy.partitions = partitions;
@@ -298,9 +298,9 @@ public final class Scope {
     }
 
     /** The scope of a graph that has cached steps or assets. */
-    public Scope beforeReuse() {
+    public Scope inGraphWithReuse() {
         Scope copy = at(path);
-        copy.isBeforeReuse = true;
+        copy.isInGraphWithReuse = true;
         return copy;
     }
 

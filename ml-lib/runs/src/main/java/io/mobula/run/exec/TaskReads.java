@@ -11,8 +11,11 @@ import java.util.Optional;
 
 /** The decider's side of the {@link StepReads} of one task. Confined to the task's thread. */
 final class TaskReads {
+    static final String TOO_MANY =
+            "depends on more files than Mobula can record, so it notices only the changes of some. Declare their folder with readsFile(…), or with \"files\" under \"cache\"";
+
     private final Scope scope;
-    private final ProjectDigests project;
+    private final TaskCode code;
     private final Optional<Need> need;
     /** The declared files before the latest attempt. Empty if an earlier decider has begun that attempt. */
     private Optional<StepReads> declared = Optional.empty();
@@ -20,13 +23,13 @@ final class TaskReads {
     TaskReads(Scope scope, TaskAssets assets, TaskCode code) {
         this.scope = scope;
         this.need = need(scope, assets, code);
-        this.project = scope.options.cache().isPresent() ? code.projectDigests() : ProjectDigests.NONE;
+        this.code = code;
     }
 
     /** Looking at files costs time, so it is done only if a cached result or an asset may depend on the task. */
     private static Optional<Need> need(Scope scope, TaskAssets assets, TaskCode code) {
         if (scope.options.cache().isPresent()) return Optional.of(Need.ALL);
-        if (!assets.produces().isEmpty() || scope.isBeforeReuse) return Optional.of(Need.INPUTS);
+        if (!assets.produces().isEmpty() || scope.isInGraphWithReuse) return Optional.of(Need.INPUTS);
         return Optional.of(Need.WITHOUT_RESULT).filter(_ -> scope.setUse.isPresent() && code.mayReturnNothing());
     }
 
@@ -39,35 +42,33 @@ final class TaskReads {
         if (!scope.options.files().isEmpty()) declared = Optional.of(check().declared(scope.options.files()));
     }
 
-    /** All reads of the attempt that has succeeded. Empty if nothing has looked. */
+    /**
+     * All reads of the attempt that has succeeded. Empty if nothing has looked, or if a host of an earlier release has not
+     * said which files of a project were read.
+     */
     Optional<StepReads> afterAttempt(Optional<StepReads> ofHost) {
         List<String> files = scope.options.files();
-        if (files.isEmpty()) return ofHost;
+        if (files.isEmpty() || (ofHost.isEmpty() && hasProject())) return ofHost;
         return Optional.of(declared.orElseGet(() -> ReadCheck.unknown(files)).and(ofHost.orElse(StepReads.NONE)));
     }
 
-    /** False if the key leaves out files of a project, and the host has not said which of them were read. */
+    /** Whether a result with this answer of its host may be cached. */
     boolean isComplete(Optional<StepReads> ofHost) {
-        return ofHost.isPresent() || project.equals(ProjectDigests.NONE);
+        return ofHost.isPresent() || (askedOfHost().isEmpty() && !hasProject());
     }
 
-    /** The reads of a cached result that differ now, in words. */
+    private boolean hasProject() {
+        return !code.projectDigests().equals(ProjectDigests.NONE);
+    }
+
+    /** The reads of a cached result that differ now, in words. The key has its declared files. */
     List<String> changes(StepReads stored) {
-        List<StepReads.Read> outsideKey = stored.reads().stream()
-                .filter(read -> read.kind() != StepReads.Kind.DECLARED)
-                .toList();
-        return check().changes(outsideKey, project);
+        return check().changes(stored.withoutDeclared().reads(), code.projectDigests());
     }
 
     /** The reads of a cached result, whose declared files may lie at other paths in this run. */
     StepReads ofHit(Optional<StepReads> stored) {
-        StepReads all = stored.orElse(StepReads.NONE);
-        return declared.orElse(StepReads.NONE)
-                .and(new StepReads(
-                        all.reads().stream()
-                                .filter(read -> read.kind() != StepReads.Kind.DECLARED)
-                                .toList(),
-                        all.unseen()));
+        return declared.orElse(StepReads.NONE).and(stored.orElse(StepReads.NONE).withoutDeclared());
     }
 
     private ReadCheck check() {

@@ -25,7 +25,17 @@ public record Result(
         @AddedField Optional<String> reads) {
     /** Reads the results of a host of an earlier release. */
     public Result(Ending ending, String output, List<ArtifactUse> artifacts, Optional<ThreadUsage> usage) {
-        this(ending, output, artifacts, usage, AssetReports.NONE, Optional.empty());
+        this(ending, output, artifacts, usage, AssetReports.NONE);
+    }
+
+    /** The form of release {@code bab90e384}. */
+    public Result(
+            Ending ending,
+            String output,
+            List<ArtifactUse> artifacts,
+            Optional<ThreadUsage> usage,
+            AssetReports assets) {
+        this(ending, output, artifacts, usage, assets, Optional.empty());
     }
 
     public static Result of(Failure failure) {

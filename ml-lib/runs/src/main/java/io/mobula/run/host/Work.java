@@ -24,6 +24,18 @@ public record Work(
         Optional<StepTrace> trace,
         StepPartitions partitions,
         @AddedField Optional<String> reads) {
+    /** The form of release {@code bab90e384}. */
+    public Work(
+            String label,
+            StepBody body,
+            Class<?> program,
+            Demand demand,
+            Optional<Duration> timeout,
+            Optional<StepTrace> trace,
+            StepPartitions partitions) {
+        this(label, body, program, demand, timeout, trace, partitions, Optional.empty());
+    }
+
     /** The form that deciders of earlier releases send. */
     public Work(
             String label,
@@ -32,6 +44,6 @@ public record Work(
             Demand demand,
             Optional<Duration> timeout,
             Optional<StepTrace> trace) {
-        this(label, body, program, demand, timeout, trace, StepPartitions.NONE, Optional.empty());
+        this(label, body, program, demand, timeout, trace, StepPartitions.NONE);
     }
 }

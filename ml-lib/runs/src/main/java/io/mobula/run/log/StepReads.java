@@ -29,7 +29,9 @@ public record StepReads(
         /** The folder with the metadata of an installed package. Its name has the version. */
         PACKAGE,
         /** An entry in the {@link ProjectDigests} of its code. */
-        OF_PROJECT
+        OF_PROJECT,
+        /** A named folder that it has neither read nor listed on its node. Only its own cached result depends on it. */
+        UNOPENED
     }
 
     /**
@@ -51,6 +53,10 @@ public record StepReads(
             return new Read(kind, path, digest, 0, List.of(), "");
         }
 
+        public boolean isInput() {
+            return kind != Kind.WRITTEN && kind != Kind.UNOPENED;
+        }
+
         public Read withDigest(String other) {
             return new Read(kind, path, other, sizeBytes, types, workingFolder);
         }
@@ -67,8 +73,13 @@ public record StepReads(
                 Stream.concat(unseen.stream(), more.unseen.stream()).toList());
     }
 
-    /** All but the written files. */
+    /** The reads on which later steps and assets depend. */
     public List<Read> inputs() {
-        return reads.stream().filter(read -> read.kind != Kind.WRITTEN).toList();
+        return reads.stream().filter(Read::isInput).toList();
+    }
+
+    public StepReads withoutDeclared() {
+        return new StepReads(
+                reads.stream().filter(read -> read.kind != Kind.DECLARED).toList(), unseen);
     }
 }

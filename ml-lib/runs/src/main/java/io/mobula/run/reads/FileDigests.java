@@ -33,7 +33,7 @@ record FileDigests(RunStorage storage) {
     String of(Read read, Path path) throws IOException {
         return switch (read.kind()) {
             case DECLARED -> ofTree(read, path, FileTree.declared(path));
-            case CONTENTS, NAMES -> ofTree(read, path, FileTree.named(path));
+            case CONTENTS, NAMES, UNOPENED -> ofTree(read, path, FileTree.named(path));
             case WRITTEN -> ofWritten(read, path);
             case PACKAGE -> Files.exists(path) ? EXISTS : "";
             case OF_PROJECT -> throw new IllegalArgumentException(read + " is not on the disk");
@@ -46,6 +46,8 @@ record FileDigests(RunStorage storage) {
         var counted = new TreeMap<>(tree.get().files());
         List<String> types = read.types();
         if (!types.isEmpty()) counted.keySet().removeIf(file -> !types.contains(FileTree.type(file)));
+        if (read.kind() != Kind.DECLARED)
+            counted.keySet().removeIf(file -> FileTree.isHidden(file) && !file.equals(root));
         boolean isHashed = read.kind() == Kind.DECLARED
                 || counted.values().stream()
                                 .mapToLong(FileTree.Stamp::sizeBytes)

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The files at one path, at one time. It has no files and no folders if the path does not exist. */
 record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
+    static final String COMPILED = "__pycache__";
     static final int MAX_NAMED_ENTRIES = 10_000;
     private static final int MAX_DECLARED_ENTRIES = 100_000;
 
@@ -25,7 +26,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
     record Stamp(
             long sizeBytes, FileTime modified, @Nullable Object key) {}
 
-    /** Leaves out hidden files and compiled Python. Empty above the limit. */
+    /** Leaves out hidden folders and compiled Python. Empty above the limit. */
     static Optional<FileTree> named(Path root) throws IOException {
         return at(root, MAX_NAMED_ENTRIES, true);
     }
@@ -47,7 +48,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
-                if (facts.isRegularFile() && !isSkipped(file))
+                if (facts.isRegularFile())
                     tree.files.put(file, new Stamp(facts.size(), facts.lastModifiedTime(), facts.fileKey()));
                 return next();
             }
@@ -59,8 +60,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
             }
 
             private boolean isSkipped(Path path) {
-                String name = String.valueOf(path.getFileName());
-                return skipsHidden && !path.equals(root) && (name.startsWith(".") || name.equals("__pycache__"));
+                return skipsHidden && !path.equals(root) && (isHidden(path) || path.endsWith(COMPILED));
             }
 
             private FileVisitResult next() {
@@ -68,6 +68,18 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
             }
         });
         return tree.size() > maxEntries ? Optional.empty() : Optional.of(tree);
+    }
+
+    static boolean isListable(Path folder) {
+        try {
+            return named(folder).isPresent();
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    static boolean isHidden(Path path) {
+        return String.valueOf(path.getFileName()).startsWith(".");
     }
 
     int size() {

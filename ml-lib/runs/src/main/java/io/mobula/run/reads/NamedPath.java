@@ -9,26 +9,43 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A path in the values of a running attempt. A file that has changed at the end was an output, and any other was an
  * input. In a folder, the kernel tells which files were opened.
  *
  * @param before its files when it was named
+ * @param isOfScript whether it is only the folder of a named script, in which nothing counts but the opened files
  */
-record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch) {
-    /** More files of a folder share one fact, or of outputs none. */
-    private static final int MAX_SINGLE_FILES = 50;
+record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean isOfScript) {
+    /** More inputs in one folder share a fact. Further outputs count only by their folder. */
+    static final int MAX_SINGLE_FILES = 50;
 
     /** Empty if the folder has too many files. */
-    static Optional<NamedPath> begin(Path path, RunStorage storage) throws IOException {
-        return FileTree.named(path)
-                .map(tree -> new NamedPath(
-                        path, tree, tree.isFolder() ? ReadTracker.watch(storage, tree.folders()) : Optional.empty()));
+    static Optional<NamedPath> begin(Path path, RunStorage storage, boolean isOfScript) throws IOException {
+        return FileTree.named(path).map(tree -> {
+            List<Path> folders = tree.folders().stream()
+                    .flatMap(folder -> Stream.of(folder, folder.resolve(FileTree.COMPILED)))
+                    .toList();
+            return new NamedPath(
+                    path, tree, tree.isFolder() ? ReadTracker.watch(storage, folders) : Optional.empty(), isOfScript);
+        });
+    }
+
+    /** Python opens the compiled form of a module in place of its source. */
+    private static Set<Path> withSources(Set<Path> opened) {
+        var all = new HashSet<>(opened);
+        for (Path file : opened)
+            if (file.resolveSibling("").endsWith(FileTree.COMPILED))
+                all.add(file.resolveSibling("")
+                        .resolveSibling(String.valueOf(file.getFileName()).replaceFirst("\\..*", ".py")));
+        return all;
     }
 
     /** A read that still lacks its digest. */
@@ -48,7 +65,7 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch) {
      * @param countsNewFiles whether a further file in the folder is a change
      */
     StepReads end(boolean countsNewFiles) throws IOException {
-        Optional<Set<Path>> opened = watch.flatMap(ReadWatch::opened);
+        Optional<Set<Path>> opened = watch.flatMap(ReadWatch::opened).map(NamedPath::withSources);
         FileTree after = FileTree.named(path).orElse(null);
         if (after == null) return new StepReads(List.of(written(path)), List.of(ReadTracker.tooLarge(path)));
         if (before.isFolder() && after.isFolder()) return ofFolder(after, opened, countsNewFiles);
@@ -60,28 +77,32 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch) {
     }
 
     private StepReads ofFolder(FileTree after, Optional<Set<Path>> opened, boolean countsNewFiles) {
-        List<Path> changed = after.files().keySet().stream()
-                .filter(file -> !isUnchanged(file, after))
-                .toList();
         List<Path> inputs = after.files().keySet().stream()
-                .filter(file ->
-                        isUnchanged(file, after) && opened.orElse(Set.of()).contains(file))
+                .filter(file -> watch.isPresent() && isUnchanged(file, after))
+                // The kernel reports a link's file in its own folder. After lost events, any file may have been read.
+                .filter(file -> opened.map(all -> all.contains(file)).orElse(true) || Files.isSymbolicLink(file))
                 .toList();
-        var reads = new ArrayList<Read>();
+        var reads = new ArrayList<>(inputs.stream()
+                .map(file -> read(Kind.CONTENTS, file.toString()))
+                .toList());
+        if (isOfScript) return new StepReads(reads, List.of());
         var unseen = new ArrayList<String>();
         if (!inputs.isEmpty()) {
             List<String> types =
                     inputs.stream().map(FileTree::type).distinct().sorted().toList();
-            if (inputs.size() > MAX_SINGLE_FILES) reads.add(ofTypes(Kind.CONTENTS, types));
-            else {
-                inputs.forEach(file -> reads.add(read(Kind.CONTENTS, file.toString())));
-                if (countsNewFiles) reads.add(ofTypes(Kind.NAMES, types));
-                else unseen.add("new files in " + path + ", which all partitions share");
-            }
-        } else if (before.hasSameFiles(after)) reads.add(read(Kind.CONTENTS, path.toString()));
-        else if (opened.isEmpty()) unseen.add("the files in " + path + ", where it also writes");
+            boolean isListed = after.folders().stream().anyMatch(opened.orElse(Set.of())::contains);
+            boolean countsAll = isListed && before.hasSameFiles(after);
+            if (countsNewFiles) reads.add(ofTypes(Kind.NAMES, path, countsAll ? List.of() : types));
+            else unseen.add("new files in " + path + ", which all partitions share");
+        } else if (before.hasSameFiles(after)) {
+            boolean isUsed = opened.map(all -> !all.isEmpty()).orElse(true);
+            reads.add(read(isUsed ? Kind.CONTENTS : Kind.UNOPENED, path.toString()));
+        } else if (watch.isEmpty()) unseen.add("the files in " + path + ", where it also writes");
         if (!before.hasSameFiles(after)) reads.add(written(path));
-        changed.stream().limit(MAX_SINGLE_FILES).forEach(file -> reads.add(written(file)));
+        after.files().keySet().stream()
+                .filter(file -> !isUnchanged(file, after))
+                .limit(MAX_SINGLE_FILES)
+                .forEach(file -> reads.add(written(file)));
         return new StepReads(reads, unseen);
     }
 
@@ -89,8 +110,14 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch) {
         return Objects.equals(before.files().get(file), after.files().get(file));
     }
 
-    private Read ofTypes(Kind kind, List<String> types) {
-        Read read = read(kind, path.toString());
+    /** The read of all files that have the type of this one, in its folder. */
+    static Read withNeighbours(Read file) {
+        Path path = Path.of(file.path());
+        return ofTypes(Kind.CONTENTS, path.resolveSibling(""), List.of(FileTree.type(path)));
+    }
+
+    private static Read ofTypes(Kind kind, Path folder, List<String> types) {
+        Read read = read(kind, folder.toString());
         return new Read(kind, read.path(), "", 0, types, read.workingFolder());
     }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,31 +18,55 @@ import java.util.stream.Stream;
 final class PathTexts {
     private static final int MAX_PATH_CHARS = 1_000;
     private static final int MAX_CODE_CHARS = 100_000;
-    /** An absolute path within shell code or an option: in quotes, or up to the next separator. */
-    private static final Pattern IN_CODE = Pattern.compile(
-            "(?<=\")/[^\"\\n]++(?=\")|(?<=')/[^'\\n]++(?=')|(?<=^|[\\s=,:;<>(|&@\"']|file://)/(?!/)[^\\s\"'<>|;&(),`:]++");
+    private static final String ROOT = "(?:~|\\$HOME|\\$\\{HOME})?/(?!/)";
+    /** An absolute path within code or an option: in quotes, or up to the next separator. */
+    private static final Pattern IN_CODE = Pattern.compile("(?<=\")" + ROOT + "[^\"\\n]++(?=\")|(?<=')" + ROOT
+            + "[^'\\n]++(?=')|(?<=^|[\\s=,:;<>(|&@\"'\\[]|:-|file://|(?:^|\\s)-[a-zA-Z])" + ROOT
+            + "(?:\\\\ |[^\\s\"'<>|;&(),`])++");
+
+    private static final Pattern HOME = Pattern.compile("^(~|\\$HOME|\\$\\{HOME})(?=/)");
+    /** Comes before a file to which shell code only appends. */
+    private static final Pattern APPENDS = Pattern.compile(">>\\s*[\"']?$");
     /** The first name with a wildcard or a variable, and all after it. */
     private static final Pattern COMPUTED = Pattern.compile("/[^/]*[*?\\[{$%].*");
     /** A text such as {@code data/train.csv}. */
     private static final Pattern FILE_NAME = Pattern.compile("[^\\n:\\x00]*\\.[A-Za-z][A-Za-z0-9]{0,9}");
     /** The system's programs and devices, and folders that hold much besides data. */
     private static final Pattern NO_DATA = Pattern.compile(
-            "/(proc|sys|dev(?!/shm/)|(usr/)?(s?bin|lib\\w*))(/.*)?|/(tmp|var|var/tmp|etc|usr|opt|run|home|root|home/[^/]+)?");
+            "/(proc|sys|dev(?!/shm/)|(usr/)?(s?bin|lib(32|64|exec)?))(/.*)?|/(tmp|var|var/tmp|etc|usr|opt|run|home|root|home/[^/]+)?");
 
     private static final Set<String> SCRIPTS = Set.of(".sh", ".py", ".R", ".sql", ".pl", ".rb", ".js");
 
     private PathTexts() {}
 
-    /** The text itself if it is an absolute path, and the absolute paths within it. */
+    /** The text itself if it is an absolute path, and the absolute paths within it. A log is no data. */
     static List<Path> inCode(String text) {
         if (text.indexOf('/') < 0 || text.length() > MAX_CODE_CHARS) return List.of();
-        if (text.startsWith("/") && new File(text).exists())
-            return absolute(text).stream().toList();
-        return Stream.concat(
-                        Stream.of(text).filter(PathTexts::isOneWord),
-                        IN_CODE.matcher(text).results().map(MatchResult::group))
+        String whole = withHome(text);
+        if (whole.startsWith("/") && new File(whole).exists())
+            return absolute(whole).stream().toList();
+        Stream<String> inner = IN_CODE.matcher(text)
+                .results()
+                .filter(found -> !APPENDS.matcher(text)
+                        .region(Math.max(0, found.start() - 5), found.start())
+                        .find())
+                .flatMap(found -> meanings(withHome(found.group())));
+        return Stream.concat(Stream.of(whole).filter(PathTexts::isOneWord), inner)
                 .flatMap(word -> absolute(word).stream())
                 .toList();
+    }
+
+    /** A colon may separate paths, and a brace may end a default value of a variable. */
+    private static Stream<String> meanings(String word) {
+        String path = word.replace("\\ ", " ");
+        if (new File(path).exists()) return Stream.of(path);
+        return Stream.of(path.replaceFirst("^([^{]*)[}\\]]$", "$1").split(":", 0))
+                .filter(part -> part.startsWith("/"));
+    }
+
+    private static String withHome(String text) {
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        return HOME.matcher(text).replaceFirst(Matcher.quoteReplacement(home));
     }
 
     /** The code in the file, if it is a short script. */
@@ -65,7 +89,7 @@ final class PathTexts {
     /** The path that a value names: an absolute one, or the relative one of a file that exists. */
     static Optional<Path> inValue(String text) {
         if (text.length() > MAX_PATH_CHARS) return Optional.empty();
-        if (text.startsWith("/")) return absolute(text);
+        if (text.startsWith("/") || text.startsWith("~/")) return absolute(withHome(text));
         return FILE_NAME.matcher(text).matches() && new File(text).isFile() ? parse(text) : Optional.empty();
     }
 

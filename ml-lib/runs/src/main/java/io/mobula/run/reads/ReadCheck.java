@@ -5,6 +5,7 @@ import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -92,7 +93,8 @@ public final class ReadCheck {
         String change = digest.isEmpty() ? " is gone" : read.digest().isEmpty() ? " is new" : " has changed";
         return Optional.of(
                 switch (read.kind()) {
-                    case DECLARED, CONTENTS -> (read.types().isEmpty() ? "the file " : "a file in ") + path + change;
+                    case DECLARED, CONTENTS, UNOPENED ->
+                        (new File(path).isDirectory() ? "the folder " : "the file ") + path + change;
                     case NAMES -> "the folder " + path + (digest.isEmpty() ? change : " has other files");
                     case WRITTEN -> "its output " + path + change;
                     case PACKAGE -> "the package " + packageName(path) + " has another version";

@@ -5,7 +5,6 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
@@ -18,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,9 @@ public final class ReadTracker implements AutoCloseable {
     /** Bounds the size of the records, each of which has all reads. */
     public static final int MAX_READS = 1_000;
 
+    /** Among the {@link StepReads#unseen} if reads were dropped. */
+    public static final String TOO_MANY = "some of its files, because they are too many";
+
     private static final int MAX_TEXTS = 100_000;
     private static final ScopedValue<ReadTracker> CURRENT = ScopedValue.newInstance();
 
@@ -56,6 +62,7 @@ public final class ReadTracker implements AutoCloseable {
     private final Set<Path> returned = new LinkedHashSet<>();
     private final Set<Read> given = new LinkedHashSet<>();
     private final Set<String> unseen = new LinkedHashSet<>();
+    private final Set<String> logs = new HashSet<>();
     private int texts;
 
     /** @param partition the key of the step's own partition */
@@ -97,11 +104,15 @@ public final class ReadTracker implements AutoCloseable {
         noteClients(text);
     }
 
-    /** Like {@link #nameInCode}, and also for the code of each script that the word names. */
+    /** Like {@link #nameInCode}, and also for each script that the word names: its code, and the files beside it. */
     public void nameInCommand(String word) {
         nameInCode(word);
         for (Path path : PathTexts.inCode(word))
-            if (mayBeStored(path)) PathTexts.script(path).ifPresent(this::nameInCode);
+            if (mayBeStored(path))
+                PathTexts.script(path).ifPresent(code -> {
+                    nameInCode(code);
+                    name(path.resolveSibling(""), true);
+                });
     }
 
     /** Notes the databases and services that the text mentions. */
@@ -110,26 +121,47 @@ public final class ReadTracker implements AutoCloseable {
     }
 
     /** Names the paths in a value of Java code. Relative ones begin at this process's working folder. */
-    public void nameInValue(@Nullable Object value) {
-        forEachPath(value, this::name);
+    public void nameInValue(@Nullable Object value, Predicate<Object> isSkipped) {
+        forEachPath(value, isSkipped, this::name);
     }
 
     /** A result from the cache is valid only while the paths in it are. */
-    public void noteResult(@Nullable Object value) {
-        if (need == Need.ALL) forEachPath(value, this::noteReturned);
+    public void noteResult(@Nullable Object value, Predicate<Object> isSkipped) {
+        if (need == Need.ALL) forEachPath(value, isSkipped, this::noteReturned);
+    }
+
+    /** Notes an output that no value has named. */
+    public void noteOutput(String path) {
+        PathTexts.parse(path).ifPresent(this::noteReturned);
+    }
+
+    /** Notes a file to which the body only appends. Others may rotate it. */
+    public synchronized void noteLog(String path) {
+        logs.add(path);
+    }
+
+    /**
+     * Notes a file that the body has read.
+     *
+     * @return false if it lies at or within a named path, whose rules then hold for it
+     */
+    public synchronized boolean noteInput(String file) {
+        Optional<Path> path = PathTexts.parse(file).filter(ReadTracker::mayBeStored);
+        for (Path outer = path.orElse(null); outer != null; outer = outer.getParent())
+            if (named.containsKey(outer)) return false;
+        path.ifPresent(_ -> given.add(Read.of(Kind.CONTENTS, file, "")));
+        return path.isPresent();
     }
 
     private synchronized void noteReturned(Path path) {
         if (returned.size() < MAX_READS && Files.exists(path) && mayBeStored(path)) returned.add(path);
     }
 
-    private void forEachPath(@Nullable Object value, Consumer<Path> action) {
+    private void forEachPath(@Nullable Object value, Predicate<Object> isSkipped, Consumer<Path> action) {
         try {
             var _ = values.digest(value, part -> {
+                if (part instanceof ObjectRef || isSkipped.test(part)) return "";
                 switch (part) {
-                    case ObjectRef<?> _, CacheIdentity _ -> {
-                        return "";
-                    }
                     case Path path when path.getFileSystem().equals(FileSystems.getDefault()) -> action.accept(path);
                     case File file -> PathTexts.parse(file.getPath()).ifPresent(action);
                     case URI uri
@@ -159,13 +191,19 @@ public final class ReadTracker implements AutoCloseable {
         PathTexts.parse(path).ifPresent(this::name);
     }
 
-    private synchronized void name(Path path) {
-        if (named.containsKey(path) || !mayBeStored(path)) return;
+    private void name(Path path) {
+        name(path, false);
+    }
+
+    private synchronized void name(Path path, boolean isOfScript) {
+        NamedPath known = named.get(path);
+        if (known != null && !isOfScript) named.put(path, new NamedPath(path, known.before(), known.watch(), false));
+        if (known != null || !mayBeStored(path)) return;
         if (need == Need.WITHOUT_RESULT && Files.isDirectory(path)) return;
         try {
-            if (named.size() == MAX_READS) unseen.add(tooMany());
+            if (named.size() == FileTree.MAX_NAMED_ENTRIES) unseen.add(TOO_MANY);
             else
-                NamedPath.begin(path, values.storage())
+                NamedPath.begin(path, values.storage(), isOfScript)
                         .ifPresentOrElse(begun -> named.put(path, begun), () -> unseen.add(tooLarge(path)));
         } catch (IOException unreadable) {
             unseen.add(unreadable(path));
@@ -205,13 +243,28 @@ public final class ReadTracker implements AutoCloseable {
                 unseen.add(unreadable(one.path()));
             }
         for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
-        if (found.stream().filter(read -> read.kind() != Kind.WRITTEN).count() > MAX_READS) unseen.add(tooMany());
+        found.removeIf(read -> read.kind() == Kind.WRITTEN && logs.contains(read.path()));
+        if (partition.isEmpty()) joinNeighbours(found);
+        if (found.stream().filter(Read::isInput).count() > MAX_READS) unseen.add(TOO_MANY);
         var reads = new ArrayList<Read>();
         found.stream()
-                .sorted((one, other) -> Boolean.compare(one.kind() == Kind.WRITTEN, other.kind() == Kind.WRITTEN))
+                .sorted(Comparator.comparing(read -> !read.isInput()))
                 .limit(MAX_READS)
                 .forEach(read -> withDigest(read).ifPresent(reads::add));
         return Optional.of(new StepReads(reads, List.copyOf(unseen)));
+    }
+
+    /** Replaces many files of one type in one folder by all files of that type there. */
+    private static void joinNeighbours(Set<Read> reads) {
+        Map<Read, List<Read>> groups = reads.stream()
+                .filter(read -> read.kind() == Kind.CONTENTS && read.types().isEmpty())
+                .filter(read -> !FileTree.isHidden(Path.of(read.path())) && Files.isRegularFile(Path.of(read.path())))
+                .collect(Collectors.groupingBy(NamedPath::withNeighbours, LinkedHashMap::new, Collectors.toList()));
+        groups.forEach((all, files) -> {
+            if (files.size() <= NamedPath.MAX_SINGLE_FILES || !FileTree.isListable(Path.of(all.path()))) return;
+            files.forEach(reads::remove);
+            reads.add(all);
+        });
     }
 
     private Optional<Read> withDigest(Read read) {
@@ -219,15 +272,13 @@ public final class ReadTracker implements AutoCloseable {
             return Optional.of(read);
         Path path = Path.of(read.path());
         try {
-            return Optional.of(read.withDigest(new FileDigests(values.storage()).of(read, path)));
+            String digest = new FileDigests(values.storage()).of(read, path);
+            boolean isReplaced = read.kind() == Kind.PACKAGE && digest.isEmpty();
+            return Optional.of(read.withDigest(isReplaced ? "replaced since its import" : digest));
         } catch (IOException unreadable) {
             unseen.add(unreadable(path));
             return Optional.empty();
         }
-    }
-
-    public static String tooMany() {
-        return "its files beyond the first " + MAX_READS;
     }
 
     static String tooLarge(Path folder) {

@@ -2,6 +2,7 @@ package io.mobula.workflow.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -107,12 +108,15 @@ class CacheAfterStepsTest extends FileTests {
                 "sales",
                 (w, _) -> w.block("all").retry(Retry.times(1)).run(() -> {
                     String counted = count(w, file);
-                    w.task("overwrite", () -> stage(file, "Italy"));
+                    w.task("overwrite", () -> stage(file + ".other", "Italy"));
                     boolean isBroken = w.task("check", () -> Files.deleteIfExists(Path.of(flag)));
                     if (isBroken) throw new IllegalStateException("the first attempt fails");
                     return counted;
                 }));
-        assertEquals("France", Workflows.on(mobula).start(code, null).result());
+        Run<String> run = Workflows.on(mobula).start(code, null);
+        assertEquals("France", run.result());
+        assertTrue(
+                run.steps().stream().anyMatch(step -> step.state() == StepStatus.State.CACHED), run.steps()::toString);
     }
 
     @Test

@@ -26,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that a step names count for its cache and its assets without a declaration. */
 @Timeout(120)
@@ -93,6 +97,59 @@ class NamedFilesTest extends FileTests {
         write("b.csv", "3");
         assertContains("has other files", cached(step).err());
         assertEquals("23", Files.readString(folder.resolve("sum.txt")));
+    }
+
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @ValueSource(
+            strings = {
+                "cat ${UNSET:-DATA/in/a:b.csv}",
+                "cat DATA/with\\ space.csv",
+                "cd DATA/links && cat latest.csv plain.csv",
+                "cd DATA/in && cat plain.csv .hidden",
+                "sh DATA/tool/main.sh"
+            })
+    void aFileCountsHoweverTheCommandFindsIt(String code) throws IOException {
+        for (String name : List.of("in", "links", "tool")) {
+            Files.createDirectory(folder.resolve(name));
+            write(name + "/plain.csv", "");
+        }
+        Files.createSymbolicLink(folder.resolve("links/latest.csv"), folder.resolve("with space.csv"));
+        write("tool/main.sh", "cat $(dirname $0)/lib.txt");
+        for (String value : List.of("one", "two")) {
+            for (String name : List.of("in/a:b.csv", "with space.csv", "in/.hidden", "tool/lib.txt"))
+                write(name, value);
+            assertContains(value, cached("shell: " + code).out());
+            assertContains("a cached", cached("shell: " + code).err());
+        }
+    }
+
+    @Test
+    void anAssetIsFreshAfterItHasWrittenIntoTheFolderOfAnEarlierStep() throws Exception {
+        Files.createDirectory(folder.resolve("out"));
+        Path file = write("w.yaml", """
+                name: w
+                steps:
+                  prepare: {shell: ls %1$s/out}
+                  make: {shell: date +%%N >%1$s/out/r.txt, after: prepare, produces: copy}
+                """.formatted(folder));
+        assertEquals(0, command(() -> mobula, "apply", file).exitCode());
+        Assets.on(mobula).refresh("copy");
+        assertEquals(List.of(), status().reasons());
+    }
+
+    @Test
+    void manyFilesFitIntoTheRecordsOfManyAssets() throws Exception {
+        Files.createDirectory(folder.resolve("in"));
+        for (int i = 0; i < 1_200; i++) write("in/" + i + ".csv", "1");
+        String assets = IntStream.range(0, 20).mapToObj(i -> ", a" + i).collect(Collectors.joining());
+        Path file = write(
+                "w.yaml", "name: w\nsteps: {a: {shell: cat %s/in/*, produces: [copy%s]}}".formatted(folder, assets));
+        assertEquals(0, command(() -> mobula, "apply", file).exitCode());
+        Assets.on(mobula).refresh("copy");
+        assertEquals(List.of(), status().reasons());
+        write("in/999.csv", "2");
+        assertEquals(AssetStatus.State.STALE, status().state());
     }
 
     @Test

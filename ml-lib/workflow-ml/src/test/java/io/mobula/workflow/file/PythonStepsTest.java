@@ -224,10 +224,34 @@ class PythonStepsTest extends FileTests {
         assertEquals("1", run(file).out().strip());
         assertContains("one cached", run(file + "# a comment\n").err());
         write("helper.py", "VALUE = 2");
-        assertContains("its Python project has changed", run(file, "--dry-run").out());
+        assertContains("the file helper.py has changed", run(file, "--dry-run").out());
         Printed edited = run(file);
         assertEquals("2", edited.out().strip());
-        assertContains("its Python project has changed", edited.err());
+        assertContains("the file helper.py has changed", edited.err());
+    }
+
+    @Test
+    void theCacheFollowsTheFilesThatPythonOpensAndLists(@TempDir Path data) throws IOException {
+        String file = "name: opens\nsteps: {one: {python: 'ml:one', cache: 1d}}\n";
+        Files.createDirectory(folder.resolve("rules"));
+        write("rules/__init__.py", "");
+        write("ml.py", """
+                import pkgutil, rules
+                def one():
+                    folder = '%s'.replace('@', chr(47)) + chr(47)
+                    open(folder + 'out', 'w').close()
+                    return open(folder + 'rate').read() + str(len(list(pkgutil.iter_modules(rules.__path__))))
+                """.formatted(data.toString().replace('/', '@')));
+        Files.writeString(data.resolve("rate"), "a");
+        assertContains("a0", run(file).out());
+        write("notes.txt", "");
+        assertContains("one cached", run(file).err());
+        Files.writeString(data.resolve("rate"), "b");
+        assertContains("b0", run(file).out());
+        write("rules/new.py", "");
+        assertContains("b1", run(file).out());
+        Files.delete(data.resolve("out"));
+        assertContains("out is gone", run(file).err());
     }
 
     @Test

@@ -249,7 +249,7 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         return options.run(console, console.connect("assets"), refresh, isDryRun);
     }
 
-    @Command(name = "accept", description = "Take a stale asset for fresh, without making it again.")
+    @Command(name = "accept", description = "Mark a stale asset as fresh, without making it again.")
     void accept(
             @Parameters(paramLabel = "NAME", description = "An asset, or a workflow for all its assets.") String name,
             @Option(names = "--from", paramLabel = "DATE", description = "The first day.") Optional<String> from,
@@ -262,7 +262,7 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
         if (!accepted.isEmpty()) console.terminal().recordChange("acceptAsset", name);
         console.print(
                 accepted.isEmpty() ? "Nothing was accepted." : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
-        assets().find(name).ifPresent(status -> console.print(AssetTables.headline(status)));
+        assets().find(name).ifPresent(new AssetTables(console, Instant.now())::state);
     }
 
     @Command(name = "refreshes", description = "List the refreshes, or show or cancel one.")

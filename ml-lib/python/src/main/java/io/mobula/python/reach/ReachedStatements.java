@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  *
  * <p>Thread safety: immutable after its constructor.
  */
-public final class ReachedCode {
+public final class ReachedStatements {
     /** With these, code finds a definition whose name it does not mention. */
     private static final Set<String> LOOKUPS = Set.of(
             "getattr",
@@ -45,8 +45,6 @@ public final class ReachedCode {
             "pkgutil",
             "runpy");
 
-    private static final Set<String> LISTINGS =
-            Set.of("glob", "iglob", "rglob", "listdir", "scandir", "iterdir", "walk", "copytree", "make_archive");
     private static final Pattern MODULE = Pattern.compile("\\w++(\\.\\w++)*+");
 
     private record InModule(String path, Statement statement) {}
@@ -63,7 +61,7 @@ public final class ReachedCode {
     private final Deque<InModule> due = new ArrayDeque<>();
 
     /** @param target {@code module:name} */
-    ReachedCode(ProjectIndex project, String target) {
+    ReachedStatements(ProjectIndex project, String target) {
         this.project = project;
         String[] parts = target.split(":", 2);
         words.addAll(List.of(parts[parts.length - 1].split("\\.", -1)));
@@ -126,11 +124,11 @@ public final class ReachedCode {
         return modules.contains(path) || namedFiles.contains(path);
     }
 
-    /** Whether the code may list a folder itself. An import lists the folders of modules too. */
-    public boolean mayList() {
-        return modules.isEmpty()
-                || !Collections.disjoint(words, LISTINGS)
-                || strings.stream().anyMatch(text -> text.contains("*."));
+    /** Whether native code or a shell may get a pattern for this folder. An import lists the folders of modules too. */
+    public boolean mayGlob(String folder) {
+        String start = folder.equals("./") ? "(^|[\\s'\"])(\\./)?" : Pattern.quote(folder);
+        return strings.stream()
+                .anyMatch(Pattern.compile(start + "[\\w.-]*\\*+[\\w-]*\\.\\w").asPredicate());
     }
 
     public Set<String> strings() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In each source, {@code EDIT} stands for a number that changes, and {@code load} is the step. */
-class ReachedCodeTest {
+class ReachedStatementsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -42,7 +42,7 @@ class ReachedCodeTest {
                 "import subprocess\ndef load(): return subprocess.run('python pkg/rates.py')",
                 "def load(): return os.path.exists('data/flag.txt')"
             })
-    void anEditOfReachedCodeCounts(String source) {
+    void anEditOfReachedStatementsCounts(String source) {
         assertNotEquals(digests(source, 1), digests(source, 2));
     }
 
