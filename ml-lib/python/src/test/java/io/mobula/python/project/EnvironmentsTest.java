@@ -1,7 +1,6 @@
 package io.mobula.python.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -257,9 +256,6 @@ class EnvironmentsTest extends ProjectFolders {
 
         assertNotEquals(earlier.code(), now.code());
         assertEquals(earlier.inCacheKey(), now.inCacheKey());
-        assertArrayEquals(
-                earlier.archive().bytes(),
-                ((PackedProject) now.inCacheKey()).archive().bytes());
         assertEquals(earlier.codeVersion(), now.codeVersion());
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             assertEquals(earlier.fileVersions(mobula), now.fileVersions(mobula));

@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Records the end of a task's attempt, in one transaction with the versions that it has made or the result of its check. */
 final class AssetOutputs {
@@ -109,13 +110,39 @@ final class AssetOutputs {
 
     private Producer describe(Producer producer, String asset, Optional<StepReads> reads) {
         Producer described = run.assets.describe(
-                producer, scope, asset, reads, declared.produces().size());
+                producer,
+                scope,
+                asset,
+                reads.map(this::withoutInputAssets),
+                declared.produces().size());
         if (described
                 .reads()
                 .filter(all -> all.unseen().contains(ReadTracker.TOO_MANY))
                 .isPresent())
             run.warnings.event(scope.path(), "this step " + TaskReads.TOO_MANY).ifPresent(run.writer::append);
         return described;
+    }
+
+    /** The files of an input in a catalog count by its version, which stays if a refresh restores them. */
+    private StepReads withoutInputAssets(StepReads all) {
+        if (scope.places.isEmpty() || all.reads().isEmpty()) return all;
+        List<String> locations = inputs.versions().keySet().stream()
+                .flatMap(input -> Stream.of(input, AssetAddress.of(input, inputs.partition()))
+                        .distinct())
+                .flatMap(
+                        address -> run
+                                .assets
+                                .store
+                                .current(address)
+                                .flatMap(made -> made.report().location())
+                                .stream())
+                .map(files -> files.path() + "/")
+                .toList();
+        return new StepReads(
+                all.reads().stream()
+                        .filter(read -> locations.stream().noneMatch((read.path() + "/")::startsWith))
+                        .toList(),
+                all.unseen());
     }
 
     /** Makes the versions of the scope's step stale, unless another step has replaced them. */

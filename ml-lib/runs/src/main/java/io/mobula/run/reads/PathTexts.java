@@ -58,10 +58,9 @@ final class PathTexts {
 
     /** A colon may separate paths, and a brace may end a default value of a variable. */
     private static Stream<String> meanings(String word) {
-        String path = word.replace("\\ ", " ");
+        String path = word.replace("\\ ", " ").replaceFirst("^([^{\\[]*)[}\\]]$", "$1");
         if (new File(path).exists()) return Stream.of(path);
-        return Stream.of(path.replaceFirst("^([^{]*)[}\\]]$", "$1").split(":", 0))
-                .filter(part -> part.startsWith("/"));
+        return Stream.of(path.split(":", 0)).filter(part -> part.startsWith("/"));
     }
 
     private static String withHome(String text) {
