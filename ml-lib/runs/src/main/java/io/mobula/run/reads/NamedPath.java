@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * input. In a folder, the kernel tells which files were opened.
  *
  * @param before its files when it was named
- * @param isOfScript whether it is only the folder of a named script, in which nothing counts but the opened files
+ * @param isOfScript whether it is only the folder of a named script, in which only opened code counts
  */
 record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean isOfScript) {
     /** More inputs in one folder share a fact. Further outputs count only by their folder. */
@@ -79,6 +79,7 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean 
     private StepReads ofFolder(FileTree after, Optional<Set<Path>> opened, boolean countsNewFiles) {
         List<Path> inputs = after.files().keySet().stream()
                 .filter(file -> watch.isPresent() && isUnchanged(file, after))
+                .filter(file -> !isOfScript || PathTexts.isNamedLikeScript(file))
                 // The kernel reports a link's file in its own folder. After lost events, any file may have been read.
                 .filter(file -> opened.map(all -> all.contains(file)).orElse(true) || Files.isSymbolicLink(file))
                 .toList();

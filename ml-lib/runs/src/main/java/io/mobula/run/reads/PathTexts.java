@@ -68,9 +68,13 @@ final class PathTexts {
         return HOME.matcher(text).replaceFirst(Matcher.quoteReplacement(home));
     }
 
+    static boolean isNamedLikeScript(Path file) {
+        return SCRIPTS.contains(FileTree.type(file));
+    }
+
     /** The code in the file, if it is a short script. */
     static Optional<String> script(Path file) {
-        boolean isNamedSo = SCRIPTS.contains(FileTree.type(file));
+        boolean isNamedSo = isNamedLikeScript(file);
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > MAX_CODE_CHARS) return Optional.empty();
             if (!isNamedSo && !Files.isExecutable(file)) return Optional.empty();

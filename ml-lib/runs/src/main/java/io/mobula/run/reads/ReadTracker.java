@@ -104,7 +104,7 @@ public final class ReadTracker implements AutoCloseable {
         noteClients(text);
     }
 
-    /** Like {@link #nameInCode}, and also for each script that the word names: its code, and the files beside it. */
+    /** Like {@link #nameInCode}, and also for each script that the word names: its code, and the code beside it. */
     public void nameInCommand(String word) {
         nameInCode(word);
         for (Path path : PathTexts.inCode(word))

@@ -115,10 +115,9 @@ class NamedFilesTest extends FileTests {
             write(name + "/plain.csv", "");
         }
         Files.createSymbolicLink(folder.resolve("links/latest.csv"), folder.resolve("with space.csv"));
-        write("tool/main.sh", "cat $(dirname $0)/lib.txt");
+        write("tool/main.sh", "cat $(dirname $0)/lib.sh");
         for (String value : List.of("one", "two")) {
-            for (String name : List.of("in/a:b.csv", "with space.csv", "in/.hidden", "tool/lib.txt"))
-                write(name, value);
+            for (String name : List.of("in/a:b.csv", "with space.csv", "in/.hidden", "tool/lib.sh")) write(name, value);
             assertContains(value, cached("shell: " + code).out());
             assertContains("a cached", cached("shell: " + code).err());
         }
