@@ -30,7 +30,16 @@ public final class WantedFacts {
         }
     }
 
+    private record Compared(Producer producer, List<String> differences) {
+        boolean isOf(Producer other) {
+            return producer.workflow().equals(other.workflow())
+                    && producer.step().equals(other.step())
+                    && producer.madeWith().equals(other.madeWith());
+        }
+    }
+
     private final RecordJournal journal;
+    private final Map<String, Compared> lastCompared = new HashMap<>();
     private final Map<String, RecipeStore.Recipes> stored = new HashMap<>();
     private final Map<String, Map<String, AssetRecipe>> byWorkflow = new HashMap<>();
     private final Map<String, MadeWith.Wanted> assumedInputs = new HashMap<>();
@@ -43,6 +52,7 @@ public final class WantedFacts {
 
     /** Takes these for the recipes of the workflow, whatever the journal says. */
     public void assumeRecipes(String workflow, RecipeStore.Recipes recipes) {
+        lastCompared.clear();
         stored.put(workflow, recipes);
         byWorkflow.remove(workflow);
         recipes().values().removeIf(known -> known.workflow().equals(workflow));
@@ -50,6 +60,7 @@ public final class WantedFacts {
     }
 
     public void assumeInput(String workflow, MadeWith.Wanted input) {
+        lastCompared.clear();
         assumedInputs.put(workflow, input);
     }
 
@@ -74,16 +85,24 @@ public final class WantedFacts {
 
     /** One phrase for each fact in which a new run would differ. None if the version or the registration lacks the facts. */
     List<String> differences(String asset, Producer producer) {
-        var all = new ArrayList<String>();
-        nearest(asset, producer).ifPresent(now -> all.addAll(now.differencesFrom(producer)));
-        producer.reads().stream()
-                .flatMap(reads -> reads.reads().stream())
-                .flatMap(read ->
-                        ReadCheck.phrase(read, inProject(asset, producer, read).digest()).stream())
-                .limit(Producer.MAX_CHANGES)
-                .forEach(all::add);
+        var all = new ArrayList<>(differencesOfStep(asset, producer));
+        for (StepReads.Read read : producer.reads().orElse(StepReads.NONE).reads())
+            if (read.kind() == StepReads.Kind.OF_PROJECT && all.size() < 2 * Producer.MAX_CHANGES)
+                ReadCheck.phrase(read, inProject(asset, producer, read).digest())
+                        .ifPresent(all::add);
         all.addAll(producer.changedReads());
         return all;
+    }
+
+    /** Neighbouring partitions mostly have the same facts. */
+    private List<String> differencesOfStep(String asset, Producer producer) {
+        Compared known = lastCompared.get(asset);
+        if (known != null && known.isOf(producer)) return known.differences;
+        List<String> differences = nearest(asset, producer)
+                .map(now -> now.differencesFrom(producer))
+                .orElse(List.of());
+        lastCompared.put(asset, new Compared(producer, differences));
+        return differences;
     }
 
     /** Whether the fingerprint alone decides, and not the {@linkplain Producer#code hash of earlier releases}. */

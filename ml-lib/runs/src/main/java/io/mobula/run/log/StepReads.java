@@ -62,15 +62,10 @@ public record StepReads(
         }
     }
 
-    public StepReads {
-        reads = reads.stream().distinct().toList();
-        unseen = unseen.stream().distinct().toList();
-    }
-
     public StepReads and(StepReads more) {
         return new StepReads(
-                Stream.concat(reads.stream(), more.reads.stream()).toList(),
-                Stream.concat(unseen.stream(), more.unseen.stream()).toList());
+                Stream.concat(reads.stream(), more.reads.stream()).distinct().toList(),
+                Stream.concat(unseen.stream(), more.unseen.stream()).distinct().toList());
     }
 
     /** The reads on which later steps and assets depend. */

@@ -60,7 +60,9 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
 
     /** The order of the facts does not count. */
     public StoredFingerprint {
-        facts = facts.stream().sorted(Comparator.comparing(Fact::line)).toList();
+        facts = facts.size() < 2
+                ? List.copyOf(facts)
+                : facts.stream().sorted(Comparator.comparing(Fact::line)).toList();
     }
 
     /** Adds a setting. It is stored and shown as its {@link ValueText}, so it must not be a secret. */

@@ -7,6 +7,7 @@ import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.asset.StoredVersion.Flaw;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.reads.ReadCheck;
 import io.mobula.workflow.spi.Glob;
 import io.mobula.workflow.spi.StorageModule;
@@ -91,7 +92,7 @@ public final class FileLook {
 
     private StoredVersion atReads(StoredVersion made) {
         return made.producer()
-                .filter(step -> step.reads().isPresent())
+                .filter(step -> !step.reads().orElse(StepReads.NONE).reads().isEmpty())
                 .map(step -> made.withProducer(step.lookedAt(reads)))
                 .orElse(made);
     }
