@@ -146,7 +146,10 @@ public final class AssetReader implements Staleness.Records {
 
     /** The asset itself, or its partitions that should exist now. */
     public List<String> addresses(String asset) {
-        return partitions(asset).isEmpty() ? List.of(asset) : addresses(asset, keys(asset));
+        if (partitions(asset).isEmpty()) return List.of(asset);
+        // Callers go on to read them all.
+        if (keys(asset).size() > MAX_SINGLE_READS) singleReads.put(asset, MAX_SINGLE_READS);
+        return addresses(asset, keys(asset));
     }
 
     public Optional<StoredPartition> find(String asset, String key) {
