@@ -21,8 +21,8 @@ _MAX_CHARS = 10_000
 _NUMBERS = frozenset((type(None), bool, int, float, bytes))
 _MENTION = re.compile(r"(?:^|[\s='\"])~?/|://")
 """An absolute path or an address, also within a query or a command."""
-_NO_DATA = re.compile(r"/(etc|usr/share|usr/local/share)/.*|.*/(\.[^/]*|__pycache__|(site|dist)-packages)/.*")
-"""Settings of the system, caches and logins in hidden folders, and the files of packages."""
+_NO_DATA = re.compile(r"/(etc|run|var/run|usr/(local/)?share)/.*|.*/(\.[^/]*|__pycache__|(site|dist)-packages)/.*")
+"""Settings and tokens of the system, caches and logins in hidden folders, and the files of packages."""
 _EVENTS = frozenset(("open", "os.listdir", "os.scandir"))
 _OWN_MODULES = ("mobula", "__main__", "__mp_main__")
 
@@ -75,7 +75,8 @@ def _note(event: str, arguments: tuple[Any, ...]) -> None:
 def report() -> dict[str, list[str]]:
     """The modules are those outside Python's own library and outside installed packages."""
     used = set(_used)
-    modules, packages = set(), set()
+    modules: set[str] = set()
+    packages: set[str] = set()
     for name, module in list(sys.modules.items()):
         file = _variables(module).get("__file__")
         if not isinstance(file, str) or not os.path.isabs(file) or name.partition(".")[0] in _OWN_MODULES:
@@ -96,7 +97,8 @@ def report() -> dict[str, list[str]]:
 
 
 def _texts(value: object) -> Iterator[str]:
-    due, seen, room = deque([value]), set(), _MAX_PARTS
+    due, room = deque([value]), _MAX_PARTS
+    seen: set[str | int] = set()
     while due:
         part = due.popleft()
         if isinstance(part, str | os.PathLike):

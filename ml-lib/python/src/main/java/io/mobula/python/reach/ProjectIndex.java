@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,9 +45,9 @@ public final class ProjectIndex {
     private final Map<String, List<Statement>> modules = new HashMap<>();
     private final Map<String, List<String>> byLastName = new HashMap<>();
     /** The names in each folder. Its path ends with a slash, and that of the top is {@code ./}. */
-    private final SortedMap<String, SortedSet<String>> folders = new TreeMap<>(Map.of("./", new TreeSet<>()));
+    private final SortedMap<String, NavigableSet<String>> folders = new TreeMap<>(Map.of("./", new TreeSet<>()));
 
-    private final SortedSet<String> data = new TreeSet<>();
+    private final NavigableSet<String> data = new TreeSet<>();
     private final List<String> importFolders;
     private final Map<String, ReachedStatements> reached = new ConcurrentHashMap<>();
     private final Map<String, String> entries;

@@ -59,6 +59,9 @@ public final class ReachedStatements {
     private final Map<String, List<InModule>> unmentioned = new HashMap<>();
 
     private final Deque<InModule> due = new ArrayDeque<>();
+    private final SortedMap<String, String> digests;
+    private final String names;
+    private final List<String> withSlashes;
 
     /** @param target {@code module:name} */
     ReachedStatements(ProjectIndex project, String target) {
@@ -73,6 +76,9 @@ public final class ReachedStatements {
                 unmentioned.clear();
             }
         }
+        this.digests = Collections.unmodifiableSortedMap(computeDigests());
+        this.names = String.join(" ", new TreeSet<>(words));
+        this.withSlashes = strings.stream().filter(text -> text.contains("/")).toList();
     }
 
     private void addModule(String path) {
@@ -109,14 +115,18 @@ public final class ReachedStatements {
 
     /** The digest of the counted part of each module, and of each named file. */
     public SortedMap<String, String> digests() {
-        var digests = new TreeMap<String, String>();
-        namedFiles.forEach(path -> digests.put(path, project.digest(path)));
+        return digests;
+    }
+
+    private SortedMap<String, String> computeDigests() {
+        var all = new TreeMap<String, String>();
+        namedFiles.forEach(path -> all.put(path, project.digest(path)));
         for (String path : modules) {
             var hash = new HashInput();
             project.statements(path).stream().filter(counted::contains).forEach(one -> hash.text(one.digest()));
-            digests.put(path, hash.sha256());
+            all.put(path, hash.sha256());
         }
-        return digests;
+        return all;
     }
 
     /** Whether this file is one of the {@link #digests}. */
@@ -131,12 +141,13 @@ public final class ReachedStatements {
                 .anyMatch(Pattern.compile(start + "[\\w.-]*\\*+[\\w-]*\\.\\w").asPredicate());
     }
 
-    public Set<String> strings() {
-        return Collections.unmodifiableSet(strings);
+    /** The strings of the counted code that may hold a path or an address. */
+    public List<String> stringsWithSlashes() {
+        return withSlashes;
     }
 
     /** The counted code's names, as one text. */
     public String names() {
-        return String.join(" ", new TreeSet<>(words));
+        return names;
     }
 }

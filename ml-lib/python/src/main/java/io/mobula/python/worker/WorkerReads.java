@@ -97,8 +97,8 @@ public final class WorkerReads {
     }
 
     private @Nullable Object watch(Asks asks, Call call) throws Exception {
-        code.strings().forEach(this::name);
-        tracker.noteClients(code.names());
+        code.stringsWithSlashes().forEach(this::name);
+        if (tracker.need() != ReadTracker.Need.WITHOUT_RESULT) tracker.noteClients(code.names());
         Asks withPaths = (name, values) -> {
             if (!name.equals("paths")) return asks.answer(name, values);
             values.forEach(text -> name(text.as(String.class)));
@@ -120,7 +120,7 @@ public final class WorkerReads {
 
     /** A path within a copy of the project is another one in each run. The kernel tells whether it is read. */
     private void name(String text) {
-        if (tops().noneMatch(top -> text.startsWith(top.toString()))) tracker.nameInCode(text);
+        if (!text.startsWith("/") || tops().noneMatch(top -> text.startsWith(top.toString()))) tracker.nameInCode(text);
     }
 
     private Stream<Path> tops() {
@@ -184,14 +184,15 @@ public final class WorkerReads {
         for (String file : report.written) {
             Optional<String> path = inProject.apply(file);
             if (!report.read.contains(file)) path.ifPresent(read::remove);
-            if (isOfProgram || path.isEmpty()) tracker.noteOutput(file);
+            if (!isInScratch(file)) tracker.noteOutput(file);
         }
         for (String file : report.appended) {
             if (!report.read.contains(file)) inProject.apply(file).ifPresent(read::remove);
             tracker.noteLog(file);
         }
         addOtherFiles(report.read.stream()
-                .filter(file -> inProject.apply(file).isEmpty()
+                .filter(file -> !isInScratch(file)
+                        && inProject.apply(file).isEmpty()
                         && !report.written.contains(file)
                         && !report.appended.contains(file))
                 .toList());
@@ -204,6 +205,15 @@ public final class WorkerReads {
         }
         addOfProject(paths);
         addPackages(tracker, project, report);
+    }
+
+    /** The folder around a step's own copy ends with the step. */
+    private boolean isInScratch(String file) {
+        return copies.stream()
+                .skip(1)
+                .map(copy -> copy.resolveSibling(""))
+                .anyMatch(scratch ->
+                        Path.of(file).startsWith(scratch) || Path.of(file).startsWith(real(scratch)));
     }
 
     private void addOtherFiles(List<String> read) {

@@ -53,7 +53,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
                 return next();
             }
 
-            /** The step cannot read such a file either. */
+            // The step cannot read such a file either.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException goneOrForbidden) {
                 return FileVisitResult.CONTINUE;

@@ -218,11 +218,11 @@ class NamedFilesTest extends FileTests {
     }
 
     private void applyCopy(String more) {
-        String text = "name: w\nsteps:\n  a:\n    produces: copy\n    shell: cp %1$s/rate.txt %1$s/copy.txt%2$s";
-        assertEquals(
-                0,
-                command(() -> mobula, "apply", write("w.yaml", text.formatted(folder, more)))
-                        .exitCode());
+        Path file = write(
+                "w.yaml",
+                "name: w\nsteps:\n  a:\n    produces: copy\n    shell: cp %1$s/rate.txt %1$s/copy.txt%2$s"
+                        .formatted(folder, more));
+        assertEquals(0, command(() -> mobula, "apply", file).exitCode());
     }
 
     private AssetStatus status() {
