@@ -75,6 +75,20 @@ def _note(event: str, arguments: tuple[Any, ...]) -> None:
 def report() -> dict[str, list[str]]:
     """The modules are those outside Python's own library and outside installed packages."""
     used = set(_used)
+    modules, packages = _imported(len(sys.modules))
+    tops = [top(), *digest.tops]
+    found: dict[str, list[str]] = {"read": [], "written": [], "appended": [], "listed": []}
+    for path, use in sorted(used):
+        is_data = path.startswith(tuple(tops)) or not (_NO_DATA.fullmatch(path) or path.startswith(_own_library()))
+        is_input = not (path.endswith(".py") or os.path.isdir(path))
+        is_log = (path, "written") not in used
+        if is_data and path.isprintable() and (use != "read" or is_input) and (use != "appended" or is_log):
+            found[use].append(path)
+    return {"tops": tops, "modules": modules, "packages": packages, **found}
+
+
+@functools.lru_cache(maxsize=1)
+def _imported(_count_of_modules: int) -> tuple[list[str], list[str]]:
     modules: set[str] = set()
     packages: set[str] = set()
     for name, module in list(sys.modules.items()):
@@ -85,15 +99,7 @@ def report() -> dict[str, list[str]]:
         packages.update(owners or ())
         if owners is None:
             modules.add(file)
-    tops = [top(), *digest.tops]
-    found: dict[str, list[str]] = {"read": [], "written": [], "appended": [], "listed": []}
-    for path, use in sorted(used):
-        is_data = path.startswith(tuple(tops)) or not (_NO_DATA.fullmatch(path) or path.startswith(_own_library()))
-        is_input = not (path.endswith(".py") or os.path.isdir(path))
-        is_log = (path, "written") not in used
-        if is_data and path.isprintable() and (use != "read" or is_input) and (use != "appended" or is_log):
-            found[use].append(path)
-    return {"tops": tops, "modules": sorted(modules), "packages": sorted(packages), **found}
+    return sorted(modules), sorted(packages)
 
 
 def _texts(value: object) -> Iterator[str]:
