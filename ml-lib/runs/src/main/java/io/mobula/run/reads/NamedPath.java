@@ -67,7 +67,7 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean 
     StepReads end(boolean countsNewFiles) throws IOException {
         Optional<Set<Path>> opened = watch.flatMap(ReadWatch::opened).map(NamedPath::withSources);
         FileTree after = FileTree.named(path).orElse(null);
-        if (after == null) return new StepReads(List.of(written(path)), List.of(ReadTracker.tooLarge(path)));
+        if (after == null) return new StepReads(List.of(written(path)), ReadTracker.tooLarge(path));
         if (before.isFolder() && after.isFolder()) return ofFolder(after, opened, countsNewFiles);
         if (before.hasSameFiles(after)) return new StepReads(List.of(read(Kind.CONTENTS, path.toString())), List.of());
         var reads = new ArrayList<>(List.of(written(path)));

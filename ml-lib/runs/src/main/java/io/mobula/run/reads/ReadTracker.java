@@ -204,7 +204,9 @@ public final class ReadTracker implements AutoCloseable {
             if (named.size() == FileTree.MAX_NAMED_ENTRIES) unseen.add(TOO_MANY);
             else
                 NamedPath.begin(path, values.storage(), isOfScript)
-                        .ifPresentOrElse(begun -> named.put(path, begun), () -> unseen.add(tooLarge(path)));
+                        .ifPresentOrElse(
+                                begun -> named.put(path, begun),
+                                () -> unseen.addAll(isOfScript ? List.of() : tooLarge(path)));
         } catch (IOException unreadable) {
             unseen.add(unreadable(path));
         }
@@ -281,8 +283,9 @@ public final class ReadTracker implements AutoCloseable {
         }
     }
 
-    static String tooLarge(Path folder) {
-        return "the folder " + folder + ", which has more than " + FileTree.MAX_NAMED_ENTRIES + " files";
+    static List<String> tooLarge(Path folder) {
+        return List.of(
+                "the folder " + folder + ", which has more than " + FileTree.MAX_NAMED_ENTRIES + " files", TOO_MANY);
     }
 
     private static String unreadable(Path path) {

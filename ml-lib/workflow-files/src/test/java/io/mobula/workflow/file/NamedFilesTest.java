@@ -152,6 +152,15 @@ class NamedFilesTest extends FileTests {
     }
 
     @Test
+    void aFolderThatIsTooLargeToWatchIsReported() throws IOException {
+        Files.createDirectory(folder.resolve("in"));
+        for (int i = 0; i < 10_001; i++) write("in/" + i, "");
+        assertContains(
+                "more files than Mobula can record",
+                cached("shell: test -d DATA/in").err());
+    }
+
+    @Test
     void acceptingMakesAnAssetFreshUntilTheNextChange() throws Exception {
         write("rate.txt", "1");
         applyCopy("");
