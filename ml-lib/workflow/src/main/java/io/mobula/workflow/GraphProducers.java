@@ -6,6 +6,7 @@ import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.cache.CountedFiles;
 import io.mobula.run.exec.NamedInput;
+import io.mobula.run.exec.ProducerScope;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
@@ -98,13 +99,16 @@ final class GraphProducers {
 
     /** The scope in which a producing step runs. */
     synchronized Scope scopeOf(String step, Scope scope) {
-        return scope.producing(
-                asset -> of(new Output(step, asset)), before(step), !upstream().isResultUsed(step));
+        return ProducerScope.ofStep(
+                scope,
+                asset -> of(new Output(step, asset)),
+                before(step),
+                !upstream().isResultUsed(step));
     }
 
     /** The scope in which an inner workflow runs. */
     synchronized Scope scopeOfWorkflow(String step, Scope scope) {
-        return scope.inWorkflow((asset, inner) -> around(step, asset, inner), before(step));
+        return ProducerScope.ofWorkflow(scope, (asset, inner) -> around(step, asset, inner), before(step));
     }
 
     /** The steps without assets whose work reaches this one. */

@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import io.mobula.run.asset.AssetRecipe;
 import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.asset.StoredSlice;
+import io.mobula.run.exec.ProducerScope;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
@@ -68,7 +69,7 @@ record GraphProgram(
 
     @Override
     public Value run(Scope scope, Value input) {
-        Scope own = partitioned(facts.mayReuseWork() ? scope.inGraphWithReuse() : scope);
+        Scope own = partitioned(facts.mayReuseWork() ? ProducerScope.ofGraphWithReuse(scope) : scope);
         applySlice(own);
         return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input))
                 .orElse(Value.NOTHING);

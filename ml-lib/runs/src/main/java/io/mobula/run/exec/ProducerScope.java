@@ -17,28 +17,54 @@ import java.util.stream.Stream;
  * @param isResultUnused whether the step's result reaches no other asset, so that it cannot be the data
  * @param workflow the path of the inner workflow around the scope, without numbers; empty in the run's own
  * @param before the steps without assets before the producing step, by their paths in the run
+ * @param isInGraphWithReuse whether one of the graphs has cached steps or assets, which may depend on any step's files
  */
-record ProducerScope(
+public record ProducerScope(
         Optional<Function<String, ProducerFacts>> own,
         BiFunction<String, ProducerFacts, ProducerFacts> outer,
         boolean isResultUnused,
         String workflow,
-        Set<String> before) {
-    static final ProducerScope NONE = new ProducerScope(Optional.empty(), (_, facts) -> facts, false, "", Set.of());
+        Set<String> before,
+        boolean isInGraphWithReuse) {
+    static final ProducerScope NONE =
+            new ProducerScope(Optional.empty(), (_, facts) -> facts, false, "", Set.of(), false);
 
-    /** @param earlier by their paths in the graph */
-    ProducerScope producing(Function<String, ProducerFacts> facts, Set<String> earlier, boolean isUnused) {
-        return new ProducerScope(Optional.of(facts), outer, isUnused, workflow, with(earlier));
+    /** The scope of a graph that has cached steps or assets. */
+    public static Scope ofGraphWithReuse(Scope scope) {
+        ProducerScope old = scope.producer;
+        return new ProducerScope(old.own, old.outer, old.isResultUnused, old.workflow, old.before, true).in(scope);
     }
 
-    ProducerScope inWorkflow(
-            String path, BiFunction<String, ProducerFacts, ProducerFacts> around, Set<String> earlier) {
+    /**
+     * The scope of a producing step of a graph.
+     *
+     * @param earlier by their paths in the graph
+     */
+    public static Scope ofStep(
+            Scope scope, Function<String, ProducerFacts> facts, Set<String> earlier, boolean isResultUnused) {
+        ProducerScope old = scope.producer;
+        return new ProducerScope(Optional.of(facts), old.outer, isResultUnused, old.workflow, old.with(earlier), true)
+                .in(scope);
+    }
+
+    /** The scope of an inner workflow, to whose assets the graph around it adds its own facts. */
+    public static Scope ofWorkflow(
+            Scope scope, BiFunction<String, ProducerFacts, ProducerFacts> around, Set<String> earlier) {
+        ProducerScope old = scope.producer;
         return new ProducerScope(
-                Optional.empty(),
-                (asset, facts) -> outer.apply(asset, around.apply(asset, facts)),
-                false,
-                path,
-                with(earlier));
+                        Optional.empty(),
+                        (asset, facts) -> old.outer.apply(asset, around.apply(asset, facts)),
+                        false,
+                        StepPaths.label(scope.path()),
+                        old.with(earlier),
+                        true)
+                .in(scope);
+    }
+
+    private Scope in(Scope scope) {
+        Scope copy = scope.at(scope.path());
+        copy.producer = this;
+        return copy;
     }
 
     private Set<String> with(Set<String> earlier) {

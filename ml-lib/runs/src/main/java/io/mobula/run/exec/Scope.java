@@ -4,7 +4,6 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.SetUse;
-import io.mobula.run.asset.ProducerFacts;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
@@ -27,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +74,6 @@ public final class Scope {
     Optional<AssetPlaces> places = Optional.empty();
 
     ProducerScope producer = ProducerScope.NONE;
-
-    /** Whether a graph around this scope has cached steps or assets, which may depend on the files of its other steps. */
-    boolean isInGraphWithReuse;
 
     private String path = "";
     private AtomicInteger generation;
@@ -259,7 +254,6 @@ public final class Scope {
         copy.pools = pools;
         copy.places = places;
         copy.producer = producer;
-        copy.isInGraphWithReuse = isInGraphWithReuse;
         copy.round = round;
         copy.setUse = setUse;
         copy.partitions = partitions;
@@ -280,27 +274,6 @@ public final class Scope {
     public Scope partitionedBy(PartitionSet set) {
         Scope copy = at(path);
         copy.partitions = Optional.of(set);
-        return copy;
-    }
-
-    /** The scope of a producing step of a graph; see {@link ProducerScope}. */
-    public Scope producing(Function<String, ProducerFacts> facts, Set<String> before, boolean isResultUnused) {
-        Scope copy = at(path);
-        copy.producer = producer.producing(facts, before, isResultUnused);
-        return copy;
-    }
-
-    /** The scope of an inner workflow, to whose assets the graph around it adds its own facts. */
-    public Scope inWorkflow(BiFunction<String, ProducerFacts, ProducerFacts> around, Set<String> before) {
-        Scope copy = at(path);
-        copy.producer = producer.inWorkflow(StepPaths.label(path), around, before);
-        return copy;
-    }
-
-    /** The scope of a graph that has cached steps or assets. */
-    public Scope inGraphWithReuse() {
-        Scope copy = at(path);
-        copy.isInGraphWithReuse = true;
         return copy;
     }
 

@@ -29,7 +29,7 @@ final class TaskReads {
     /** Looking at files costs time, so it is done only if a cached result or an asset may depend on the task. */
     private static Optional<Need> need(Scope scope, TaskAssets assets, TaskCode code) {
         if (scope.options.cache().isPresent()) return Optional.of(Need.ALL);
-        if (!assets.produces().isEmpty() || scope.isInGraphWithReuse) return Optional.of(Need.INPUTS);
+        if (!assets.produces().isEmpty() || scope.producer.isInGraphWithReuse()) return Optional.of(Need.INPUTS);
         return Optional.of(Need.WITHOUT_RESULT).filter(_ -> scope.setUse.isPresent() && code.mayReturnNothing());
     }
 

@@ -186,7 +186,7 @@ public final class TaskStep {
         StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit)).orElseGet(task::firstAttempt);
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
         scope.earlierWork().addTask(scope, step);
-        if (scope.isInGraphWithReuse) scope.run.assets.reads.add(step);
+        if (scope.producer.isInGraphWithReuse()) scope.run.assets.reads.add(step);
         return result(scope, step, identity, code, false);
     }
 

@@ -191,9 +191,11 @@ class CacheAfterStepsTest extends FileTests {
     }
 
     private Run<?> start(String steps, String country) {
+        // Like a table in a database: a file that the step names would count by itself.
+        String hidden = folder.resolve("staged").toString().replace('/', '@');
         String text = ("{name: sales, inputs: {country: text}, steps: {" + steps + "}, result: '${{ steps.count }}'}")
                 .replace("STAGE", "shell: 'echo $C >DIR/staged; echo OK', env: {C: '${{ input.country }}'}")
-                .replace("COUNT", "shell: 'cat DIR/staged', cache: 1d");
+                .replace("COUNT", "shell: 'cat $(echo " + hidden + " | tr @ /)', cache: 1d");
         return Workflows.on(mobula).start(load(inFolder(text)), Map.of("country", country));
     }
 
