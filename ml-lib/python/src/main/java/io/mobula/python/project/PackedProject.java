@@ -38,7 +38,9 @@ public record PackedProject(String code, Environment environment, List<String> p
     private static final String ARCHIVE = "archive";
 
     /** Has checksums of a client's variables, and pickles whose digests are in another file. */
-    static final String SETTINGS = ".mobula-settings.pickle";
+    private static final String SETTINGS = ".mobula-settings.pickle";
+    /** These differ between starts of the same code. */
+    static final Set<String> UNCOUNTED = Set.of(SETTINGS, IgnoredList.FILE);
 
     /** The files that do not count as the code of a sweep. {@code mobula._settings.start} writes the second at each start. */
     private static final Set<String> NO_CODE =
@@ -203,7 +205,7 @@ public record PackedProject(String code, Environment environment, List<String> p
         return WITHOUT_UNCOUNTED.computeIfAbsent(archive, _ -> {
             try {
                 SortedMap<String, Archive.File> files = Archive.read(archive.bytes());
-                boolean hadAny = files.keySet().removeAll(Set.of(SETTINGS, IgnoredList.FILE));
+                boolean hadAny = files.keySet().removeAll(UNCOUNTED);
                 return hadAny ? Optional.of(Archive.of(files)) : Optional.empty();
             } catch (IOException damaged) {
                 throw new UncheckedIOException(damaged);

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +23,6 @@ public final class ProjectVersion {
     private static final int MAX_NAMED = 8;
 
     private static final Map<String, ProjectVersion> KNOWN = new ConcurrentHashMap<>();
-    private static final Set<String> UNCOUNTED = Set.of(PackedProject.SETTINGS, IgnoredList.FILE);
 
     private final ProjectIndex index;
     /** The digests of Mobula's own files in the archive, such as the lock. */
@@ -36,7 +34,7 @@ public final class ProjectVersion {
         var ofUser = new TreeMap<String, byte[]>();
         files.forEach((name, bytes) -> {
             if (!name.startsWith(OWN) && !name.equals(Environment.LOCK)) ofUser.put(name, bytes);
-            else if (!UNCOUNTED.contains(name) && !SnapshotFiles.isUnstable(name))
+            else if (!PackedProject.UNCOUNTED.contains(name) && !SnapshotFiles.isUnstable(name))
                 own.put(name, Digests.hex(Digests.sha256(bytes)));
         });
         var importFolders = new ArrayList<>(List.of("", "src"));

@@ -18,7 +18,6 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.Value;
 import io.mobula.run.partition.PartitionSet;
-import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +34,8 @@ import java.util.stream.Stream;
 final class AssetOutputs {
     /** A transaction of the journal is limited, and the run's other events share it. */
     private static final int MOST_BYTES = 1 << 20;
+    /** For all assets of a step. Each is stored twice, in one transaction. */
+    private static final int MAX_BYTES_OF_READS = 200_000;
 
     /**
      * The end of an attempt as it is recorded. Checks may have changed it.
@@ -91,7 +92,10 @@ final class AssetOutputs {
             versions.put(output.name(), current.get().version());
             kept.add(current.get());
         }
-        if (!run.hooks().isDryRun()) kept.forEach(made -> confirm(made, reads));
+        if (!run.hooks().isDryRun() && !kept.isEmpty()) {
+            Optional<StepReads> used = readsOfAssets(Optional.of(reads));
+            kept.forEach(made -> confirm(made, used));
+        }
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
     }
 
@@ -102,25 +106,21 @@ final class AssetOutputs {
     }
 
     /** The key of the cache shows that the present work gives this version too, even if a step whose result it reads has other code. */
-    private void confirm(StoredVersion made, StepReads reads) {
-        Producer now = describe(made.producer().orElseThrow(), made.asset(), Optional.of(reads));
+    private void confirm(StoredVersion made, Optional<StepReads> reads) {
+        Producer now = run.assets.describe(made.producer().orElseThrow(), scope, made.asset(), reads);
         StoredVersion confirmed = made.withProducer(now).withFlaw(Optional.empty());
         if (!confirmed.equals(made)) run.assets.store.correct(made, confirmed);
     }
 
-    private Producer describe(Producer producer, String asset, Optional<StepReads> reads) {
-        Producer described = run.assets.describe(
-                producer,
-                scope,
-                asset,
-                reads.map(this::withoutInputAssets),
-                declared.produces().size());
-        if (described
-                .reads()
-                .filter(all -> all.unseen().contains(ReadTracker.TOO_MANY))
-                .isPresent())
+    /** The reads that each of the step's assets stores. Empty if the step's host has not looked at its files. */
+    private Optional<StepReads> readsOfAssets(Optional<StepReads> own) {
+        Optional<StepReads> all = own.map(its -> run.assets.reads.forAsset(
+                withoutInputAssets(its),
+                scope.producer.before(),
+                MAX_BYTES_OF_READS / declared.produces().size()));
+        if (TaskReads.areCut(all))
             run.warnings.event(scope.path(), "this step " + TaskReads.TOO_MANY).ifPresent(run.writer::append);
-        return described;
+        return all;
     }
 
     /** The files of an input in a catalog count by its version, which stays if a refresh restores them. */
@@ -191,8 +191,10 @@ final class AssetOutputs {
         var change = new Transaction();
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
+        Optional<StepReads> reads = readsOfAssets(success.reads());
         for (TaskAssets.Output output : declared.produces()) {
-            StoredVersion made = version(output, success, reports, cacheKey).begunAt(attempt.atMillis());
+            StoredVersion made =
+                    version(output, success.value(), reads, reports, cacheKey).begunAt(attempt.atMillis());
             AssetStore.add(change, made);
             if (output.partitions().isPresent()) declare(change, output);
             versions.put(made.asset(), made.version());
@@ -221,8 +223,7 @@ final class AssetOutputs {
     }
 
     private StoredVersion version(
-            TaskAssets.Output output, RunEvent.Succeeded success, StepReports reports, String cacheKey) {
-        Value result = success.value();
+            TaskAssets.Output output, Value result, Optional<StepReads> reads, StepReports reports, String cacheKey) {
         VersionReport report = reports.of(output.name());
         if (report.version().isEmpty()) {
             boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);
@@ -245,7 +246,7 @@ final class AssetOutputs {
                 report,
                 run.now(),
                 output.maxAge(),
-                Optional.of(describe(producer, output.name(), success.reads())),
+                Optional.of(run.assets.describe(producer, scope, output.name(), reads)),
                 inputs.versions(),
                 inputs.partition(),
                 inputs.mappings());

@@ -29,9 +29,6 @@ import tools.jackson.core.JacksonException;
  */
 final class RunAssets {
     private static final Logger LOG = LoggerFactory.getLogger(RunAssets.class);
-    /** For all assets of a step. Each is stored twice, in one transaction. */
-    private static final int MAX_BYTES_OF_READS = 200_000;
-
     private static final int MAX_JSON_INPUT_BYTES = 1 << 20;
 
     private record Timed<T>(T value, long atMillis) {
@@ -81,12 +78,11 @@ final class RunAssets {
     /**
      * The producer with the fingerprint of a version that the step of this scope makes. Plain code has only its reads.
      *
-     * @param own empty if the step's host has not looked at its files
+     * @param used empty if the step's host has not looked at its files
      */
-    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> own, int assetsOfStep) {
-        return producer.with(madeWith(scope, asset).map(facts -> own.isPresent() ? facts : facts.inEarlierForm()))
-                .withReads(own.map(
-                        its -> reads.forAsset(its, scope.producer.before(), MAX_BYTES_OF_READS / assetsOfStep)));
+    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> used) {
+        return producer.with(madeWith(scope, asset).map(facts -> used.isPresent() ? facts : facts.inEarlierForm()))
+                .withReads(used);
     }
 
     private Optional<MadeWith> madeWith(Scope scope, String asset) {

@@ -12,7 +12,6 @@ import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
-import io.mobula.run.reads.ReadTracker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,9 +184,7 @@ final class TaskCache {
 
     void put(String key, StepCache.Entry entry) {
         Duration age = scope.options.cache().orElseThrow().age();
-        if (entry.reads()
-                .filter(all -> all.unseen().contains(ReadTracker.TOO_MANY))
-                .isPresent()) warn(TaskReads.TOO_MANY);
+        if (TaskReads.areCut(entry.reads())) warn(TaskReads.TOO_MANY);
         store.put(key, entry, age, scope.run.now(), facts.origin(this.key.orElseThrow(), key));
         new SharedResults(scope, places)
                 .put(key, entry, age)

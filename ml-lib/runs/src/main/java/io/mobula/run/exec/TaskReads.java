@@ -5,6 +5,7 @@ import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.reads.ReadCheck;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.reads.ReadTracker.Need;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +70,11 @@ final class TaskReads {
     /** The reads of a cached result, whose declared files may lie at other paths in this run. */
     StepReads ofHit(Optional<StepReads> stored) {
         return declared.orElse(StepReads.NONE).and(stored.orElse(StepReads.NONE).withoutDeclared());
+    }
+
+    /** Whether some of the reads were dropped, so that the step must warn. */
+    static boolean areCut(Optional<StepReads> reads) {
+        return reads.filter(all -> all.unseen().contains(ReadTracker.TOO_MANY)).isPresent();
     }
 
     private ReadCheck check() {

@@ -95,10 +95,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
         return !folders.isEmpty();
     }
 
-    /** The suffix of the name, such as {@code .csv}; only the dot if it has none. */
     static String type(Path file) {
-        String name = String.valueOf(file.getFileName());
-        String suffix = name.substring(name.lastIndexOf('.') + 1);
-        return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
+        return PathTexts.type(String.valueOf(file.getFileName()));
     }
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the paths of data in texts. */
-final class PathTexts {
+public final class PathTexts {
     private static final int MAX_PATH_CHARS = 1_000;
     private static final int MAX_CODE_CHARS = 100_000;
     private static final String ROOT = "(?:~|\\$HOME|\\$\\{HOME})?/(?!/)";
@@ -93,7 +93,17 @@ final class PathTexts {
     static Optional<Path> inValue(String text) {
         if (text.length() > MAX_PATH_CHARS) return Optional.empty();
         if (text.startsWith("/") || text.startsWith("~/")) return absolute(withHome(text));
-        return FILE_NAME.matcher(text).matches() && new File(text).isFile() ? parse(text) : Optional.empty();
+        return isFileName(text) && new File(text).isFile() ? parse(text) : Optional.empty();
+    }
+
+    public static boolean isFileName(String text) {
+        return FILE_NAME.matcher(text).matches();
+    }
+
+    /** The suffix of a file's name, such as {@code .csv}; only the dot if it has none. Stored facts contain it. */
+    public static String type(String name) {
+        String suffix = name.substring(name.lastIndexOf('.') + 1);
+        return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
     }
 
     /** A pattern stands for its folder. */

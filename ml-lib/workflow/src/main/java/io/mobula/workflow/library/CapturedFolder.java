@@ -3,6 +3,7 @@ package io.mobula.workflow.library;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RunLease;
 import io.mobula.run.log.ValueText;
+import io.mobula.run.reads.PathTexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,10 +28,8 @@ final class CapturedFolder {
     private static final int MAX_TYPES = 50;
 
     record Entry(String name, long sizeBytes, long changedMillis) {
-        /** The suffix of the name, such as {@code .csv}; only the dot if the name has none. */
         String type() {
-            String suffix = name.substring(name.lastIndexOf('.') + 1);
-            return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
+            return PathTexts.type(name);
         }
     }
 

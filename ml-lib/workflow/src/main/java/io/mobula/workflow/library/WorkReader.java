@@ -13,6 +13,7 @@ import io.mobula.run.exec.NamedParts;
 import io.mobula.run.log.ContentDigests;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.ValueText;
+import io.mobula.run.reads.PathTexts;
 import java.io.File;
 import java.io.IOException;
 import java.io.Serializable;
@@ -47,9 +48,6 @@ final class WorkReader {
     static final int MAX_NAMED_FILES = 200;
 
     private static final int MAX_PATH_CHARS = 300;
-
-    /** A text such as {@code data/train.csv}. */
-    private static final Pattern FILE_NAME = Pattern.compile("[^\\n:\\x00]*\\.[A-Za-z][A-Za-z0-9]{0,9}");
 
     /** The files of the kernel change all the time. */
     private static final Pattern SYSTEM_FILE = Pattern.compile("/(proc|sys)(/.*)?");
@@ -158,9 +156,7 @@ final class WorkReader {
     }
 
     private boolean mayBeRelativePath(String text) {
-        return fileNames.size() <= MAX_NAMED_FILES
-                && text.length() <= MAX_PATH_CHARS
-                && FILE_NAME.matcher(text).matches();
+        return fileNames.size() <= MAX_NAMED_FILES && text.length() <= MAX_PATH_CHARS && PathTexts.isFileName(text);
     }
 
     /** The analysis does not follow calls through Mobula's interfaces, so each class with the function is a root too. */
