@@ -3,10 +3,12 @@ package io.mobula.api.spi;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Follows the code of a body through the class files of its program. The module {@code mobula-bytecode} implements it.
- * Callers use {@link CodeHash}, {@link FileUse}, {@link SetUse}, {@link StaticState} and {@link UsedCode}.
+ * Callers use {@link CodeHash}, {@link SetUse}, {@link StaticState} and {@link UsedCode}.
  *
  * <p>Thread safety: any thread.
  */
@@ -23,7 +25,17 @@ public interface CodeAnalysis {
     /** See {@link CodeHash#ofActor}. The type is the declared result of the factory. */
     OptionalLong hashActor(Class<?> owner, BodyCode factory, Class<?> type);
 
-    FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses);
+    /** See {@link CodeHash#textsOf}. */
+    List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses);
+
+    /** See {@link FileUse}. */
+    default FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
+        return new FileUse(
+                texts(owner, code, objectClasses).stream()
+                        .filter(text -> text.contains("/") || text.contains("."))
+                        .collect(Collectors.toSet()),
+                Set.of());
+    }
 
     SetUse setUse(Class<?> owner, BodyCode code);
 

@@ -44,6 +44,14 @@ public final class CodeHash {
         return body.resolved().overridesHash(sortedNames(objectClasses));
     }
 
+    /**
+     * The constant texts in the code that {@link #ofOwnCode} and {@link #ofOverrides} cover. The character with the number 1
+     * stands for each computed part of a concatenation. Cost: milliseconds for each call.
+     */
+    public static List<String> textsOf(Body body, Set<Class<?>> objectClasses) {
+        return InstalledAnalysis.get().texts(body.resolved().owner, body.code(), sortedNames(objectClasses));
+    }
+
     static List<String> sortedNames(Set<Class<?>> classes) {
         return classes.stream()
                 .map(type -> type.getName().replace('.', '/'))

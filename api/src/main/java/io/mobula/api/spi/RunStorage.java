@@ -138,6 +138,9 @@ public interface RunStorage {
     /** Watches these folders, without those within them. Empty if this system cannot tell which files are opened. */
     Optional<ReadWatch> watchReads(Collection<Path> folders);
 
+    /** Watches the project around this process's working folder. Empty if this system cannot tell which files are opened. */
+    Optional<ProjectWatch> watchProject();
+
     /** Whether this is the storage of an embedded program, with which all its work ends. */
     boolean isEmbedded();
 

@@ -3,6 +3,8 @@ package io.mobula.train;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.AddedField;
+import io.mobula.run.reads.JavaTexts;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Endpoint;
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param limits how long to wait for other ranks
  * @param mailbox the actor that receives the reports
  * @param resources the resources that are reserved for this rank
+ * @param watched the texts of the loop, if the run asks which files the rank uses
  */
 record Assignment(
         RankLayout layout,
@@ -33,7 +36,21 @@ record Assignment(
         Checkpoints.Scope scope,
         Limits limits,
         ActorHandle<Mailbox> mailbox,
-        Resources resources) {
+        Resources resources,
+        @AddedField Optional<JavaTexts> watched) {
+
+    Assignment(
+            RankLayout layout,
+            int rank,
+            List<Endpoint> group,
+            From from,
+            CheckpointFormat format,
+            Checkpoints.Scope scope,
+            Limits limits,
+            ActorHandle<Mailbox> mailbox,
+            Resources resources) {
+        this(layout, rank, group, from, format, scope, limits, mailbox, resources, Optional.empty());
+    }
     /**
      * The checkpoint that a rank starts from.
      *

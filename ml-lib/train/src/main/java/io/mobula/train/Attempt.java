@@ -11,6 +11,8 @@ import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.run.host.StepRelay;
+import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
@@ -172,7 +174,7 @@ final class Attempt<R extends @Nullable Object> {
         }
     }
 
-    void runLoops(RunCheckpoints.Saved from, TrainLoop<? extends R> loop) {
+    void runLoops(RunCheckpoints.Saved from, TrainLoop<? extends R> loop, Optional<JavaTexts> watched) {
         List<Endpoint> all = List.copyOf(endpoints.values());
         var layout = new RankLayout(
                 run,
@@ -196,7 +198,8 @@ final class Attempt<R extends @Nullable Object> {
                     new Assignment.Limits(
                             settings.limits().start(), settings.limits().hang()),
                     reports(),
-                    settings.each());
+                    settings.each(),
+                    watched);
             int self = rank;
             ObjectRef<R> end = relay.isEmpty()
                     ? workers.get(rank).call(worker -> worker.run(assignment, loop))
@@ -294,6 +297,11 @@ final class Attempt<R extends @Nullable Object> {
             value.release();
         }));
         return parts;
+    }
+
+    /** Fetches the files that the ranks have seen since the last call. */
+    List<SeenFiles> takeSeen() {
+        return reports().call(Mailbox::takeSeen).get(settings.limits().hang());
     }
 
     void release(long step) {

@@ -2,6 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.group.Drains;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ class Mailbox {
     /** Waiting ranks, by the step that they have reported. */
     private final SortedMap<Long, List<Waiter>> waiting = new TreeMap<>();
 
+    private final List<SeenFiles> seen = new ArrayList<>();
     private @Nullable String aborted;
 
     /** A rank that waits in its report. */
@@ -55,6 +57,16 @@ class Mailbox {
         taker = next;
         deliver();
         return next;
+    }
+
+    void addSeen(SeenFiles files) {
+        seen.add(files);
+    }
+
+    List<SeenFiles> takeSeen() {
+        List<SeenFiles> taken = List.copyOf(seen);
+        seen.clear();
+        return taken;
     }
 
     private void deliver() {

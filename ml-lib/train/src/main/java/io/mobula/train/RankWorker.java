@@ -5,6 +5,8 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.resource.Resources;
+import io.mobula.run.reads.SeenFiles;
+import io.mobula.run.reads.WorkWatch;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Collective;
 import io.mobula.train.collective.CollectiveException;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,9 @@ final class RankWorker implements Worker {
     private final Membership member;
     private final Mobula mobula;
     private final long startNanos = System.nanoTime();
+    /** Empty unless the run can be resumed. */
+    private final Optional<WorkWatch> watch;
+
     private long checkpointNanos;
     private long reportNanos;
     private int iteration;
@@ -49,6 +55,25 @@ final class RankWorker implements Worker {
         this.member = member;
         this.mobula = mobula;
         this.iteration = Math.toIntExact(assignment.from().step());
+        this.watch = assignment.watched().map(texts -> new WorkWatch(texts, null, this::sendSeen));
+    }
+
+    <R extends @Nullable Object> R run(TrainLoop<? extends R> loop) throws Exception {
+        try {
+            R result = loop.run(this);
+            watch.ifPresent(files -> files.end(true));
+            return result;
+        } finally {
+            watch.ifPresent(WorkWatch::close);
+        }
+    }
+
+    private void sendSeen(SeenFiles files) {
+        try {
+            assignment.mailbox().run(mailbox -> mailbox.addSeen(files)).get();
+        } catch (ActorException e) {
+            throw CollectiveException.aborted(assignment.name() + " has lost its run: " + e.detail());
+        }
     }
 
     @Override
@@ -144,6 +169,7 @@ final class RankWorker implements Worker {
 
     private void report(Record metrics, Optional<ObjectRef<byte[]>> value) {
         long step = iteration + 1L;
+        watch.ifPresent(WorkWatch::beforeReport);
         // The other ranks may get the state from rank 0.
         if (rank() == 0
                 && !hasRead

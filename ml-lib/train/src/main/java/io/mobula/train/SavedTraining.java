@@ -154,8 +154,9 @@ final class SavedTraining<R extends @Nullable Object> {
         }
         try (var checkpoints = RunCheckpoints.open(settings, name)) {
             log.checkpoint().ifPresent(checkpoints::continueFrom);
+            var journal = new TrainJournal(name, lease, log);
             return new TrainRun<R>(
-                            mobula, name, loop, settings, checkpoints, display, new TrainJournal(name, lease, log))
+                            mobula, name, loop, settings, checkpoints, display, journal, Optional.of(journal::seen))
                     .run();
         }
     }

@@ -3,6 +3,7 @@ package io.mobula.train;
 import io.mobula.api.ActorBuilder;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
+import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
@@ -11,6 +12,8 @@ import io.mobula.run.RunLease;
 import io.mobula.run.RunRecorder;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.progress.PlainValues;
+import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.core.Failure;
 import io.mobula.train.core.TrainEffect;
@@ -25,6 +28,7 @@ import io.mobula.train.progress.TrainUpdate;
 import io.mobula.train.saved.RunCheckpoints;
 import io.mobula.train.saved.TrainJournal;
 import io.mobula.train.view.ProgressDisplay;
+import io.mobula.workflow.library.WorkFacts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,6 +40,7 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +81,10 @@ final class TrainRun<R extends @Nullable Object> {
     /** Null if the run is not saved. */
     private final @Nullable TrainJournal journal;
 
+    /** Saves the files that the ranks have used. Empty if the run cannot be resumed. */
+    private final Optional<Consumer<SeenFiles>> fingerprint;
+
+    private final Optional<JavaTexts> watched;
     private final TrainRecording recording;
     private volatile boolean cancelled;
 
@@ -95,8 +104,11 @@ final class TrainRun<R extends @Nullable Object> {
             TrainSettings settings,
             RunCheckpoints checkpoints,
             Optional<ProgressDisplay> display,
-            @Nullable TrainJournal journal) {
+            @Nullable TrainJournal journal,
+            Optional<Consumer<SeenFiles>> fingerprint) {
         this.journal = journal;
+        this.fingerprint = fingerprint;
+        this.watched = fingerprint.flatMap(_ -> WorkFacts.textsToWatch(mobula, loop, TrainLoop.class));
         if (journal != null) reports.putAll(journal.earlier.reports());
         this.recording = new TrainRecording(name, settings, mode());
         this.mobula = mobula;
@@ -223,7 +235,7 @@ final class TrainRun<R extends @Nullable Object> {
 
     private void begin(int number, long fromStep) {
         reports.tailMap(fromStep, false).clear();
-        current().runLoops(checkpoints.newest(), loop);
+        current().runLoops(checkpoints.newest(), loop, watched);
         var started = new Progress.Started(number, fromStep, current().nodes());
         if (journal != null) journal.started(started);
         recording.add(new TrainUpdate.Started(System.currentTimeMillis(), fromStep, started.nodes()));
@@ -237,6 +249,7 @@ final class TrainRun<R extends @Nullable Object> {
         SortedMap<Integer, byte[]> parts;
         try {
             parts = current().fetch();
+            saveSeenFiles();
         } catch (MobulaException e) {
             events.add(new TrainEvent.CommitFailed(number, step, FailureClassifier.ofFetch(step, e)));
             return;
@@ -262,6 +275,10 @@ final class TrainRun<R extends @Nullable Object> {
                 .or(() -> Optional.ofNullable(resizeWatch).flatMap(ResizeWatch::reason))
                 .ifPresent(reason -> events.add(new TrainEvent.ResizeWanted(number, reason)));
         events.add(new TrainEvent.Committed(number, step));
+    }
+
+    private void saveSeenFiles() {
+        if (watched.isPresent()) current().takeSeen().forEach(fingerprint.orElseThrow());
     }
 
     private void release(long step) {
@@ -318,6 +335,14 @@ final class TrainRun<R extends @Nullable Object> {
 
     private void finish(int restarts) {
         List<R> values = current().values();
+        try {
+            saveSeenFiles();
+        } catch (ActorException lost) {
+            LOG.warn(
+                    "Training run {} has not saved the list of the files that it has used since its last checkpoint",
+                    name,
+                    lost);
+        }
         result = new Result<>(
                 values,
                 new ArrayList<>(reports.values()),

@@ -5,6 +5,7 @@ import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.run.record.DryStart;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.group.GroupSize;
@@ -24,7 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -332,12 +333,15 @@ public final class Trainer {
         try (var checkpoints = RunCheckpoints.open(settings, name)) {
             Optional<ProgressDisplay> display = ProgressDisplay.open(name, settings);
             try {
-                Supplier<Result<R>> training =
-                        () -> new TrainRun<R>(mobula, name, loop, settings, checkpoints, display, null).run();
+                Function<Optional<Consumer<SeenFiles>>, Result<R>> training =
+                        seen -> new TrainRun<R>(mobula, name, loop, settings, checkpoints, display, null, seen).run();
                 return settings.checkpoints()
                         .map(policy -> new FolderRun(name, policy.folder().resolve(name), checkpoints)
-                                .train(WorkFacts.of(mobula, loop, TrainLoop.class), ifChanged, training))
-                        .orElseGet(training);
+                                .train(
+                                        WorkFacts.of(mobula, loop, TrainLoop.class),
+                                        ifChanged,
+                                        seen -> training.apply(Optional.of(seen))))
+                        .orElseGet(() -> training.apply(Optional.empty()));
             } finally {
                 display.ifPresent(ProgressDisplay::close);
             }

@@ -55,7 +55,7 @@ class WorkerActor implements AutoCloseable {
         try {
             var rank = new RankWorker(assignment, member, Mobula.current());
             current(rank);
-            return loop.run(rank);
+            return rank.run(loop);
         } catch (Throwable e) {
             // Decided before this rank leaves the group: the others fail then, and their failures must not look like
             // the cause.

@@ -11,7 +11,9 @@ import io.mobula.run.record.DryStart;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.workflow.IfChanged;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +96,29 @@ class ChangedTrainingTest {
         assertEquals(3, fit(resuming.ifChanged(IfChanged.KEEP), sum(2, 10, 20)));
         assertEquals(30, fit(resuming.ifChanged(IfChanged.REPEAT), sum(2, 10, 20)));
         assertThrows(IllegalStateException.class, () -> fit(PLAIN.ifChanged(IfChanged.KEEP), sum(1, 1)));
+    }
+
+    @Test
+    void aFileThatTheRanksReadCountsAndTheirLogDoesNot() throws IOException {
+        Path data = Files.createDirectories(Path.of("target/loop-files")).resolve("rows.csv");
+        Files.writeString(Path.of("target/loop-files/loop.log"), "earlier");
+        TrainLoop<Double> loop = worker -> {
+            double value = Double.parseDouble(Files.readString(Path.of("target/loop-files/rows.csv")));
+            if (worker.checkpoint(Double.class).isEmpty()) worker.report(Map.of("value", value), value);
+            Files.writeString(Path.of("target/loop-files/loop.log"), "done", StandardOpenOption.APPEND);
+            return worker.checkpoint(Double.class).orElse(value);
+        };
+        for (Trainer trainer :
+                List.of(PLAIN.resume(), PLAIN.checkpoints(Checkpoints.in(folder).resume()))) {
+            Files.writeString(data, "1");
+            assertEquals(List.of(1.0, 1.0), List.of(fit(trainer, loop), fit(trainer, loop)));
+
+            Files.writeString(data, "20");
+
+            assertEquals(List.of("the file " + data + " has changed"), trainer.changes(mobula, "t", loop));
+            assertEquals(20, fit(trainer.ifChanged(IfChanged.REPEAT), loop));
+            assertEquals(List.of(), trainer.changes(mobula, "t", loop));
+        }
     }
 
     @Test

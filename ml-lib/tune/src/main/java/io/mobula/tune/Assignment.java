@@ -2,6 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.AddedField;
+import io.mobula.run.reads.JavaTexts;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.state.Checkpoint;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param attempt the number of the attempt, from 1; grows after failures, not after pauses
  * @param furtherThreads the whole CPUs that the task reserves beyond the first
  * @param group empty if the task runs the trainable itself
+ * @param watched the texts of the trainable, if the sweep asks which files the task uses
  */
 record Assignment(
         String id,
@@ -25,9 +27,10 @@ record Assignment(
         int attempt,
         TrialCheckpoint checkpoint,
         @AddedField int furtherThreads,
-        @AddedField Optional<TrialGroup> group) {
+        @AddedField Optional<TrialGroup> group,
+        @AddedField Optional<JavaTexts> watched) {
     Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
-        this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty());
+        this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty(), Optional.empty());
     }
 
     Assignment(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from) {
@@ -43,9 +46,9 @@ record Assignment(
                                 from.get().iteration(), from.get().value()));
     }
 
-    Assignment reserving(Resources resources, Optional<TrialGroup> workers) {
+    Assignment reserving(Resources resources, Optional<TrialGroup> workers, Optional<JavaTexts> texts) {
         int further = Math.max(0, (int) resources.amount(Resources.CPU) - 1);
-        return new Assignment(id, trial, repeat, run, attempt, checkpoint, further, workers);
+        return new Assignment(id, trial, repeat, run, attempt, checkpoint, further, workers, texts);
     }
 
     TaskId task() {

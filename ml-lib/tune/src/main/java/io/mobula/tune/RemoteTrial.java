@@ -12,6 +12,8 @@ import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.host.ProcessGroup;
+import io.mobula.run.reads.SeenFiles;
+import io.mobula.run.reads.WorkWatch;
 import io.mobula.train.Worker;
 import io.mobula.train.group.Drains;
 import io.mobula.tune.exec.CheckpointIgnored;
@@ -61,6 +63,11 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     /** The last report; empty unless the sweep has answered it. */
     private Optional<TrialMessage.Reported> answered = Optional.empty();
 
+    /** Set while the code of a saved sweep runs. */
+    private Optional<WorkWatch> watch = Optional.empty();
+    /** Whether the code has come to its end by itself. */
+    private boolean hasCompleted;
+
     private RemoteTrial(
             ActorHandle<ReportInbox> inbox, Objective<M> objective, Assignment assignment, Optional<Worker> worker) {
         this.worker = worker;
@@ -98,7 +105,9 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     private <C> void train(Trainable<C, M> trainable, C config) throws Exception {
         if (worker.isPresent()) sendNodeOfWorker();
-        try (Closeable _ = this::keepFolder) {
+        watch = assignment.watched().map(texts -> new WorkWatch(texts, config, this::sendSeen));
+        try (Closeable _ = this::keepFolder;
+                Closeable _ = this::endWatch) {
             run(trainable, config);
         }
     }
@@ -106,6 +115,7 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     private <C> void run(Trainable<C, M> trainable, C config) throws Exception {
         try {
             trainable.run(config, this);
+            hasCompleted |= stopped.isEmpty();
             throwUnlessResultsCount(); // After a pause at the last report, the code may have exported an empty model.
         } catch (Exception | Error e) {
             // After a stop, exceptions of the user's code do not matter: the sweep has already recorded the trial's
@@ -213,7 +223,7 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
         requests++;
         var call = TrialCall.request(
                 worker.map(one -> requests * one.size() + one.rank()).orElse(requests));
-        return new TrialMessage.Requested(assignment.trial(), assignment.run(), node, call.code(), action);
+        return new TrialMessage.Requested(assignment.task(), node, call, action);
     }
 
     @Override
@@ -249,12 +259,24 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     @Override
     public void keepFiles(Map<String, Path> files) throws IOException {
-        sendFiles(Optional.empty());
-        sendFiles(Optional.of(FolderParts.save(RunStorage.of(Mobula.current()), Path.of(id()), files)));
+        sendFiles(new SweepRequest.KeepFiles(Optional.empty()));
+        sendFiles(new SweepRequest.KeepFiles(
+                Optional.of(FolderParts.save(RunStorage.of(Mobula.current()), Path.of(id()), files))));
     }
 
-    private void sendFiles(Optional<SavedFolder> files) {
-        TrialMessage.Requested message = nextRequest(new SweepRequest.KeepFiles(files));
+    private void sendSeen(SeenFiles files) {
+        sendFiles(new SweepRequest.NoteFiles(files));
+    }
+
+    private void endWatch() {
+        if (watch.isEmpty()) return;
+        try (WorkWatch ending = watch.get()) {
+            if (!Thread.currentThread().isInterrupted()) ending.end(hasCompleted);
+        }
+    }
+
+    private void sendFiles(SweepRequest.Action action) {
+        TrialMessage.Requested message = nextRequest(action);
         var _ = untilAnswered(
                 () -> inbox.<Optional<Reply>>callAsync(i -> i.request(message)).get());
     }
@@ -279,6 +301,8 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     private void report(M metrics, TrialCheckpoint checkpoint, boolean isLast) {
         throwUnlessResultsCount();
+        hasCompleted = isLast;
+        watch.ifPresent(WorkWatch::beforeReport);
         TrialMessage.Reported message = new TrialMessage.Reported(
                 assignment.trial(),
                 assignment.run(),

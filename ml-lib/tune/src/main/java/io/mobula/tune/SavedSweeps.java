@@ -76,7 +76,7 @@ final class SavedSweeps<C, M> {
                         history,
                         Optional.of(WorkFacts.of(mobula, trainable, Trainable.class)
                                 .against(saved)
-                                .after(history.fingerprint()))))
+                                .after(history.lastWork()))))
                 .map(SweepChanges::lines)
                 .orElse(List.of());
     }
@@ -125,7 +125,7 @@ final class SavedSweeps<C, M> {
                     .filter(found -> found.data.equals(lease.data()))
                     .orElseGet(() -> read(lease.data()));
             Decision<C, M> decision = decide(own, history, trainable);
-            SweepJournal.begin(setup, lease, history, decision.how, Optional.of(decision.trainable.fingerprint()));
+            SweepJournal.begin(setup, lease, history, decision.how, Optional.of(decision.trainable.toSave()));
             decision.news.ifPresent(this::print);
             if (!history.started().isEmpty()) announce(history, given);
             if (!options.detached)
@@ -139,7 +139,7 @@ final class SavedSweeps<C, M> {
 
     private void endDryStartIfChanged(FoundRun run, WorkFacts trainable) {
         SweepHistory<C, M> history = read(run.data());
-        var changes = new SweepChanges<>(mobula, history, Optional.of(trainable.after(history.fingerprint())));
+        var changes = new SweepChanges<>(mobula, history, Optional.of(trainable.after(history.lastWork())));
         if (changes.isEmpty()) return;
         IfChanged choice = ChosenChange.orElse(run, options.ifChanged);
         if (choice == IfChanged.KEEP && changes.otherSettings().isPresent()) choice = IfChanged.STOP;
@@ -184,7 +184,7 @@ final class SavedSweeps<C, M> {
     /** Throws {@code SWEEP_CHANGED} if the sweep has changed, and the user's choice does not cover that. */
     private Decision<C, M> decide(FoundRun run, SweepHistory<C, M> history, WorkFacts given) {
         history.read();
-        WorkFacts trainable = given.after(history.fingerprint());
+        WorkFacts trainable = given.after(history.lastWork());
         var changes = new SweepChanges<>(mobula, history, Optional.of(trainable));
         IfChanged choice = ChosenChange.orElse(run, options.ifChanged);
         if (changes.isEmpty()
@@ -215,10 +215,8 @@ final class SavedSweeps<C, M> {
 
     /** The cluster runs the trainable of an earlier program, so that must be the same even if no trial has reported. */
     private WatchedSweep<C, M> watch(FoundRun run, Decision<C, M> known) {
-        List<String> differences = known.history
-                .fingerprint()
-                .map(known.trainable::differencesFrom)
-                .orElse(List.of());
+        List<String> differences =
+                known.history.lastWork().map(known.trainable::differencesFrom).orElse(List.of());
         if (differences.isEmpty() || options.ifChanged == IfChanged.KEEP)
             return new FoundSweep<>(run, known.history, options);
         throw known.history.changed(

@@ -1,6 +1,7 @@
 package io.mobula.tune;
 
 import io.mobula.api.spi.AddedField;
+import io.mobula.tune.earlier.EarlierCalls;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.exec.TrialRunner;
@@ -73,11 +74,27 @@ sealed interface TrialMessage {
     /**
      * The trial waits for the answer to a request, which it may send more than once.
      *
-     * @param call the {@linkplain TrialCall#code code} of its {@link #id}
+     * @param call only for processes of an earlier release; see {@link EarlierCalls}
+     * @param request the number of the request within its task; 0 from an earlier release
      */
-    record Requested(int trial, int run, String node, int call, SweepRequest.Action action) implements TrialMessage {
+    record Requested(
+            int trial,
+            int run,
+            String node,
+            int call,
+            SweepRequest.Action action,
+            @AddedField int request) implements TrialMessage {
+
+        Requested(int trial, int run, String node, int call, SweepRequest.Action action) {
+            this(trial, run, node, call, action, 0);
+        }
+
+        Requested(TaskId task, String node, TrialCall id, SweepRequest.Action action) {
+            this(task.trial(), task.run(), node, EarlierCalls.write(id), action, id.number());
+        }
+
         TrialCall id() {
-            return TrialCall.ofCode(call);
+            return request > 0 ? TrialCall.request(request) : EarlierCalls.read(call);
         }
     }
 }

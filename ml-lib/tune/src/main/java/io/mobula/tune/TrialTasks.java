@@ -17,12 +17,14 @@ import io.mobula.api.error.TaskLostException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.run.host.StepRelay;
+import io.mobula.run.reads.JavaTexts;
 import io.mobula.tune.core.Event.Failure;
 import io.mobula.tune.exec.CheckpointIgnored;
 import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
+import io.mobula.workflow.library.WorkFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -45,6 +47,7 @@ final class TrialTasks<C, M> {
     private final Retry retry;
     private final Resources resources;
     private final Optional<TrialGroup> group;
+    private final Optional<JavaTexts> watched;
 
     /** @param placement says on which nodes the tasks may run */
     TrialTasks(SweepSetup<C, M> setup, ActorHandle<ReportInbox> inbox, TaskBuilder placement) {
@@ -57,6 +60,9 @@ final class TrialTasks<C, M> {
         this.resources = options.resources;
         this.group =
                 options.workers > 1 ? Optional.of(new TrialGroup(sweep, options.workers, resources)) : Optional.empty();
+        this.watched = options.resume || options.detached
+                ? WorkFacts.textsToWatch(setup.mobula(), trainable, Trainable.class)
+                : Optional.empty();
         this.inbox = inbox;
         // The sweep itself restarts failed trials. If the runtime repeated a task, it would continue from an old
         // checkpoint.
@@ -65,9 +71,9 @@ final class TrialTasks<C, M> {
                 .maxRetries(0);
     }
 
-    /** Adds the threads and the workers that each trial has. */
+    /** Adds the facts that are equal for all trials. */
     Assignment sized(Assignment assignment) {
-        return assignment.reserving(resources, group);
+        return assignment.reserving(resources, group, watched);
     }
 
     /** Starts a task of a trial. The trainable and the metric are captured directly and not in a record, so that the runtime finds the refs in them, which the task depends on. */

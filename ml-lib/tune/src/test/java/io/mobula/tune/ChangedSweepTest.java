@@ -15,12 +15,9 @@ import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.Trace;
-import io.mobula.workflow.library.WorkFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Saved sweeps that start again after an edit. A sweep from nothing is the reference. */
 class ChangedSweepTest {
-    private static final Path NAMED = Path.of("target", "named-in-code");
 
     @TempDir
     private Path folder;
@@ -64,7 +60,7 @@ class ChangedSweepTest {
         };
     }
 
-    private static Tuner<Config, Epoch> grid(Integer... widths) {
+    static Tuner<Config, Epoch> grid(Integer... widths) {
         return Tuner.over(SearchSpace.of(Config.class)
                         .with(Config::rate, Domain.choice(0.5))
                         .with(Config::width, Domain.choice(widths)))
@@ -151,113 +147,6 @@ class ChangedSweepTest {
         grid(1).ifChanged(IfChanged.REPEAT).fit(mobula, "s", new Constant(1));
         assertEquals(List.of(), changes(new Constant(1)));
         assertEquals(List.of("trial-00: the object that has the code has changed"), changes(new Constant(2)));
-    }
-
-    @Test
-    void aCapturedFileCountsByItsContentsUnlessTheTrialsHaveCreatedIt() throws IOException {
-        Path data = Files.writeString(folder.resolve("data"), "1");
-        Path log = folder.resolve("log");
-        Trainable<Config, Epoch> code = (_, trial) -> {
-            Files.writeString(log, trial.id(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            trial.report(new Epoch(0, Double.parseDouble(Files.readString(data))));
-        };
-        grid(1).resume().fit(mobula, "s", code);
-        Files.writeString(data, "1");
-        grid(1, 2).resume().fit(mobula, "s", code);
-        assertEquals(List.of(), grid(1, 2).changes(mobula, "s", code));
-        Files.writeString(data, "22");
-        assertEquals(
-                List.of("trial-00, trial-01: the file " + data + " has changed"),
-                grid(1, 2).changes(mobula, "s", code));
-    }
-
-    @Test
-    void aFileThatTheCodeNamesCountsUnlessTheCodeWritesIt() throws IOException {
-        Files.createDirectories(NAMED);
-        Path data = Files.writeString(NAMED.resolve("data"), "1");
-        Files.writeString(NAMED.resolve("log"), "earlier");
-        Files.writeString(NAMED.resolve("count"), "|");
-        Trainable<Config, Epoch> code = (_, trial) -> {
-            Files.writeString(NAMED.resolve("log"), trial.id(), StandardOpenOption.APPEND);
-            Path count = NAMED.resolve("count");
-            Files.writeString(count, Files.readString(count) + "|");
-            trial.report(new Epoch(0, Double.parseDouble(Files.readString(NAMED.resolve("data")))));
-        };
-        grid(1).resume().fit(mobula, "s", code);
-        grid(1).resume().fit(mobula, "other", code);
-        assertEquals(2, grid(1, 2).resume().fit(mobula, "s", code).all().size());
-
-        Files.writeString(data, "2");
-        String message = refusal(grid(1, 2), code);
-        assertTrue(message.contains("trial-00, trial-01: the file " + data + " has changed"), message);
-    }
-
-    @Test
-    void textsInTheCodeThatNameNoDataAreNotRecorded() {
-        Trainable<Config, Epoch> code = (_, trial) -> {
-            String all = Files.readString(Path.of(""))
-                    + Files.readString(Path.of("."))
-                    + Files.readString(Path.of(System.getProperty("java.io.tmpdir")))
-                    + Files.readString(Path.of("in\0valid"))
-                    + Files.readString(Path.of(System.getProperty("no.such.password", "secret")));
-            trial.report(new Epoch(0, all.length()));
-        };
-        assertEquals(
-                List.of("the code"),
-                WorkFacts.of(mobula, code, Trainable.class).fingerprint().facts().stream()
-                        .map(fact -> fact.name())
-                        .toList());
-    }
-
-    @Test
-    void aFileAlsoCountsIfARelativeTextOrAUriNamesIt() throws IOException {
-        Path first = Files.writeString(folder.resolve("first.csv"), "1");
-        Path second = Files.writeString(folder.resolve("second"), "1");
-        String text = Path.of("").toAbsolutePath().relativize(first).toString();
-        var uri = second.toUri();
-        Trainable<Config, Epoch> code =
-                (_, trial) -> trial.report(new Epoch(0, (double) Files.size(Path.of(text)) + Files.size(Path.of(uri))));
-        grid(1).resume().fit(mobula, "s", code);
-        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
-
-        Files.writeString(first, "22");
-        assertEquals(List.of("trial-00: the file " + text + " has changed"), grid(1).changes(mobula, "s", code));
-        Files.writeString(first, "1");
-        Files.writeString(second, "22");
-        assertEquals(List.of("trial-00: the file " + second + " has changed"), grid(1).changes(mobula, "s", code));
-    }
-
-    @Test
-    void aCapturedFolderCountsByItsFilesOfData() throws IOException {
-        Path data = Files.createDirectory(folder.resolve("data"));
-        Path first = Files.writeString(data.resolve("1.csv"), "1");
-        Trainable<Config, Epoch> code =
-                (_, trial) -> trial.report(new Epoch(0, (double) Files.size(data.resolve("1.csv"))));
-        grid(1).resume().fit(mobula, "s", code);
-        var changed = List.of("trial-00: the folder " + data + " has changed");
-
-        Files.writeString(first, "1");
-        Files.writeString(data.resolve("report.txt"), "best");
-        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
-        Files.writeString(first, "2");
-        assertEquals(changed, grid(1).changes(mobula, "s", code));
-        grid(1).ifChanged(IfChanged.REPEAT).fit(mobula, "s", code);
-        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
-        Files.writeString(data.resolve("2.csv"), "3");
-        assertEquals(changed, grid(1).changes(mobula, "s", code));
-    }
-
-    @Test
-    void aFolderToWhichTheTrialsWriteDoesNotCount() throws IOException {
-        Path results = Files.createDirectory(folder.resolve("results"));
-        Files.setLastModifiedTime(Files.writeString(results.resolve("old.bin"), "0"), FileTime.fromMillis(0));
-        Trainable<Config, Epoch> code = (_, trial) -> {
-            trial.report(new Epoch(0, 1.0));
-            Files.writeString(results.resolve("new.bin"), "1");
-        };
-        grid(1).resume().fit(mobula, "s", code);
-        Files.writeString(results.resolve("best.bin"), "1");
-        assertEquals(List.of(), grid(1).changes(mobula, "s", code));
     }
 
     @Test

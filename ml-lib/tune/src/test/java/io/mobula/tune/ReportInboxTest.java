@@ -58,6 +58,8 @@ class ReportInboxTest {
         inbox.reply(List.of(goOn(2)));
         assertFalse(answer.isDone());
         inbox.reply(List.of(new Reply(request.task(), request.id(), Optional.empty())));
-        assertEquals(Optional.of(goOn(-2)), get(answer));
+        Reply reply = get(answer).orElseThrow();
+        assertEquals(List.of(-2, 2), List.of(reply.iteration(), reply.request()));
+        assertEquals(goOn(-2).call(), reply.call());
     }
 }

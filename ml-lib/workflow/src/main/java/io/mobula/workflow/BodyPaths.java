@@ -3,21 +3,23 @@ package io.mobula.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Body;
-import io.mobula.api.spi.FileUse;
+import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.ProjectCall;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.reads.JavaPaths;
+import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.ReadTracker;
 import io.mobula.workflow.internal.MapWithContents;
 import io.mobula.workflow.io.CommandOptions;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Names the paths of a body to its {@link ReadTracker}, before the body runs. */
@@ -25,29 +27,30 @@ final class BodyPaths {
     /** A larger result is data, and is not loaded twice for this. */
     private static final long MAX_RESULT_BYTES = 1 << 20;
 
+    /** The limit for a step whose result nobody reuses. */
+    private static final long SMALL_RESULT_BYTES = 4 << 10;
+
     private static final int MAX_SCRIPT_BYTES = 100_000;
-    /** The constant paths that each body reads, by the class with its code. */
-    private static final ClassValue<Map<Object, Set<String>>> IN_CODE = new ClassValue<>() {
-        @Override
-        protected Map<Object, Set<String>> computeValue(Class<?> owner) {
-            return new ConcurrentHashMap<>();
-        }
-    };
 
     private BodyPaths() {}
 
     /** Python names its paths itself, when it has its arguments. */
     static void name(Body body, Class<?> owner, Collection<Ending> inputs, Values values, ReadTracker reads) {
         if (Arrays.stream(body.held()).anyMatch(ProjectCall.class::isInstance)) return;
-        reads.nameInValue(body.held(), BodyPaths::isTrackedOtherwise);
+        var texts = new JavaTexts.Builder(JavaTexts.NONE);
+        Predicate<Object> isSkipped = part -> {
+            texts.addPart(part);
+            return isTrackedOtherwise(part);
+        };
+        Optional<ValueDigest> held = reads.nameInValue(body.held(), isSkipped);
+        long maxResultBytes = reads.need() == ReadTracker.Need.FILES ? SMALL_RESULT_BYTES : MAX_RESULT_BYTES;
         for (Ending input : inputs)
-            if (input instanceof Ending.Succeeded(Value result) && result.sizeBytes() <= MAX_RESULT_BYTES)
-                reads.nameInValue(values.load(result), BodyPaths::isTrackedOtherwise);
-        IN_CODE.get(owner)
-                .computeIfAbsent(
-                        body.code(),
-                        _ -> new TreeSet<>(FileUse.of(body, Set.of()).read()))
-                .forEach(reads::name);
+            if (input instanceof Ending.Succeeded(Value result) && result.sizeBytes() <= maxResultBytes)
+                reads.nameInValue(values.load(result), isSkipped);
+        Set<Class<?>> classes = held.map(ValueDigest::classes).orElse(Set.of());
+        texts.addCode(body, owner, classes);
+        held.ifPresent(digest -> digest.lambdas().forEach(inner -> texts.addCode(inner, owner, classes)));
+        reads.nameInJava(new JavaPaths(texts.build()), _ -> false);
     }
 
     static void noteResult(@Nullable Object result, ReadTracker reads) {

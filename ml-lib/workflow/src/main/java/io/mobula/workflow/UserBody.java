@@ -116,14 +116,6 @@ record UserBody(Body body, Map<String, Ending> inputs, List<Value> arguments, bo
         return projectCalls(body).map(ProjectCall::projectDigests).reduce(ProjectDigests.NONE, ProjectDigests::and);
     }
 
-    /** Python declares no result. */
-    @Override
-    public boolean mayReturnNothing() {
-        return resultType() == void.class
-                || resultType() == Void.class
-                || projectCalls(body).findAny().isPresent();
-    }
-
     private static Stream<ProjectCall> projectCalls(Body body) {
         return Arrays.stream(body.held()).filter(ProjectCall.class::isInstance).map(ProjectCall.class::cast);
     }

@@ -93,6 +93,8 @@ final class ReachedCode {
     /** The classes whose objects may receive the virtual calls, each with the names of its supertypes. */
     private final Map<String, Set<String>> receivers = new LinkedHashMap<>();
 
+    private final Set<String> texts = new LinkedHashSet<>();
+
     private long hash;
 
     ReachedCode(ProgramClasses classes, Observer observer) {
@@ -121,6 +123,15 @@ final class ReachedCode {
         reached.captured(objectClasses);
         long with = reached.finish();
         return with == without ? 0 : with;
+    }
+
+    /** See {@link CodeHash#textsOf}. */
+    static List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses) {
+        var reached = new ReachedCode(ProgramClasses.around(owner), NONE);
+        reached.start(code);
+        reached.captured(objectClasses);
+        reached.finish();
+        return List.copyOf(reached.texts);
     }
 
     void start(BodyCode code) {
@@ -234,6 +245,7 @@ final class ReachedCode {
     }
 
     private void constant(ConstantDesc constant) {
+        if (constant instanceof String text) texts.add(text);
         switch (constant) {
             case ClassDesc type -> addType(type.descriptorString());
             case MethodTypeDesc type -> addType(type.descriptorString());

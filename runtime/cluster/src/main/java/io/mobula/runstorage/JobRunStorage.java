@@ -4,8 +4,11 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.ProjectWatch;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
@@ -18,6 +21,7 @@ import io.mobula.code.Sha256;
 import io.mobula.core.message.Demand;
 import io.mobula.durable.DurableValues;
 import io.mobula.folders.OpenedFiles;
+import io.mobula.folders.ProjectUse;
 import io.mobula.secret.ProjectSecrets;
 import io.mobula.secret.SealedValues;
 import io.mobula.session.Demands;
@@ -177,6 +181,11 @@ abstract class JobRunStorage implements StateStorage {
     @Override
     public final Optional<ReadWatch> watchReads(Collection<Path> folders) {
         return OpenedFiles.watch(folders);
+    }
+
+    @Override
+    public final Optional<ProjectWatch> watchProject() {
+        return ProjectUse.watch(Providers.get().programFiles().flatMap(ProgramFiles::copy));
     }
 
     @Override

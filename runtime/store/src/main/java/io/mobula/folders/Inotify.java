@@ -94,6 +94,11 @@ final class Inotify implements AutoCloseable {
         return watch(path, OPENED);
     }
 
+    /** Like {@link #watchOpens}, and also for the files that are made, moved, or closed after writing. */
+    OptionalInt watchUse(Path path) {
+        return watch(path, OPENED | CLOSED | MOVED | CREATED);
+    }
+
     void forget(int watch) {
         try {
             var _ = (int) REMOVE_WATCH.invokeExact(descriptor, watch);

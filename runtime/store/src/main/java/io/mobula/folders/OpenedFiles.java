@@ -33,12 +33,16 @@ public final class OpenedFiles implements ReadWatch {
 
     /** Watches these folders, without those within them. Empty on other systems, and at the kernel's limits. */
     public static Optional<ReadWatch> watch(Collection<Path> folders) {
-        if (!System.getProperty("os.name").equals("Linux")
-                || !OpenedFiles.class.getModule().isNativeAccessEnabled()) return Optional.empty();
+        if (!isPossible()) return Optional.empty();
         synchronized (WATCHERS) {
             if (shared.isEmpty()) shared = Inotify.open();
             return shared.map(OpenedFiles::new).flatMap(watch -> watch.begin(folders));
         }
+    }
+
+    static boolean isPossible() {
+        return System.getProperty("os.name").equals("Linux")
+                && OpenedFiles.class.getModule().isNativeAccessEnabled();
     }
 
     private Optional<ReadWatch> begin(Collection<Path> folders) {

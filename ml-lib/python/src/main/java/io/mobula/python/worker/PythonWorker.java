@@ -117,7 +117,7 @@ public final class PythonWorker implements AutoCloseable {
      */
     public static PythonWorker shared(WorkerSource source, String function) throws InterruptedException {
         String only = ReadTracker.find()
-                .filter(reads -> reads.need() != ReadTracker.Need.WITHOUT_RESULT)
+                .filter(reads -> reads.need() != ReadTracker.Need.FILES)
                 .map(_ -> function)
                 .orElse("");
         if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return awaitStart(source);

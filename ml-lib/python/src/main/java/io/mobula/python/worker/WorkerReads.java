@@ -98,15 +98,14 @@ public final class WorkerReads {
 
     private @Nullable Object watch(Asks asks, Call call) throws Exception {
         code.stringsWithSlashes().forEach(this::name);
-        if (tracker.need() != ReadTracker.Need.WITHOUT_RESULT) tracker.noteClients(code.names());
+        if (tracker.need() != ReadTracker.Need.FILES) tracker.noteClients(code.names());
         Asks withPaths = (name, values) -> {
             if (!name.equals("paths")) return asks.answer(name, values);
             values.forEach(text -> name(text.as(String.class)));
             return null;
         };
         Optional<ReadWatch> watch = tracker.watch(folders());
-        Set<String> read =
-                tracker.need() == ReadTracker.Need.WITHOUT_RESULT ? new TreeSet<>() : worker.process.readFiles;
+        Set<String> read = tracker.need() == ReadTracker.Need.FILES ? new TreeSet<>() : worker.process.readFiles;
         Object result;
         try {
             result = call.make(withPaths, true);
@@ -114,7 +113,7 @@ public final class WorkerReads {
             read.addAll(watch.flatMap(ReadWatch::opened).map(this::counted).orElse(List.of(ProjectDigests.ALL_DATA)));
             watch.ifPresent(ReadWatch::close);
         }
-        if (tracker.isNeededWith(result)) add(read, report(worker));
+        add(read, report(worker));
         return result;
     }
 
@@ -219,7 +218,7 @@ public final class WorkerReads {
     private void addOtherFiles(List<String> read) {
         Set<String> kept = worker.process.otherFiles;
         var all = new TreeSet<>(read);
-        if (tracker.need() != ReadTracker.Need.WITHOUT_RESULT) all.addAll(kept);
+        if (tracker.need() != ReadTracker.Need.FILES) all.addAll(kept);
         for (String file : all) if (tracker.noteInput(file) && kept.size() < MAX_KEPT_FILES) kept.add(file);
     }
 

@@ -40,7 +40,8 @@ final class ReadsOfSteps {
         for (Read read : reads.reads())
             if (step.byPlace.size() < 2 * ReadTracker.MAX_READS) step.byPlace.put(read.withDigest(""), read);
             else if (read.isInput()) step.unseen.add(ReadTracker.TOO_MANY);
-        if (step.unseen.size() < MAX_UNSEEN) step.unseen.addAll(reads.unseen());
+        for (String phrase : reads.unseen())
+            if (step.unseen.size() < MAX_UNSEEN || phrase.equals(ReadTracker.TOO_MANY)) step.unseen.add(phrase);
     }
 
     /**
@@ -70,8 +71,9 @@ final class ReadsOfSteps {
             if (!read.isInput() || (isWhole && written.contains(place(read))) || inputs.contains(read)) continue;
             bytes += read.path().length() + read.workingFolder().length() + BYTES_BESIDE_PATH;
             if (bytes <= maxBytes) inputs.add(read);
-            else if (!unseen.contains(ReadTracker.TOO_MANY)) unseen.addFirst(ReadTracker.TOO_MANY);
+            else unseen.add(ReadTracker.TOO_MANY);
         }
+        if (unseen.contains(ReadTracker.TOO_MANY)) unseen.addFirst(ReadTracker.TOO_MANY);
         return new StepReads(
                 List.copyOf(inputs),
                 unseen.stream().distinct().limit(MAX_UNSEEN).toList());

@@ -38,10 +38,6 @@ public interface TaskCode {
     /** The files of the projects in its {@link io.mobula.run.cache.ProjectCall}s. */
     ProjectDigests projectDigests();
 
-    default boolean mayReturnNothing() {
-        return false;
-    }
-
     /** See {@link LoadedBody#onlyContinuesSavedWork}. */
     default boolean onlyContinuesSavedWork() {
         return false;

@@ -17,26 +17,25 @@ final class TaskReads {
 
     private final Scope scope;
     private final TaskCode code;
-    private final Optional<Need> need;
+    private final Need need;
     /** The declared files before the latest attempt. Empty if an earlier decider has begun that attempt. */
     private Optional<StepReads> declared = Optional.empty();
 
     TaskReads(Scope scope, TaskAssets assets, TaskCode code) {
         this.scope = scope;
-        this.need = need(scope, assets, code);
+        this.need = need(scope, assets);
         this.code = code;
     }
 
-    /** Looking at files costs time, so it is done only if a cached result or an asset may depend on the task. */
-    private static Optional<Need> need(Scope scope, TaskAssets assets, TaskCode code) {
-        if (scope.options.cache().isPresent()) return Optional.of(Need.ALL);
-        if (!assets.produces().isEmpty() || scope.producer.isInGraphWithReuse()) return Optional.of(Need.INPUTS);
-        return Optional.of(Need.WITHOUT_RESULT).filter(_ -> scope.setUse.isPresent() && code.mayReturnNothing());
+    /** Looking at folders costs time, so it is done only if a cached result or an asset may depend on the task. */
+    private static Need need(Scope scope, TaskAssets assets) {
+        if (scope.options.cache().isPresent()) return Need.ALL;
+        return !assets.produces().isEmpty() || scope.producer.isInGraphWithReuse() ? Need.INPUTS : Need.FILES;
     }
 
     /** Empty while the cluster may have hosts that refuse the question. */
     Optional<Need> askedOfHost() {
-        return need.filter(_ -> scope.run.assets.store.journal().writesSchemas());
+        return Optional.of(need).filter(_ -> scope.run.assets.store.journal().writesSchemas());
     }
 
     void beforeAttempt() {

@@ -137,7 +137,7 @@ final class HostedStep {
         Optional<String> partition = work.partitions().own().map(StoredPartition::key);
         try (var files = new ReadTracker(ReadTracker.Need.valueOf(work.reads().get()), tracker.values(), partition)) {
             Object value = files.call(() -> tracker.run(work.body()));
-            reads = files.end(value);
+            reads = Optional.of(files.soFar());
             return value;
         }
     }

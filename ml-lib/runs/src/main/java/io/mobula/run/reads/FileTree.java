@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** The files at one path, at one time. It has no files and no folders if the path does not exist. */
 record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
     static final String COMPILED = "__pycache__";
-    static final int MAX_NAMED_ENTRIES = 10_000;
+    static final int MAX_NAMED_ENTRIES = 20_000;
+    private static final int MAX_TYPES = 50;
     private static final int MAX_DECLARED_ENTRIES = 100_000;
 
     /** @param key differs if the file was replaced */
@@ -93,6 +94,17 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
 
     boolean isFolder() {
         return !folders.isEmpty();
+    }
+
+    /** The suffixes of its files that are not hidden. */
+    List<String> types() {
+        return files.keySet().stream()
+                .filter(file -> !isHidden(file))
+                .map(FileTree::type)
+                .distinct()
+                .sorted()
+                .limit(MAX_TYPES)
+                .toList();
     }
 
     static String type(Path file) {

@@ -117,6 +117,18 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean 
         return ofTypes(Kind.CONTENTS, path.resolveSibling(""), List.of(FileTree.type(path)));
     }
 
+    /** For a read of a whole folder, that of its present types of files. So a report beside the data is no change. */
+    static Read ofPresentTypes(Read read) {
+        Path path = Path.of(read.path());
+        if (!read.isInput() || !read.types().isEmpty() || !Files.isDirectory(path)) return read;
+        try {
+            return ofTypes(
+                    read.kind(), path, FileTree.named(path).map(FileTree::types).orElse(List.of()));
+        } catch (IOException unreadable) {
+            return read;
+        }
+    }
+
     private static Read ofTypes(Kind kind, Path folder, List<String> types) {
         Read read = read(kind, folder.toString());
         return new Read(kind, read.path(), "", 0, types, read.workingFolder());

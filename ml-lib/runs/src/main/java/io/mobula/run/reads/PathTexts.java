@@ -112,7 +112,7 @@ public final class PathTexts {
         return parse(new File(text).exists() ? text : COMPUTED.matcher(text).replaceFirst("/"));
     }
 
-    static Optional<Path> parse(String text) {
+    public static Optional<Path> parse(String text) {
         try {
             return Optional.of(Path.of(text));
         } catch (InvalidPathException noPath) {

@@ -1,10 +1,12 @@
 package io.mobula.run.reads;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
@@ -23,11 +25,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +42,14 @@ import org.jspecify.annotations.Nullable;
 public final class ReadTracker implements AutoCloseable {
     /** Says what the decider needs. Hosts get the names. */
     public enum Need {
-        /** Its input files without folders, and only if it returns nothing. Later tasks of plain code depend on those. */
-        WITHOUT_RESULT,
+        /** Its input files without folders. A retry compares them, and later tasks of plain code may depend on them. */
+        FILES,
         /** Its inputs, because an asset or a cached result may depend on them. */
         INPUTS,
         /** Its outputs too, because its result is cached. */
-        ALL
+        ALL,
+        /** The inputs of a trial or a rank. A needless one would stop its program, so further types of files do not count. */
+        OF_LONG_WORK
     }
 
     /** Bounds the size of the records, each of which has all reads. */
@@ -63,6 +69,7 @@ public final class ReadTracker implements AutoCloseable {
     private final Set<Read> given = new LinkedHashSet<>();
     private final Set<String> unseen = new LinkedHashSet<>();
     private final Set<String> logs = new HashSet<>();
+    private Optional<ProjectReads> project = Optional.empty();
     private int texts;
 
     /** @param partition the key of the step's own partition */
@@ -120,9 +127,18 @@ public final class ReadTracker implements AutoCloseable {
         unseen.addAll(OutsideData.in(text));
     }
 
-    /** Names the paths in a value of Java code. Relative ones begin at this process's working folder. */
-    public void nameInValue(@Nullable Object value, Predicate<Object> isSkipped) {
-        forEachPath(value, isSkipped, this::name);
+    /** Names the paths in a value of Java code. Relative ones begin at this process's working folder. Returns its digest, if it has one. */
+    @CanIgnoreReturnValue
+    public Optional<ValueDigest> nameInValue(@Nullable Object value, Predicate<Object> isSkipped) {
+        return forEachPath(value, isSkipped, this::name);
+    }
+
+    /** Names the paths in the texts of Java work, and watches its project. Call it once, after {@link #nameInValue}. */
+    public synchronized void nameInJava(JavaPaths paths, Predicate<Path> isSkipped) {
+        paths.named().stream().filter(isSkipped.negate()).forEach(this::name);
+        if (need == Need.FILES && !paths.mayCompute()) return;
+        project = ProjectReads.begin(values.storage(), paths, need == Need.OF_LONG_WORK);
+        if (project.isEmpty() && paths.mayCompute()) unseen.add("files whose paths it computes");
     }
 
     /** A result from the cache is valid only while the paths in it are. */
@@ -157,9 +173,11 @@ public final class ReadTracker implements AutoCloseable {
         if (returned.size() < MAX_READS && Files.exists(path) && mayBeStored(path)) returned.add(path);
     }
 
-    private void forEachPath(@Nullable Object value, Predicate<Object> isSkipped, Consumer<Path> action) {
+    @CanIgnoreReturnValue
+    private Optional<ValueDigest> forEachPath(
+            @Nullable Object value, Predicate<Object> isSkipped, Consumer<Path> action) {
         try {
-            var _ = values.digest(value, part -> {
+            return Optional.of(values.digest(value, part -> {
                 if (part instanceof ObjectRef || isSkipped.test(part)) return "";
                 switch (part) {
                     case Path path when path.getFileSystem().equals(FileSystems.getDefault()) -> action.accept(path);
@@ -175,9 +193,10 @@ public final class ReadTracker implements AutoCloseable {
                     default -> {}
                 }
                 return part;
-            });
+            }));
         } catch (MobulaException cannotTravel) {
             noteUnseen("the files that one of its values names");
+            return Optional.empty();
         }
     }
 
@@ -199,7 +218,7 @@ public final class ReadTracker implements AutoCloseable {
         NamedPath known = named.get(path);
         if (known != null && !isOfScript) named.put(path, new NamedPath(path, known.before(), known.watch(), false));
         if (known != null || !mayBeStored(path)) return;
-        if (need == Need.WITHOUT_RESULT && Files.isDirectory(path)) return;
+        if (need == Need.FILES && Files.isDirectory(path)) return;
         try {
             if (named.size() == FileTree.MAX_NAMED_ENTRIES) unseen.add(TOO_MANY);
             else
@@ -226,14 +245,7 @@ public final class ReadTracker implements AutoCloseable {
         unseen.add(phrase);
     }
 
-    /** Whether the reads count if the body has this result. */
-    public boolean isNeededWith(@Nullable Object result) {
-        return result == null || need != Need.WITHOUT_RESULT;
-    }
-
-    /** Call it when the body has returned. Empty if the reads do not count. */
-    public synchronized Optional<StepReads> end(@Nullable Object result) {
-        if (!isNeededWith(result)) return Optional.empty();
+    public synchronized StepReads soFar() {
         var found = new LinkedHashSet<>(given);
         for (NamedPath one : named.values())
             try {
@@ -244,6 +256,10 @@ public final class ReadTracker implements AutoCloseable {
             } catch (IOException unreadable) {
                 unseen.add(unreadable(one.path()));
             }
+        project.map(this::ofProject).ifPresent(its -> {
+            found.addAll(its.reads());
+            unseen.addAll(its.unseen());
+        });
         for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
         found.removeIf(read -> read.kind() == Kind.WRITTEN && logs.contains(read.path()));
         if (partition.isEmpty()) joinNeighbours(found);
@@ -252,8 +268,17 @@ public final class ReadTracker implements AutoCloseable {
         found.stream()
                 .sorted(Comparator.comparing(read -> !read.isInput()))
                 .limit(MAX_READS)
+                .map(read -> need == Need.OF_LONG_WORK ? NamedPath.ofPresentTypes(read) : read)
                 .forEach(read -> withDigest(read).ifPresent(reads::add));
-        return Optional.of(new StepReads(reads, List.copyOf(unseen)));
+        return new StepReads(reads, List.copyOf(unseen));
+    }
+
+    private StepReads ofProject(ProjectReads watched) {
+        Set<Path> places = named.keySet().stream()
+                .map(path -> path.toAbsolutePath().normalize())
+                .collect(Collectors.toSet());
+        return watched.soFar(file -> !mayBeStored(file)
+                || Stream.iterate(file, Objects::nonNull, Path::getParent).anyMatch(places::contains));
     }
 
     /** Replaces many files of one type in one folder by all files of that type there. */
@@ -295,5 +320,6 @@ public final class ReadTracker implements AutoCloseable {
     @Override
     public synchronized void close() {
         named.values().forEach(one -> one.watch().ifPresent(ReadWatch::close));
+        project.ifPresent(watched -> watched.watch().close());
     }
 }

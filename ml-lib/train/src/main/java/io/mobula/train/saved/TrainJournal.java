@@ -4,6 +4,7 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunLease;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.Value;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.train.Progress;
 import io.mobula.train.Report;
 import io.mobula.train.Result;
@@ -43,6 +44,16 @@ public final class TrainJournal {
         lease.data().put(change, TrainLog.CHECKPOINT, new RunData.Checkpoint(report.step(), saved));
         write(change, new TrainEntry.Committed(report.step(), save(report.metrics(), "metrics")));
         committedStep = report.step();
+    }
+
+    /** Adds the files to the fingerprint of the newest loop. */
+    public void seen(SeenFiles files) {
+        TrainedWith before = TrainedWith.of(lease.data());
+        TrainedWith after = before.and(files);
+        if (after.equals(before)) return;
+        var change = new Transaction();
+        after.saveIn(lease.data(), change);
+        write(name, lease, change);
     }
 
     public void reported(Report report) {

@@ -2,7 +2,9 @@ package io.mobula.tune.exec;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.run.progress.NamedMetric;
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.tune.Domain;
+import io.mobula.tune.SavedFolder;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.core.Phase;
 import io.mobula.tune.request.RequestSlots;
@@ -123,6 +125,17 @@ final class RequestHandler<C, M> {
                 : new SweepAnswer.NoTrialLeft("Sweep " + sweep + " has started all its trials");
     }
 
+    /** Saves what a task says about files, also after its trial's end. Returns false for any other action. */
+    boolean saveFiles(TaskId task, TrialCall call, SweepRequest.Action action) {
+        if (action instanceof SweepRequest.KeepFiles(Optional<SavedFolder> files)) {
+            if (journal != null && files.isPresent())
+                journal.writeFiles(task.trial(), task.run(), call.number(), files.get());
+            return true;
+        }
+        if (action instanceof SweepRequest.NoteFiles(SeenFiles files) && journal != null) journal.addSeen(files);
+        return action instanceof SweepRequest.NoteFiles;
+    }
+
     /** The trial must be running. */
     SweepAnswer act(int trial, SweepRequest.Action action) {
         var task = new TaskId(trial, records.state().trials().get(trial).run());
@@ -133,7 +146,8 @@ final class RequestHandler<C, M> {
                         ? accepted(trial)
                         : new SweepAnswer.Conflict("Sweep " + sweep
                                 + " is not saved, so it cannot keep the files of a trial. Add resume() to its tuner");
-            case SweepRequest.KeepFiles _ -> new Invalid("Only a task of sweep " + sweep + " can bring files");
+            case SweepRequest.KeepFiles _, SweepRequest.NoteFiles _ ->
+                new Invalid("Only a task of sweep " + sweep + " can bring files");
             case SweepRequest.Suggest(String name, Domain<?> domain) -> suggest(trial, name, domain);
             case SweepRequest.Tell tell -> tell(task, tell);
             case SweepRequest.Prune() -> {

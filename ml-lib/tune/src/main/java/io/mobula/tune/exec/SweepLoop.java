@@ -215,11 +215,12 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
     @Override
     public void requested(TaskId task, TrialCall call, SweepRequest.Action action) {
-        if (action instanceof SweepRequest.KeepFiles(Optional<SavedFolder> files)) {
-            running.replace(task, OptionalLong.empty());
-            if (journal != null && files.isPresent())
-                journal.writeFiles(task.trial(), task.run(), call.number(), files.get());
-            runner.reply(task, call, Optional.of("its code has ended"));
+        if (action instanceof SweepRequest.KeepFiles) running.replace(task, OptionalLong.empty());
+        if (requests.saveFiles(task, call, action)) {
+            runner.reply(
+                    task,
+                    call,
+                    Optional.of("its code has ended").filter(_ -> action instanceof SweepRequest.KeepFiles));
             return;
         }
         if (!isCurrent(task)) {

@@ -3,9 +3,6 @@ package io.mobula.tune.exec;
 /**
  * Identifies a call of a trial's task that waits for the sweep's reply.
  *
- * <p>Messages carry it as one {@linkplain #code number}, because trials of an earlier release may report to this sweep
- * (ADR 101).
- *
  * @param number from 1: the iteration of a report, or the number of a request within its task
  */
 public record TrialCall(Kind kind, int number) {
@@ -20,13 +17,5 @@ public record TrialCall(Kind kind, int number) {
 
     public static TrialCall request(int number) {
         return new TrialCall(Kind.REQUEST, number);
-    }
-
-    public static TrialCall ofCode(int code) {
-        return code < 0 ? request(-code) : report(code);
-    }
-
-    public int code() {
-        return kind == Kind.REQUEST ? -number : number;
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.tune.request;
 
+import io.mobula.run.reads.SeenFiles;
 import io.mobula.tune.Domain;
 import io.mobula.tune.SavedFolder;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public sealed interface SweepRequest {
 
     /** @param files empty before the task begins to save them. The sweep then waits for it, even after a stop */
     record KeepFiles(Optional<SavedFolder> files) implements Action {}
+
+    /** Tells a saved sweep which files the task has used. It may come after the trial's end. */
+    record NoteFiles(SeenFiles files) implements Action {}
 
     /** Asks whether the sweep can keep files. */
     record OpenFolder() implements Action {}

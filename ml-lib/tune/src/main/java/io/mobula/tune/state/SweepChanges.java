@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
@@ -115,10 +114,10 @@ public final class SweepChanges<C, M> {
     }
 
     private void compareTrainable(WorkFacts trainable) {
-        var differences = new IdentityHashMap<StoredFingerprint, List<String>>();
+        var differences = new HashMap<Integer, List<String>>();
         for (int trial : kept().toArray())
-            for (StoredFingerprint saved : trials.get(trial).ranWith)
-                affect(trial, differences.computeIfAbsent(saved, trainable::differencesFrom));
+            for (int work : trials.get(trial).ranWith)
+                affect(trial, differences.computeIfAbsent(work, _ -> trainable.differencesFrom(history.work(work))));
     }
 
     /** The text of the space is the same, but it does not show all that is within a choice. */

@@ -4,6 +4,8 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Values;
+import io.mobula.run.reads.SavedWork;
+import io.mobula.run.reads.WorkFiles;
 import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.SweepException;
@@ -36,6 +38,8 @@ public final class SweepHistory<C, M> {
     /** Precedes the number of a trial in the name of its checkpoint's slot. */
     static final String CHECKPOINT = "checkpoint/";
 
+    /** Precedes the number of a {@linkplain #work work} in the name of the slot with its {@link WorkFiles}. */
+    static final String FILES = "reads/";
     /** The slot with the {@linkplain SweepDefinition#limits limits} of the last start, if one of them has ended it. */
     static final String REACHED_LIMITS = "reached-limits";
 
@@ -80,7 +84,9 @@ public final class SweepHistory<C, M> {
     /** Whether a trial has continued from the checkpoint of another. */
     boolean hasCopies;
 
-    private Optional<StoredFingerprint> fingerprint = Optional.empty();
+    /** The fingerprint of each start that a program has made. A detached sweep continues the last one. */
+    final List<StoredFingerprint> works = new ArrayList<>();
+
     private final Set<SavedTrial<M>> withUnloaded = new LinkedHashSet<>();
     /** The trials before the last start afresh, until a trial changes. */
     private List<SavedTrial<M>> discarded = List.of();
@@ -126,8 +132,14 @@ public final class SweepHistory<C, M> {
     }
 
     /** The fingerprint of the last start's trainable; empty if only earlier releases have started the sweep. */
-    public Optional<StoredFingerprint> fingerprint() {
-        return fingerprint;
+    public Optional<SavedWork> lastWork() {
+        return works.isEmpty() ? Optional.empty() : Optional.of(work(works.size() - 1));
+    }
+
+    /** @param number counts the starts that a program has made, from 0 */
+    SavedWork work(int number) {
+        return new SavedWork(
+                works.get(number), data.get(FILES + number, WorkFiles.class).orElse(WorkFiles.NONE));
     }
 
     /** Names an option that differs, as the rest of a sentence about the sweep. */
@@ -259,15 +271,7 @@ public final class SweepHistory<C, M> {
     private void add(SweepEntry.Begun begun) {
         starts++;
         started.forEach(SavedTrial::reopen);
-        // The trials of an earlier release count as made by the first trainable that continues them.
-        if (fingerprint.isEmpty() && begun.fingerprint().isPresent())
-            for (SavedTrial<M> trial : started)
-                if (trial.hasResults()) trial.ranWith.add(begun.fingerprint().get());
-        if (begun.fingerprint().isPresent() && !begun.fingerprint().equals(fingerprint)) {
-            fingerprint = begun.fingerprint();
-            // Other code may ask for other parameters.
-            parameters.keySet().removeIf(trial -> !started.get(trial).hasResults());
-        }
+        begun.fingerprint().ifPresent(this::addWork);
         if (begun.afresh()) discardAll();
         Map<String, String> saved = new LinkedHashMap<>(begun.definition());
         repeats = Integer.parseInt(saved.computeIfAbsent(SweepDefinition.REPEATS, _ -> "1"));
@@ -280,6 +284,15 @@ public final class SweepHistory<C, M> {
         space = earlier.orElse(options.space);
         computed = List.of();
         trials = begun.trials();
+    }
+
+    private void addWork(StoredFingerprint fingerprint) {
+        // The trials of an earlier release count as made by the first trainable that continues them.
+        if (works.isEmpty()) for (SavedTrial<M> trial : started) if (trial.hasResults()) trial.ranWith.add(0);
+        // Other code may ask for other parameters.
+        if (works.isEmpty() || !works.getLast().equals(fingerprint))
+            parameters.keySet().removeIf(trial -> !started.get(trial).hasResults());
+        works.add(fingerprint);
     }
 
     private void discardAll() {
@@ -357,9 +370,8 @@ public final class SweepHistory<C, M> {
             boolean isNewResult = !change.reports().isEmpty()
                     || (trial.isFinished() && trial.scores.isEmpty())
                     || change.status().isFailure();
-            fingerprint
-                    .filter(now -> isNewResult && !trial.ranWith.contains(now))
-                    .ifPresent(trial.ranWith::add);
+            int work = works.size() - 1;
+            if (isNewResult && work >= 0 && !trial.ranWith.contains(work)) trial.ranWith.add(work);
         }
         entry.configs().forEach((trial, config) -> started.get(trial).config = Optional.of(config));
     }

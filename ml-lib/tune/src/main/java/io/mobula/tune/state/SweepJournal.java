@@ -6,6 +6,10 @@ import io.mobula.run.log.RunData;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.run.reads.SavedWork;
+import io.mobula.run.reads.SeenFiles;
+import io.mobula.run.reads.WorkFiles;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.Result;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.TrialStatus;
@@ -59,6 +63,11 @@ public final class SweepJournal<C, M> {
     private final List<Consumer<Transaction>> extras = new ArrayList<>();
 
     private final int start;
+    /** Empty if the present start has no fingerprint. */
+    private final Optional<String> slotOfFiles;
+
+    private WorkFiles workFiles;
+    private boolean hasNewFiles;
     private Trials written;
 
     /** Continues from a history that {@link #begin} has brought up to date. */
@@ -69,6 +78,8 @@ public final class SweepJournal<C, M> {
         this.lease = lease;
         this.start = history.starts;
         this.values = history.values;
+        this.slotOfFiles = history.lastWork().map(_ -> SweepHistory.FILES + (history.works.size() - 1));
+        this.workFiles = history.lastWork().map(SavedWork::files).orElse(WorkFiles.NONE);
         this.configFacts = new ConfigFacts<>(setup.mobula(), setup.options());
         Map<Integer, Checkpoint> checkpoints = history.loadCheckpoints();
         List<TrialState> started = new ArrayList<>();
@@ -92,14 +103,14 @@ public final class SweepJournal<C, M> {
     /**
      * Records that the sweep continues, and brings the history up to date.
      *
-     * @param fingerprint of the trainable; empty if it is that of the last start
+     * @param work the fingerprint of the trainable; empty if it is that of the last start
      */
     public static <C, M> void begin(
             SweepSetup<C, M> setup,
             RunLease lease,
             SweepHistory<C, M> history,
             Continuation<C, M> how,
-            Optional<StoredFingerprint> fingerprint) {
+            Optional<SavedWork> work) {
         Set<Integer> named = Set.copyOf(how.afresh() ? how.reused().values() : how.again());
         deleteCheckpoints(
                 setup,
@@ -112,7 +123,14 @@ public final class SweepJournal<C, M> {
         data.remove(change, SweepHistory.REACHED_LIMITS);
         data.remove(change, SweepHistory.GIVEN_UP);
         data.append(
-                change, new SweepEntry.Begun(history.definition, how.proposals().planned(), how.afresh(), fingerprint));
+                change,
+                new SweepEntry.Begun(
+                        history.definition, how.proposals().planned(), how.afresh(), work.map(SavedWork::facts)));
+        if (work.isPresent() && RecordJournal.of(data.storage()).writesSchemas())
+            data.put(
+                    change,
+                    SweepHistory.FILES + history.works.size(),
+                    work.get().files());
         if (!how.again().isEmpty()) data.append(change, new SweepEntry.Retried(how.again()));
         if (!how.reused().isEmpty()) {
             if (how.proposals().mustBeStored())
@@ -171,6 +189,15 @@ public final class SweepJournal<C, M> {
         var change = new Transaction();
         lease.data().put(change, TrialFiles.slot(start, trial, run, request), new RunData.OneValue(value));
         write(setup, lease, change);
+    }
+
+    /** Notes the files that a task has used. */
+    public void addSeen(SeenFiles seen) {
+        WorkFiles before = workFiles;
+        workFiles = before.and(seen);
+        if (hasNewFiles || slotOfFiles.isEmpty() || workFiles.equals(before)) return;
+        hasNewFiles = true;
+        addToNextWrite(change -> lease.data().put(change, slotOfFiles.get(), workFiles));
     }
 
     /** Notes that a trial has got another configuration. */
@@ -259,6 +286,7 @@ public final class SweepJournal<C, M> {
         written = state.trials();
         newConfigs.clear();
         extras.clear();
+        hasNewFiles = false;
         newCheckpoints.clear();
         deleteCheckpoints(setup, lease, droppedCheckpoints);
         droppedCheckpoints.clear();

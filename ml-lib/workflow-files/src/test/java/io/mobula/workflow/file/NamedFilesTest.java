@@ -208,7 +208,7 @@ class NamedFilesTest extends FileTests {
         Path file = write("w.yaml", """
                 name: w
                 steps:
-                  a: {command: [cat, %1$s/rate.txt], cache: 1d}
+                  a: {command: [cat, %1$s/rate.txt]}
                   b: {command: [cat, %1$s/gate.txt], after: a, retry: 0}
                 """.formatted(folder));
         assertEquals(1, command(() -> mobula, "run", file).exitCode());

@@ -1,112 +1,120 @@
 package io.mobula.workflow.library;
 
 import io.mobula.api.Mobula;
-import io.mobula.run.log.RunSummary;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.RunLease;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
+import io.mobula.run.reads.JavaPaths;
+import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.ReadCheck;
+import io.mobula.run.reads.SavedWork;
+import io.mobula.run.reads.WorkFiles;
+import io.mobula.run.reads.WorkWatch;
+import io.mobula.workflow.library.earlier.PathFacts;
 import java.io.Serializable;
-import java.util.HashSet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * The fingerprint of a trainable or a training loop: its code, its captured values, and the files that both name.
- */
+/** The fingerprint of a trainable or a training loop: its code, its captured values, and its files. */
 public final class WorkFacts {
-    /** The text of a captured path without contents. The work may write that file itself, so it never counts. */
-    static final String NO_INPUT = "no input";
 
-    /** Begins the name of the fact of a captured path. */
-    static final String PATH = "the path ";
-
-    private final StoredFingerprint fingerprint;
-    /** See {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}. */
-    private final StoredFingerprint earlierFiles;
-    /** The words for facts whose stored names must not depend on the compiler's options or show a text. */
-    private final Map<String, String> labels;
-    /** By the names of their facts. */
-    private final Map<String, CapturedFolder> folders;
-    /** When the saved work last ended, if that is known. */
-    private final OptionalLong endMillis;
-
-    WorkFacts(
-            StoredFingerprint fingerprint,
+    /**
+     * All that is known of the work besides its fingerprint.
+     *
+     * @param earlierFiles see {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}
+     * @param labels the words for facts whose stored names must not depend on the compiler's options
+     * @param paths the captured ones
+     */
+    record Source(
+            RunStorage storage,
             StoredFingerprint earlierFiles,
             Map<String, String> labels,
-            Map<String, CapturedFolder> folders,
-            OptionalLong endMillis) {
-        this.fingerprint = fingerprint;
-        this.earlierFiles = earlierFiles;
-        this.labels = labels;
-        this.folders = folders;
+            List<Path> paths,
+            JavaTexts texts) {}
+
+    private final SavedWork work;
+    private final Source source;
+    /** The last time at which the saved work may have written a file. */
+    private final long endMillis;
+
+    WorkFacts(SavedWork work, Source source, long endMillis) {
+        this.work = work;
+        this.source = source;
         this.endMillis = endMillis;
     }
 
     /** @param function the interface with the method that runs the work */
     public static WorkFacts of(Mobula mobula, Serializable work, Class<?> function) {
-        return new WorkReader(mobula, work.getClass().getClassLoader(), function).read(work);
+        return new WorkReader(mobula, work.getClass().getClassLoader()).read(work, function);
     }
 
-    public StoredFingerprint fingerprint() {
-        return fingerprint;
+    /** The texts for the {@link WorkWatch} of each task. Empty while a process of the cluster cannot take its news. */
+    public static Optional<JavaTexts> textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
+        RunStorage storage = RunStorage.of(mobula);
+        return storage.hasProtocol(WorkWatch.SINCE_PROTOCOL)
+                ? Optional.of(WorkCode.texts(storage, work, function))
+                : Optional.empty();
+    }
+
+    public SavedWork toSave() {
+        return work;
     }
 
     /** These facts, to be compared with those of a saved run. Find the run before a claim changes its state. */
     public WorkFacts against(Optional<FoundRun> saved) {
-        Optional<RunSummary> ended =
-                saved.map(FoundRun::whenFound).filter(run -> run.state().hasEnded());
-        return ended.map(run ->
-                        new WorkFacts(fingerprint, earlierFiles, labels, folders, OptionalLong.of(run.changedMillis())))
+        return saved.map(FoundRun::whenFound)
+                .filter(run -> run.state().hasEnded())
+                .map(run -> new WorkFacts(work, source, run.changedMillis() - RunLease.FILE_TICK_MILLIS))
                 .orElse(this);
     }
 
-    /** These facts for a later start. A captured path counts only if it had contents before, and has them now. */
-    public WorkFacts after(Optional<StoredFingerprint> lastStart) {
-        StoredFingerprint aligned = fingerprint;
-        for (Fact before : lastStart.orElse(StoredFingerprint.EMPTY).facts()) {
-            if (isOfEarlierForm(before)) aligned = aligned.with(before);
-            if (!before.name().startsWith(PATH)) continue;
-            for (Fact now : fingerprint.facts())
-                if (now.name().equals(before.name()) && !mayDiffer(before, now)) aligned = aligned.with(before);
-        }
-        return new WorkFacts(aligned, earlierFiles, labels, folders, endMillis);
+    /** These facts for a later start. */
+    public WorkFacts after(Optional<SavedWork> lastStart) {
+        if (lastStart.isEmpty()) return this;
+        StoredFingerprint before = lastStart.get().facts();
+        StoredFingerprint aligned = work.facts();
+        for (Fact fact : before.facts()) if (isOfEarlierForm(fact)) aligned = aligned.with(fact);
+        WorkFiles files = work.files()
+                .ignoring(PathFacts.of(before).withoutContents())
+                .after(lastStart.get().files(), aligned.equals(before), new ReadCheck(source.storage));
+        return new WorkFacts(new SavedWork(aligned, files), source, endMillis);
     }
 
     /** Whether the fact is of a file that has not changed since an earlier release stored it, or that no longer counts. */
     private boolean isOfEarlierForm(Fact before) {
-        return earlierFiles.facts().contains(before)
-                || (names(earlierFiles).contains(before.name())
-                        && !names(fingerprint).contains(before.name()));
-    }
-
-    private boolean mayDiffer(Fact before, Fact now) {
-        if (now.text().equals(NO_INPUT) || before.text().equals(NO_INPUT)) return false;
-        CapturedFolder folder = folders.get(now.name());
-        return folder == null || folder.differsFrom(before.text(), endMillis);
+        return source.earlierFiles.facts().contains(before)
+                || (names(source.earlierFiles).contains(before.name())
+                        && !names(work.facts()).contains(before.name()));
     }
 
     /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. */
-    public List<String> differencesFrom(StoredFingerprint earlier) {
-        // A captured path that comes or goes has changed a value too. A path in the code may have been missing.
-        Set<String> both = names(earlier);
-        both.retainAll(names(fingerprint));
-        Predicate<Fact> counts = fact -> !fact.name().startsWith(PATH) || both.contains(fact.name());
-        return labelled(fingerprint.only(counts)).differencesFrom(labelled(earlier.only(counts)));
+    public List<String> differencesFrom(SavedWork earlier) {
+        StoredFingerprint facts = earlier.facts().only(fact -> !PathFacts.isOne(fact));
+        var phrases = new ArrayList<>(labelled(work.facts()).differencesFrom(labelled(facts)));
+        phrases.addAll(earlier.files().changes(new ReadCheck(source.storage), endMillis));
+        if (!facts.equals(earlier.facts())) {
+            var paths = new LinkedHashSet<>(source.paths);
+            paths.addAll(new JavaPaths(source.texts).named());
+            phrases.addAll(PathFacts.of(earlier.facts()).changes(paths, source.storage, endMillis));
+        }
+        return phrases;
     }
 
     private static Set<String> names(StoredFingerprint fingerprint) {
-        return fingerprint.facts().stream().map(Fact::name).collect(Collectors.toCollection(HashSet::new));
+        return fingerprint.facts().stream().map(Fact::name).collect(Collectors.toSet());
     }
 
     private StoredFingerprint labelled(StoredFingerprint stored) {
         return new StoredFingerprint(stored.facts().stream()
                 .map(fact -> new Fact(
-                        fact.step(), labels.getOrDefault(fact.name(), fact.name()), fact.isCode(), fact.text()))
+                        fact.step(), source.labels.getOrDefault(fact.name(), fact.name()), fact.isCode(), fact.text()))
                 .toList());
     }
 

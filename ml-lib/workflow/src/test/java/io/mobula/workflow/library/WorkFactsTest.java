@@ -6,7 +6,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.exec.NamedParts;
-import io.mobula.run.log.StoredFingerprint;
+import io.mobula.run.reads.SavedWork;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +43,13 @@ class WorkFactsTest {
     void filesThatAnEarlierReleaseHasStoredAreComparedInItsForm() {
         Map<String, String> stored = Map.of("fit.py", "bytes 1", "README.md", "bytes 1");
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
-            StoredFingerprint saved = facts(mobula, stored, stored).fingerprint();
+            SavedWork saved = facts(mobula, stored, stored).toSave();
             WorkFacts otherReadme =
                     facts(mobula, Map.of("fit.py", "code 1"), Map.of("fit.py", "bytes 1", "README.md", "bytes 2"));
             WorkFacts otherCode =
                     facts(mobula, Map.of("fit.py", "code 2"), Map.of("fit.py", "bytes 2", "README.md", "bytes 1"));
 
-            assertEquals(saved, otherReadme.after(Optional.of(saved)).fingerprint());
+            assertEquals(saved, otherReadme.after(Optional.of(saved)).toSave());
             assertEquals(
                     List.of("fit.py has changed"),
                     otherCode.after(Optional.of(saved)).differencesFrom(saved));

@@ -1,0 +1,24 @@
+package io.mobula.api.spi;
+
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * Collects the files of the program's project that any process of this machine opens. The project has the files that would
+ * travel with the program. Thread safety: any thread.
+ */
+public interface ProjectWatch extends AutoCloseable {
+
+    /**
+     * The files that were opened, by their absolute paths.
+     *
+     * @param read the files that were not changed
+     * @param isComplete false if the project has too many folders, or if the kernel has dropped events
+     */
+    record Use(Set<Path> read, Set<Path> written, boolean isComplete) {}
+
+    Use soFar();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,122 @@
+package io.mobula.run.reads;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The paths that some {@link JavaTexts} name on this machine. Whether the work reads or writes them shows when it runs.
+ *
+ * <p>Thread safety: immutable once it is made.
+ */
+public final class JavaPaths {
+
+    private static final int MAX_FOLDERS = 20;
+    private static final int MAX_SETTINGS_BYTES = 20_000;
+
+    /** The computed parts of a concatenation, a format or a pattern. */
+    private static final Pattern COMPUTED = Pattern.compile("[\\x01\\x02*]+|%[-\\d.$]*[sdf]");
+
+    private static final Pattern NO_WORD = Pattern.compile("[^\\p{Alnum}_-]+");
+    private static final Pattern NO_PATH = Pattern.compile("[\\s\"'=:,<>\\[\\]{}]+");
+    private static final Set<String> SETTINGS =
+            Set.of(".cfg", ".conf", ".ini", ".json", ".properties", ".toml", ".xml", ".yaml", ".yml");
+
+    /** Such a word is more often the name of a column than that of the build's folder. */
+    private static final Set<String> OF_THE_BUILD = Set.of("build", "src", "target");
+
+    private final Set<Path> named = new LinkedHashSet<>();
+    private final Set<String> pieces = new LinkedHashSet<>();
+    /** The words of the texts that name no file as a whole. */
+    private final Set<String> words = new HashSet<>();
+    /** The suffixes of the files that texts name as a whole. */
+    private final Set<String> namedTypes = new HashSet<>();
+
+    public JavaPaths(JavaTexts texts) {
+        for (String text : texts.inCode()) {
+            add(text);
+            // A file that appears is a change too.
+            if (PathTexts.isFileName(text) || text.startsWith("/"))
+                if (!text.contains(" ") && !COMPUTED.matcher(text).find()) name(text);
+            Stream.of(System.getProperty(text), System.getenv(text))
+                    .filter(Objects::nonNull)
+                    .filter(JavaTexts::mayBePartOfPath)
+                    .forEach(this::add);
+        }
+        texts.inValues().forEach(this::add);
+        join();
+        for (Path path : List.copyOf(named)) if (SETTINGS.contains(FileTree.type(path))) addSettings(path.toFile());
+        // Whoever has the values names their absolute paths.
+        named.removeIf(path -> path.isAbsolute() && texts.inValues().contains(path.toString()));
+    }
+
+    public List<Path> named() {
+        return List.copyOf(named);
+    }
+
+    /** Whether a text may be a part of the file's name. */
+    boolean mentions(Path file) {
+        String type = FileTree.type(file);
+        return words.contains(type.equals(".") ? String.valueOf(file.getFileName()) : type.substring(1));
+    }
+
+    /** Whether a text looks like the end of a computed name, such as {@code .csv}. */
+    boolean mayCompute() {
+        return pieces.stream().anyMatch(piece -> piece.equals(PathTexts.type(piece)) && !piece.equals("."));
+    }
+
+    /** Whether a text names a file with the same suffix as a whole. */
+    boolean namesOtherOfType(Path file) {
+        return namedTypes.contains(FileTree.type(file));
+    }
+
+    private void add(String text) {
+        String[] parts = COMPUTED.split(text, -1);
+        for (String part : parts) if (!part.isBlank()) pieces.add(part);
+        var file = new File(parts.length == 1 ? text : parts[0].substring(0, parts[0].lastIndexOf('/') + 1));
+        if (file.isFile()) namedTypes.add(PathTexts.type(file.getName()));
+        else words.addAll(List.of(NO_WORD.split(text, 0)));
+        if (!file.getPath().isEmpty() && file.exists() && !OF_THE_BUILD.contains(text)) name(file.getPath());
+    }
+
+    /** Names what exists of each folder with each text. A folder that only leads to another one is not named itself. */
+    private void join() {
+        var folders = new ArrayList<File>();
+        for (String piece : pieces)
+            if (!piece.matches("[./]*") && new File(piece).isDirectory()) folders.add(new File(piece));
+        for (int i = 0; i < Math.min(folders.size(), MAX_FOLDERS); i++)
+            for (String piece : pieces) {
+                var inner = new File(folders.get(i), piece);
+                if (piece.matches("[./]*") || piece.startsWith("..") || !inner.exists()) continue;
+                name(inner.getPath());
+                if (!inner.isDirectory()) continue;
+                folders.add(inner);
+                PathTexts.parse(folders.get(i).getPath()).ifPresent(named::remove);
+            }
+    }
+
+    private void addSettings(File file) {
+        if (!file.isFile() || file.length() > MAX_SETTINGS_BYTES) return;
+        try {
+            for (String text : NO_PATH.split(new String(Files.readAllBytes(file.toPath()), UTF_8), 0))
+                if (JavaTexts.mayBePartOfPath(text) && (text.contains("/") || PathTexts.isFileName(text))) add(text);
+        } catch (IOException unreadable) {
+            namedTypes.clear(); // it may name any file
+        }
+    }
+
+    private void name(String path) {
+        PathTexts.parse(path).ifPresent(named::add);
+    }
+}

@@ -1,0 +1,66 @@
+package io.mobula.run.reads;
+
+import io.mobula.api.spi.ProjectWatch;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StepReads.Kind;
+import io.mobula.run.log.StepReads.Read;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The files of the project that Java work was seen to use. The kernel does not say who has opened a file, so the texts of
+ * the work decide in doubt (ADR 106).
+ *
+ * @param isLong whether the work may run for days, in which editors and backups open every file
+ */
+record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
+
+    /** Code counts by what it does, and the others change no result. */
+    private static final Pattern NO_DATA = Pattern.compile(
+            "(?i).*\\.(java|kts?|scala|class|jar|md|gradle|iml|segment|lock)|pom\\.xml|\\.git.*|(readme|licen[cs]e).*");
+
+    /** Empty if this system cannot tell which files are opened. */
+    static Optional<ProjectReads> begin(RunStorage storage, JavaPaths paths, boolean isLong) {
+        try {
+            return storage.watchProject().map(watch -> new ProjectReads(watch, paths, isLong));
+        } catch (LinkageError earlierRelease) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * The reads, which still lack their digests.
+     *
+     * @param isNamed takes an absolute path, and says whether the rules for named paths hold for it
+     */
+    StepReads soFar(Predicate<Path> isNamed) {
+        ProjectWatch.Use use = watch.soFar();
+        Predicate<Path> mayCount =
+                file -> !NO_DATA.matcher(String.valueOf(file.getFileName())).matches()
+                        && !isNamed.test(file)
+                        && Files.isRegularFile(file);
+        var reads = new ArrayList<Read>();
+        for (Path file : use.read().stream().sorted().toList())
+            if (mayBeReadByWork(file) && mayCount.test(file))
+                reads.add(NamedPath.read(Kind.CONTENTS, relative(file).toString()));
+        for (Path file : use.written().stream().sorted().toList())
+            if (paths.mentions(file) && mayCount.test(file)) reads.add(NamedPath.written(relative(file)));
+        return new StepReads(reads, use.isComplete() ? List.of() : List.of("some of the files in its large project"));
+    }
+
+    /** A step that names its own table has not read the tables of the steps beside it. */
+    private boolean mayBeReadByWork(Path file) {
+        return paths.mentions(file) || (!isLong && !FileTree.type(file).equals(".") && !paths.namesOtherOfType(file));
+    }
+
+    /** Each node has the project at another path. */
+    private static Path relative(Path file) {
+        return Path.of("").toAbsolutePath().relativize(file);
+    }
+}

@@ -1,0 +1,93 @@
+package io.mobula.folders;
+
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.ProgramRoot;
+import io.mobula.api.spi.ProjectWatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A {@link ProjectWatch} by Linux's inotify. The {@link WatchedProject} outlasts it, so that a short step need not read the
+ * project's folders.
+ *
+ * <p>Thread safety: any thread. The class is the lock of all state.
+ */
+public final class ProjectUse implements ProjectWatch {
+
+    private static final int MAX_FILES = 100_000;
+    private static final Set<ProjectUse> OPEN = new HashSet<>();
+
+    private static Optional<WatchedProject> project = Optional.empty();
+    /** The one from which the project was found. An executor changes it for each program. */
+    private static Path workingFolder = Path.of("");
+
+    private final long beginMillis = System.currentTimeMillis();
+    private final Set<Path> opened = new HashSet<>();
+    private final Set<Path> written = new HashSet<>();
+    private boolean isComplete = true;
+
+    private ProjectUse() {}
+
+    /**
+     * Empty on other systems, and at the kernel's limits.
+     *
+     * @param copy empty if this process has no copy of the program's folder
+     */
+    public static synchronized Optional<ProjectWatch> watch(Optional<ProgramFiles.Copy> copy) {
+        if (!OpenedFiles.isPossible()) return Optional.empty();
+        drain();
+        try {
+            Path working = Path.of("").toAbsolutePath();
+            if (!working.equals(workingFolder)
+                    || project.filter(WatchedProject::isCurrent).isEmpty()) {
+                Path top = copy.isPresent() ? copy.get().folder() : ProgramRoot.of(Optional.empty(), working, working);
+                project.ifPresent(WatchedProject::close);
+                project = WatchedProject.at(top);
+                workingFolder = working;
+            }
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+        if (project.isEmpty()) return Optional.empty();
+        var use = new ProjectUse();
+        OPEN.add(use);
+        return Optional.of(use);
+    }
+
+    private static void drain() {
+        project.ifPresent(watched -> {
+            watched.drain((file, isWritten) -> OPEN.forEach(use -> use.note(file, isWritten)));
+            if (!watched.isComplete()) OPEN.forEach(use -> use.isComplete = false);
+        });
+    }
+
+    private void note(Path file, boolean isWritten) {
+        if (opened.size() + written.size() >= MAX_FILES) isComplete = false;
+        else (isWritten ? written : opened).add(file);
+    }
+
+    @Override
+    public Use soFar() {
+        synchronized (ProjectUse.class) {
+            drain();
+            long nowMillis = System.currentTimeMillis();
+            // A file that is still open for writing has had no event.
+            for (Path file : opened) {
+                long changedMillis = file.toFile().lastModified();
+                if (changedMillis > beginMillis && changedMillis <= nowMillis) written.add(file);
+            }
+            opened.removeAll(written);
+            return new Use(Set.copyOf(opened), Set.copyOf(written), isComplete);
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (ProjectUse.class) {
+            OPEN.remove(this);
+        }
+    }
+}
