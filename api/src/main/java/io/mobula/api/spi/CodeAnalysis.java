@@ -3,8 +3,6 @@ package io.mobula.api.spi;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Follows the code of a body through the class files of its program. The module {@code mobula-bytecode} implements it.
@@ -29,13 +27,7 @@ public interface CodeAnalysis {
     List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses);
 
     /** See {@link FileUse}. */
-    default FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
-        return new FileUse(
-                texts(owner, code, objectClasses).stream()
-                        .filter(text -> text.contains("/") || text.contains("."))
-                        .collect(Collectors.toSet()),
-                Set.of());
-    }
+    FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses);
 
     SetUse setUse(Class<?> owner, BodyCode code);
 

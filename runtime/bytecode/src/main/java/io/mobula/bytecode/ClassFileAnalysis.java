@@ -2,11 +2,14 @@ package io.mobula.bytecode;
 
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
+import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.SetUse;
 import io.mobula.api.spi.UsedCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The entry to this module, which the API finds as a service. */
 public final class ClassFileAnalysis implements CodeAnalysis {
@@ -33,6 +36,15 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     @Override
     public List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.texts(owner, code, objectClasses);
+    }
+
+    @Override
+    public FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
+        return new FileUse(
+                texts(owner, code, objectClasses).stream()
+                        .filter(text -> text.contains("/") || text.contains("."))
+                        .collect(Collectors.toSet()),
+                Set.of());
     }
 
     @Override
