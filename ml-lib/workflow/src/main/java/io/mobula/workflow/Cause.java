@@ -40,8 +40,7 @@ public record Cause(Kind kind, String source, List<String> files, Map<String, St
     }
 
     static Cause of(StoredCause stored) {
-        // The interval differs in each run, and must not reach the cache keys of steps that read only the cause.
-        var details = new TreeMap<>(stored.withoutInterval().details());
+        var details = new TreeMap<>(stored.details());
         // Steps take a cause as an argument, so without this detail their cached results would count as changed.
         if (stored.slice().isPresent())
             details.put("slice", String.join("\n", StoredSlice.of(stored).lines()));

@@ -76,7 +76,8 @@ record StepSnapshot(
                 return Optional.of(Instant.ofEpochMilli(failed.retryAtMillis().orElseThrow()));
             if (poll.isPresent()) return poll.get().nextCheck();
             if (view.state() == StepView.State.WAITING && history.kind() == StepKind.SLEEP)
-                return Optional.of(Instant.ofEpochMilli(history.began().step().endMillis()));
+                return Optional.of(
+                        Instant.ofEpochMilli(history.began().step().endMillis().orElseThrow()));
             return Optional.empty();
         }
     }

@@ -59,7 +59,8 @@ public record StoredSlice(List<String> upTo, List<String> from, List<String> onl
     public StoredCause addTo(StoredCause cause) {
         if (isWhole()) return cause;
         var part = new StoredCause.Slice(upTo, from, only, isMissingOnly);
-        return new StoredCause(cause.kind(), cause.source(), cause.files(), cause.details(), Optional.of(part));
+        return new StoredCause(
+                cause.kind(), cause.source(), cause.files(), cause.details(), Optional.of(part), cause.interval());
     }
 
     /** Describes the slice to people, one part a line. */

@@ -70,8 +70,8 @@ final class DefinitionFormats {
     private static final Format SHARED_ENTRY =
             positional(text(1), number(2), number(3), field(4, CACHE_ENTRY), list(5, ASSET_VERSION));
 
-    private static final Format CAUSE = positional(
-            Layout.of(text(1), text(2), list(3, TEXT), map(4, TEXT)).disguised(SliceLines::reveal, SliceLines::hide));
+    private static final Format CAUSE = positional(Layout.of(text(1), text(2), list(3, TEXT), map(4, TEXT))
+            .disguised(CauseDetails::revealSlice, CauseDetails::hideSlice));
 
     static final Map<Integer, Format> ALL = Map.ofEntries(
             entry(20, REGISTRATION),

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The facts that earlier releases kept in the text of a step's detail: arguments, marks, tickets and versions of assets. */
+/** The facts that earlier releases kept in the text of a step's detail: arguments, marks, tickets, versions of assets and ends. */
 final class StepDetails {
     private static final int KIND = 1;
     private static final int DETAIL = 3;
@@ -17,6 +17,7 @@ final class StepDetails {
     private static final int TICKET = 6;
     private static final int ASSET_VERSIONS = 7;
     private static final int MARK = 8;
+    private static final int END_MILLIS = 9;
 
     private static final int TASK = 0;
     private static final int UNDO = 1;
@@ -67,6 +68,17 @@ final class StepDetails {
         }
         if (step.has(ARGUMENTS)) detail += BEFORE_ARGUMENTS + argumentsText(step.message(ARGUMENTS));
         return step.remove(DETAIL).add(DETAIL, detail);
+    }
+
+    /** The detail of a sleep or a time limit was the number of its end. */
+    static Fields revealEnd(Fields step) {
+        String detail = step.text(DETAIL);
+        if (!step.has(END_MILLIS) && !detail.isEmpty()) step.add(END_MILLIS, Long.parseLong(detail));
+        return step.remove(DETAIL);
+    }
+
+    static Fields repeatEnd(Fields step) {
+        return step.has(END_MILLIS) ? step.remove(DETAIL).add(DETAIL, Long.toString(step.number(END_MILLIS))) : step;
     }
 
     /** The arguments were digests in base 36 between commas: that of the recipe, that of the order, and one for each value. */

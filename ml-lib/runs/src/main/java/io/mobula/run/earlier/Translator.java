@@ -1,6 +1,7 @@
 package io.mobula.run.earlier;
 
 import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
@@ -35,5 +36,25 @@ public final class Translator implements EarlierRecords {
         var _ = in.varint();
         Format format = formatOf(in.smallVarint());
         return format == null ? current : format.writer().apply(Fields.read(in));
+    }
+
+    @Override
+    public byte[] reveal(MovedFact fact, byte[] message) {
+        Fields fields = Fields.of(message);
+        return (switch (fact) {
+                    case INTERVAL_AMONG_DETAILS -> CauseDetails.revealInterval(fields);
+                    case END_AS_DETAIL -> StepDetails.revealEnd(fields);
+                })
+                .toBytes();
+    }
+
+    @Override
+    public byte[] repeat(MovedFact fact, byte[] message) {
+        Fields fields = Fields.of(message);
+        return (switch (fact) {
+                    case INTERVAL_AMONG_DETAILS -> CauseDetails.repeatInterval(fields);
+                    case END_AS_DETAIL -> StepDetails.repeatEnd(fields);
+                })
+                .toBytes();
     }
 }

@@ -36,14 +36,17 @@ final class Guards {
         if (onlyReplays(scope, path)) return body.apply(scope);
         StepHistory entry = scope.open(
                 path,
-                StepKind.LIMIT,
-                RunEvent.Step.detailOfEnd(scope.run.now() + limit.get().toMillis()));
+                RunEvent.Step.until(
+                        StepKind.LIMIT, scope.run.now() + limit.get().toMillis()));
         if (entry.hasSucceeded()) return body.apply(scope);
 
         var cancellation = new Cancellation();
         CompletableFuture<Boolean> timer = entry.hasEnded()
                 ? CompletableFuture.completedFuture(true)
-                : scope.run.services.timers().at(entry.began().step().endMillis());
+                : scope.run
+                        .services
+                        .timers()
+                        .at(entry.began().step().endMillis().orElseThrow());
         CompletableFuture<Void> expired = timer.thenRun(() -> {
             if (!entry.hasEnded()) scope.fail(Failure.timedOut(path, limit.get()));
             cancellation.cancel();

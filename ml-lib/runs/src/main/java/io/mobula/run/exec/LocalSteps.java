@@ -42,10 +42,10 @@ public final class LocalSteps {
 
     /** A sleep that has begun keeps its recorded end. */
     public static void sleepUntil(Scope scope, String path, long endMillis) {
-        StepHistory step = scope.open(path, StepKind.SLEEP, RunEvent.Step.detailOfEnd(endMillis));
+        StepHistory step = scope.open(path, RunEvent.Step.until(StepKind.SLEEP, endMillis));
         if (step.hasEnded()) Scope.result(step);
         else if (scope.lookAhead != null) scope.run.replay.standIns.pass(scope);
-        else if (scope.awaitTime(step.began().step().endMillis()))
+        else if (scope.awaitTime(step.began().step().endMillis().orElseThrow()))
             scope.run.writer.append(scope.success(path, Value.NOTHING));
         else throw scope.fail(Failure.cancelled(path));
     }

@@ -2,6 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
 import io.mobula.run.record.Field;
+import io.mobula.run.record.MovedFact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ public sealed interface RunEvent {
      * @param ticket present for the kind {@link StepKind#POOL}
      * @param assetVersions in the entry with the assets that a step has read or made, the version of each
      * @param mark present if a person has ended the step without running it
+     * @param endMillis present for a sleep or a time limit
      */
     record Step(
             @Field(1) StepKind kind,
@@ -36,9 +38,20 @@ public sealed interface RunEvent {
             @Field(5) Optional<StepArguments> arguments,
             @Field(6) Optional<PoolTicket> ticket,
             @Field(7) Map<String, String> assetVersions,
-            @Field(8) Optional<RunCommand.Mark.As> mark) {
+            @Field(8) Optional<RunCommand.Mark.As> mark,
+            @Field(9) OptionalLong endMillis)
+            implements MovedFact.Owner {
         public Step(StepKind kind, long codeHash, String detail, int repeats, Optional<StepArguments> arguments) {
-            this(kind, codeHash, detail, repeats, arguments, Optional.empty(), Map.of(), Optional.empty());
+            this(
+                    kind,
+                    codeHash,
+                    detail,
+                    repeats,
+                    arguments,
+                    Optional.empty(),
+                    Map.of(),
+                    Optional.empty(),
+                    OptionalLong.empty());
         }
 
         public Step(StepKind kind, long codeHash, String detail, int repeats) {
@@ -46,7 +59,7 @@ public sealed interface RunEvent {
         }
 
         public Step withRepeats(int count) {
-            return new Step(kind, codeHash, detail, count, arguments, ticket, assetVersions, mark);
+            return new Step(kind, codeHash, detail, count, arguments, ticket, assetVersions, mark, endMillis);
         }
 
         public Step endedBy(RunCommand.Mark command) {
@@ -58,7 +71,8 @@ public sealed interface RunEvent {
                     arguments,
                     ticket,
                     assetVersions,
-                    Optional.of(command.as()));
+                    Optional.of(command.as()),
+                    endMillis);
         }
 
         public static Step ofPool(PoolTicket ticket) {
@@ -70,7 +84,8 @@ public sealed interface RunEvent {
                     Optional.empty(),
                     Optional.of(ticket),
                     Map.of(),
-                    Optional.empty());
+                    Optional.empty(),
+                    OptionalLong.empty());
         }
 
         public static Step ofAssets(Map<String, String> versions) {
@@ -82,17 +97,29 @@ public sealed interface RunEvent {
                     Optional.empty(),
                     Optional.empty(),
                     new TreeMap<>(versions),
-                    Optional.empty());
+                    Optional.empty(),
+                    OptionalLong.empty());
         }
 
-        /** The detail of a sleep or a time limit. Earlier releases read the end from there (ADR 101). */
-        public static String detailOfEnd(long endMillis) {
-            return Long.toString(endMillis);
+        /** A sleep or a time limit. */
+        public static Step until(StepKind kind, long endMillis) {
+            return new Step(
+                    kind,
+                    0,
+                    "",
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(),
+                    Optional.empty(),
+                    OptionalLong.of(endMillis));
         }
 
-        /** When a sleep or a time limit ends. Only for these kinds. */
-        public long endMillis() {
-            return Long.parseLong(detail);
+        @Override
+        public Optional<MovedFact> movedFact() {
+            return kind == StepKind.SLEEP || kind == StepKind.LIMIT
+                    ? Optional.of(MovedFact.END_AS_DETAIL)
+                    : Optional.empty();
         }
 
         /** A step without a body. */

@@ -3,10 +3,10 @@ package io.mobula.run.log;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.record.Field;
+import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,9 @@ public record StoredCause(
         @Field(2) String source,
         @Field(3) List<String> files,
         @Field(4) Map<String, String> details,
-        @Field(5) Optional<Slice> slice) {
+        @Field(5) Optional<Slice> slice,
+        @Field(6) Optional<StoredInterval> interval)
+        implements MovedFact.Owner {
     /** The part of a graph that the run executes; the public {@code Slice} explains the components. */
     public record Slice(
             @Field(1) List<String> upTo,
@@ -43,17 +45,20 @@ public record StoredCause(
 
     private static final String CHAIN = "chain";
 
-    // The interval is among the details, where earlier releases read it or skip it (ADR 101).
-    private static final String INTERVAL_START = "interval-start";
-    private static final String INTERVAL_END = "interval-end";
-
     public StoredCause {
         details = new TreeMap<>(details);
     }
 
     /** The cause of a run of all steps. */
     public StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
-        this(kind, source, files, details, Optional.empty());
+        this(kind, source, files, details, Optional.empty(), Optional.empty());
+    }
+
+    @Override
+    public Optional<MovedFact> movedFact() {
+        return interval.isEmpty() && details.isEmpty()
+                ? Optional.empty()
+                : Optional.of(MovedFact.INTERVAL_AMONG_DETAILS);
     }
 
     /**
@@ -79,31 +84,12 @@ public record StoredCause(
     public StoredCause in(Optional<ZoneId> zone) {
         var more = new TreeMap<>(details);
         zone.ifPresent(known -> more.put(ZONE, known.getId()));
-        return new StoredCause(kind, source, files, more, slice);
+        return new StoredCause(kind, source, files, more, slice, interval);
     }
 
     /** Gives the run an interval, unless the cause has one. */
-    public StoredCause covering(Optional<StoredInterval> interval) {
-        var more = new TreeMap<>(details);
-        interval.ifPresent(known -> {
-            more.putIfAbsent(INTERVAL_START, known.start().toString());
-            more.putIfAbsent(INTERVAL_END, known.end().toString());
-        });
-        return new StoredCause(kind, source, files, more, slice);
-    }
-
-    public Optional<StoredInterval> interval() {
-        String start = details.get(INTERVAL_START);
-        String end = details.get(INTERVAL_END);
-        if (start == null || end == null) return Optional.empty();
-        return Optional.of(new StoredInterval(ZonedDateTime.parse(start), ZonedDateTime.parse(end)));
-    }
-
-    public StoredCause withoutInterval() {
-        var fewer = new TreeMap<>(details);
-        fewer.remove(INTERVAL_START);
-        fewer.remove(INTERVAL_END);
-        return new StoredCause(kind, source, files, fewer, slice);
+    public StoredCause covering(Optional<StoredInterval> other) {
+        return new StoredCause(kind, source, files, details, slice, interval.or(() -> other));
     }
 
     /** Saves the cause as bytes, so that it can be read without any program's classes. */

@@ -3,8 +3,9 @@ package io.mobula.run.record;
 import java.util.ServiceLoader;
 
 /**
- * Translates between today's records and those of the releases up to {@code f9ca2fbd}, which had no schemas. It is found
- * as a service, so that no other code depends on those formats, and is loaded only if they occur.
+ * Translates between today's records and those of the releases up to {@code f9ca2fbd}, which had no schemas, and
+ * knows each {@link MovedFact}. It is found as a service, so that no other code depends on those formats, and is
+ * loaded only if they occur.
  */
 public interface EarlierRecords {
     /** The protocol version from which all nodes read records with a schema. */
@@ -31,4 +32,10 @@ public interface EarlierRecords {
 
     /** The record as {@code f9ca2fbd} reads it. Other bytes, and kinds which that release lacks, stay as they are. */
     byte[] toEarlier(byte[] current);
+
+    /** {@link MovedFact#reveal} for the fields of a message. */
+    byte[] reveal(MovedFact fact, byte[] message);
+
+    /** {@link MovedFact#addTo} for the fields of a message. */
+    byte[] repeat(MovedFact fact, byte[] message);
 }

@@ -116,7 +116,7 @@ public record StepView(String path, State state, int attempts, long startedMilli
 
     private static String awaited(RunEvent.Step step) {
         return switch (step.kind()) {
-            case SLEEP -> "until " + time(step.endMillis());
+            case SLEEP -> "until " + time(step.endMillis().orElseThrow());
             case SIGNAL -> "for signal " + step.detail();
             case POOL -> "for pool " + step.detail();
             case TASK, UNDO, VALUE, LIMIT, SKIPPED -> "";

@@ -71,7 +71,7 @@ class StepDifferenceTest {
                         .ofKind());
         assertEquals(
                 Optional.empty(),
-                new StepDifference(Step.local(StepKind.SLEEP, "100"), Step.local(StepKind.SLEEP, "200")).ofKind());
+                new StepDifference(Step.until(StepKind.SLEEP, 100), Step.until(StepKind.SLEEP, 200)).ofKind());
     }
 
     /** A run stores this name when a retry accepts the change, and each later release must find it again. */

@@ -1,39 +1,80 @@
 package io.mobula.run.log;
 
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
+import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.MovedFact;
+import io.mobula.run.record.RecordCodec;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/** The bytes that begin with 02 are those of release {@code bab90e384}. */
 class StoredTimesTest {
-    @Test
-    void anIntervalKeepsItsReleasedDetails() {
-        var start = ZonedDateTime.of(2026, 3, 1, 0, 0, 0, 0, ZoneId.of("Europe/Berlin"));
-        var interval = Optional.of(new StoredInterval(start, start.plusDays(1)));
-        var released = new StoredCause(
-                "NONE",
-                "",
-                List.of(),
-                Map.of(
-                        "interval-start", "2026-03-01T00:00+01:00[Europe/Berlin]",
-                        "interval-end", "2026-03-02T00:00+01:00[Europe/Berlin]"));
-        assertEquals(released, StoredCause.NONE.covering(interval));
-        assertEquals(interval, released.interval());
-        assertEquals(
-                interval,
-                StoredCause.ofRun("next", "a-1", "succeeded", released).interval());
-        assertEquals(StoredCause.NONE, released.withoutInterval());
+    private static final ZonedDateTime START = ZonedDateTime.of(2026, 3, 1, 0, 0, 0, 0, ZoneId.of("Europe/Berlin"));
+    private static final StoredCause CAUSE = covering(START);
+    private static final long END_MILLIS = 1_772_319_600_000L;
+    private static final String END_TEXT = "0d31373732333139363030303030";
+
+    private static StoredCause covering(ZonedDateTime start) {
+        return StoredCause.NONE.covering(Optional.of(new StoredInterval(start, start.plusDays(1))));
+    }
+
+    private static String hex(Object record) {
+        return HexFormat.of().formatHex(RecordCodec.bytes(record));
     }
 
     @Test
-    void theEndOfASleepKeepsItsReleasedDetail() {
-        assertEquals("1772319600000", RunEvent.Step.detailOfEnd(1_772_319_600_000L));
+    void anIntervalWasTwoDetailsWhichAreStillWritten() {
+        String released = "021e0a044e4f4e45"
+                + "22350a0c696e74657276616c2d656e641225"
+                + "323032362d30332d30325430303a30302b30313a30305b4575726f70652f4265726c696e5d"
+                + "22370a0e696e74657276616c2d73746172741225"
+                + "323032362d30332d30315430303a30302b30313a30305b4575726f70652f4265726c696e5d";
+        assertReads(released, CAUSE);
+        assertEquals(Map.of(), CAUSE.details());
+        assertTrue(hex(CAUSE).startsWith(released + "32"), hex(CAUSE));
+    }
+
+    @Test
+    void anIntervalKeepsItsZoneAndOffsetInEveryFormat() {
+        for (String time : List.of("1969-12-31T23:59:59.5Z", "2026-10-25T02:30+01:00[Europe/Berlin]")) {
+            StoredCause cause = covering(ZonedDateTime.parse(time));
+            byte[] today = RecordCodec.bytes(cause);
+            assertEquals(cause, RecordCodec.read(today, StoredCause.class));
+            assertEquals(cause, RecordCodec.read(EarlierRecords.get().toEarlier(today), StoredCause.class));
+        }
+    }
+
+    @Test
+    void theFieldCountsIfTheDetailsDiffer() {
+        MovedFact fact = MovedFact.INTERVAL_AMONG_DETAILS;
+        Map<String, String> other = fact.addTo(covering(START.plusYears(1))).details();
         assertEquals(
-                1_772_319_600_000L,
-                RunEvent.Step.local(StepKind.SLEEP, "1772319600000").endMillis());
+                CAUSE, fact.reveal(new StoredCause("NONE", "", List.of(), other, Optional.empty(), CAUSE.interval())));
+    }
+
+    @Test
+    void aRunThatFollowsAnotherKeepsItsInterval() {
+        assertEquals(
+                CAUSE.interval(),
+                StoredCause.ofRun("next", "a-1", "succeeded", CAUSE).interval());
+    }
+
+    @Test
+    void theEndOfASleepOrALimitWasItsDetailWhichIsStillWritten() {
+        Map.of(StepKind.SLEEP, "02", StepKind.LIMIT, "05").forEach((kind, number) -> {
+            var events = EventBatch.of(new RunEvent.Began("a", RunEvent.Step.until(kind, END_MILLIS), 0, 1, 4));
+            assertReads("02040a1c0a1a0a01611211 08" + number + "1a" + END_TEXT + "20012804", events);
+            assertTranslates("01 0161 01" + number + "00" + END_TEXT + "00 00 01 04", events);
+            assertTrue(hex(events).contains("1a" + END_TEXT + "48"), hex(events));
+        });
     }
 }

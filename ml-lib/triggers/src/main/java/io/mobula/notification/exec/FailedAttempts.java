@@ -61,7 +61,7 @@ final class FailedAttempts {
                 pause,
                 block,
                 pause.atMillis(),
-                describe("An attempt", pause.step().endMillis()) + cause);
+                describe("An attempt", pause.step().endMillis().orElseThrow()) + cause);
     }
 
     private static String describe(String attempt, long nextMillis) {

@@ -86,7 +86,10 @@ final class RunProgress {
         switch (began.step().kind()) {
             case TASK, UNDO -> begin(began, began.attempt() == 1 ? started(began) : "attempt " + began.attempt());
             case SLEEP ->
-                begin(began, "sleeps until " + Instant.ofEpochMilli(began.step().endMillis()));
+                begin(
+                        began,
+                        "sleeps until "
+                                + Instant.ofEpochMilli(began.step().endMillis().orElseThrow()));
             case SIGNAL -> begin(began, "waits for " + run.runs("signal", detail, "JSON"));
             case POOL -> say(began, "asks for a slot of pool " + detail);
             case SKIPPED -> say(began, "skipped: " + detail);
