@@ -97,8 +97,7 @@ record RunComparer(RunCopy run, DryRun.Outcome outcome, Values values) {
             case Ending.Succeeded _ -> false;
             case Ending.Failed(Failure recorded, var _)
             when recorded.reason() != Failure.Reason.CANCELLED ->
-                recorded.step().equals(failure.step())
-                        && recorded.thrown().types().equals(failure.thrown().types());
+                recorded.step().equals(failure.step()) && recorded.thrown().isLike(failure.thrown());
             case null, default ->
                 failure.reason() != Failure.Reason.THREW
                         || outcome.reached().stream()

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.runs;
 
+import io.mobula.run.log.Failure;
 import io.mobula.run.log.ShortText;
 import io.mobula.run.view.CommandExits;
 import java.util.List;
@@ -13,12 +14,13 @@ final class ErrorLines {
 
     private ErrorLines() {}
 
-    /** The last line that is not indented, as the frames of a stack are. For a command, only its own output. */
-    static String last(String message) {
-        return CommandExits.withoutExit(lastUnindented(message));
+    /** The last line of a failure's message. For a command, only its own output. */
+    static String last(String message, Failure failure) {
+        return CommandExits.withoutExit(last(message), failure);
     }
 
-    private static String lastUnindented(String message) {
+    /** The last line that is not indented, as the frames of a stack are. */
+    static String last(String message) {
         List<String> lines = message.lines()
                 .filter(line -> !line.isBlank() && !Character.isWhitespace(line.charAt(0)))
                 .toList();
@@ -32,11 +34,17 @@ final class ErrorLines {
         return note.substring(0, start) + last(note.substring(start));
     }
 
+    /** Like {@link #ofRun(String)}, without the class of Mobula's own exception and a command's exit code. */
+    static String ofRun(Failure failure) {
+        String line = last(abridge(OwnFailures.message(failure)), failure);
+        return new Failure(failure.step(), failure.reason(), line).describe();
+    }
+
     /** Shortens a long message to its beginning and its last line. */
     static String abridge(String message) {
         if (message.length() <= MAX_CHARS) return message;
         String first = message.lines().findFirst().orElseThrow();
-        String last = lastUnindented(message);
+        String last = last(message);
         boolean hasLostItsEnd = message.endsWith("…");
         if (hasLostItsEnd || first.strip().equals(last)) return ShortText.of(first, MAX_CHARS);
         return ShortText.of(first, MAX_CHARS) + "\n…\n" + ShortText.of(last, MAX_CHARS);

@@ -18,7 +18,7 @@ record FailureJson(
                 Texts.word(failure.reason()),
                 failure.message(),
                 OwnFailures.plainMessage(failure),
-                ErrorLines.last(ErrorLines.abridge(OwnFailures.message(failure))),
+                ErrorLines.last(ErrorLines.abridge(OwnFailures.message(failure)), failure),
                 Texts.unlessEmpty(failure.thrown().stack()));
     }
 }

@@ -124,8 +124,16 @@ record IndexedStep(
             case RunEvent.Succeeded end -> new RunEvent.Succeeded(path, Value.NOTHING, end.cached(), end.atMillis());
             case RunEvent.Failed end -> {
                 String message = ErrorLines.abridge(OwnFailures.message(end.failure()));
+                Failure.Thrown exit = end.failure()
+                        .thrown()
+                        .exit()
+                        .map(Failure.Thrown.NONE::with)
+                        .orElse(Failure.Thrown.NONE);
                 yield new RunEvent.Failed(
-                        path, new Failure(path, end.failure().reason(), message), end.retryAtMillis(), end.atMillis());
+                        path,
+                        new Failure(path, end.failure().reason(), message, exit),
+                        end.retryAtMillis(),
+                        end.atMillis());
             }
             default -> event;
         };

@@ -23,8 +23,7 @@ final class RunErrors {
         if (!OwnFailures.mentionsGeneralClass(line)) return line;
         String error = known.get(run)
                 .orElseGet(() -> store.ending(run.id()).orElse(null) instanceof Ending.Failed(Failure why, var _)
-                        ? ErrorLines.ofRun(ErrorLines.abridge(
-                                new Failure(why.step(), why.reason(), OwnFailures.message(why)).describe()))
+                        ? ErrorLines.ofRun(why)
                         : line);
         known.put(run, error);
         return error;

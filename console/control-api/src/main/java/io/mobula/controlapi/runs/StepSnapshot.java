@@ -66,7 +66,11 @@ record StepSnapshot(
 
         /** The last line of the error, if the step has failed. */
         Optional<String> error() {
-            return view.state() == StepView.State.FAILED ? Optional.of(ErrorLines.last(view.note())) : Optional.empty();
+            if (view.state() != StepView.State.FAILED) return Optional.empty();
+            return Optional.of(step.history()
+                    .failure()
+                    .map(failure -> ErrorLines.last(view.note(), failure))
+                    .orElseGet(() -> ErrorLines.last(view.note())));
         }
 
         /** The end of a sleep, or the time of the next attempt or check. */

@@ -11,6 +11,8 @@ import io.mobula.credential.Role;
 import io.mobula.notification.Channel;
 import io.mobula.notification.Notification;
 import io.mobula.notification.Notifications;
+import io.mobula.run.log.CommandExit;
+import io.mobula.run.log.Failure;
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.Backfills;
 import io.mobula.workflow.Run;
@@ -253,8 +255,10 @@ class PipelineViewsTest {
     @Test
     void aListShowsTheErrorOutputOfACommandWithoutTheException() {
         String silent = "java.io.IOException: sh ended with exit code 1.";
-        assertEquals("step load: locked", ErrorLines.ofRun("step load: " + silent + " locked"));
-        assertEquals(silent, ErrorLines.last(silent));
+        var failure = new Failure(
+                "load", Failure.Reason.THREW, silent + " locked", Failure.Thrown.NONE.with(new CommandExit("sh", 1)));
+        assertEquals("step load: locked", ErrorLines.ofRun(failure));
+        assertEquals(silent, ErrorLines.last(silent, failure));
     }
 
     @Test

@@ -44,6 +44,8 @@ public final class Translator implements EarlierRecords {
         return (switch (fact) {
                     case INTERVAL_AMONG_DETAILS -> CauseDetails.revealInterval(fields);
                     case END_AS_DETAIL -> StepDetails.revealEnd(fields);
+                    case MARKS_AMONG_TYPES -> ValueForms.flagsFromTypes(fields);
+                    case EXIT_IN_MESSAGE -> ExitSentence.reveal(fields);
                 })
                 .toBytes();
     }
@@ -54,6 +56,8 @@ public final class Translator implements EarlierRecords {
         return (switch (fact) {
                     case INTERVAL_AMONG_DETAILS -> CauseDetails.repeatInterval(fields);
                     case END_AS_DETAIL -> StepDetails.repeatEnd(fields);
+                    case MARKS_AMONG_TYPES -> ValueForms.flagsAsTypes(fields);
+                    case EXIT_IN_MESSAGE -> fields; // the text for people has it
                 })
                 .toBytes();
     }

@@ -40,7 +40,7 @@ final class ValueForms {
 
     private ValueForms() {}
 
-    private static Fields flagsFromTypes(Fields thrown) {
+    static Fields flagsFromTypes(Fields thrown) {
         List<String> types = thrown.texts(TYPES);
         thrown.remove(TYPES);
         for (String type : types) {
@@ -52,7 +52,7 @@ final class ValueForms {
         return thrown;
     }
 
-    private static Fields flagsAsTypes(Fields thrown) {
+    static Fields flagsAsTypes(Fields thrown) {
         FLAGS.forEach((type, flag) -> {
             if (thrown.number(flag) != 0) thrown.add(TYPES, type);
         });

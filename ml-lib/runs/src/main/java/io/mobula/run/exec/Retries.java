@@ -32,7 +32,7 @@ final class Retries {
     private static boolean appliesTo(RetryRule rule, Failure failure) {
         List<String> types = failure.thrown().types();
         if (types.contains(ValueException.class.getName())) return false; // the next result could not travel either
-        if (failure.isLasting()) return rule.types().contains(types.getFirst());
+        if (failure.isLasting()) return !types.isEmpty() && rule.types().contains(types.getFirst());
         return switch (failure.reason()) {
             case THREW -> rule.appliesTo(types);
             case TIMED_OUT -> rule.appliesTo(RetryRule.typesOf(TimeoutException.class));

@@ -1,13 +1,18 @@
 package io.mobula.run.log;
 
+import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
 import io.mobula.run.record.Field;
+import io.mobula.run.record.MovedFact;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalLong;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reason why a step has no result.
@@ -25,21 +30,15 @@ public record Failure(
     /** A fact about a failure that no class of an exception gives. */
     enum Mark {
         /** The check of an asset has failed. */
-        CHECK("asset_check_failed"),
+        CHECK,
         /** The exception advises against a retry. */
-        LASTING("retry_cannot_help"),
+        LASTING,
         /** The step's host has survived the loss. */
-        LOST_CHILD("child_process_died"),
+        LOST_CHILD,
         /** The step needs the result of a marked one. */
-        MARKED_INPUT("step_was_marked"),
+        MARKED_INPUT,
         /** The lost process had announced its end. */
-        DRAIN("process_was_drained");
-
-        private final String amongTypes;
-
-        Mark(String amongTypes) {
-            this.amongTypes = amongTypes;
-        }
+        DRAIN
     }
 
     public enum Reason {
@@ -55,52 +54,65 @@ public record Failure(
     }
 
     /**
-     * An exception in a form that can be shown without its class.
+     * An exception in a form that can be shown without its class. The added fields have only classes of the JDK, because
+     * a step host sends them to a decider that may be of an earlier release.
      *
-     * @param types the names of its class and superclasses, and then marks. A step host sends this class to a decider that
-     *     may be of release {@code f9ca2fbd}, which looks for the marks here. The journal has the marks as fields
+     * @param types the names of its class and superclasses
+     * @param marks the names of {@link Mark}s; null if there are none
+     * @param retryAfterMillis see {@link Failure#retryAfter}
+     * @param program present if the exception reports the exit code of a command
      */
-    public record Thrown(List<String> types, String stack, Value exception) {
-        static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
-
-        /** Begins the entry among the types that has the pause a server has asked for, in milliseconds. */
-        private static final String RETRY_AFTER = "retry_after:";
+    public record Thrown(
+            List<String> types,
+            String stack,
+            Value exception,
+            @AddedField @Nullable Set<String> marks,
+            @AddedField long retryAfterMillis,
+            @AddedField Optional<String> program,
+            @AddedField int exitCode) {
+        public static final Thrown NONE = new Thrown(List.of(), "", Value.NOTHING);
 
         public Thrown {
             stack = ShortText.of(stack, MOST_STACK_CHARS);
         }
 
+        /** The form of release {@code bab90e384}. */
+        public Thrown(List<String> types, String stack, Value exception) {
+            this(types, stack, exception, null, 0, Optional.empty(), 0);
+        }
+
         Thrown with(Mark mark) {
-            return withType(mark.amongTypes);
+            var all = new HashSet<>(Set.of(mark.name()));
+            if (marks != null) all.addAll(marks);
+            return new Thrown(types, stack, exception, all, retryAfterMillis, program, exitCode);
         }
 
         Thrown withRetryAfter(long millis) {
-            return withType(RETRY_AFTER + millis);
+            return new Thrown(types, stack, exception, marks, millis, program, exitCode);
         }
 
-        private Thrown withType(String type) {
-            var all = new ArrayList<>(types);
-            all.add(type);
-            return new Thrown(all, stack, exception);
+        public Thrown with(CommandExit exit) {
+            return new Thrown(
+                    types, stack, exception, marks, retryAfterMillis, Optional.of(exit.program()), exit.code());
         }
 
-        /** The types without the marks. */
-        List<String> classes() {
-            var classes = new ArrayList<>(types);
-            for (Mark mark : Mark.values()) classes.remove(mark.amongTypes);
-            classes.removeIf(type -> type.startsWith(RETRY_AFTER));
-            return classes;
+        /** Adds the exception's advice against a retry, or the pause that it asks for. */
+        Thrown withAdviceOf(Throwable thrown) {
+            if (thrown instanceof RetryAdvice advice && !advice.retryMayHelp()) return with(Mark.LASTING);
+            return withRetryAfter(Math.max(0, RetryAfter.of(thrown).toMillis()));
         }
 
         boolean has(Mark mark) {
-            return types.contains(mark.amongTypes);
+            return marks != null && marks.contains(mark.name());
         }
 
-        OptionalLong retryAfterMillis() {
-            for (String type : types)
-                if (type.startsWith(RETRY_AFTER))
-                    return OptionalLong.of(Long.parseLong(type.substring(RETRY_AFTER.length())));
-            return OptionalLong.empty();
+        public Optional<CommandExit> exit() {
+            return program.map(name -> new CommandExit(name, exitCode));
+        }
+
+        /** Whether both have the same classes and marks. */
+        public boolean isLike(Thrown other) {
+            return types.equals(other.types) && Objects.equals(marks, other.marks);
         }
     }
 
@@ -164,13 +176,6 @@ public record Failure(
         return thrown.has(Mark.CHECK);
     }
 
-    /** The entries that the thrown types get if the exception advises against a retry, or asks for a pause. */
-    static List<String> marksOf(Throwable thrown) {
-        if (thrown instanceof RetryAdvice advice && !advice.retryMayHelp()) return List.of(Mark.LASTING.amongTypes);
-        Duration pause = RetryAfter.of(thrown);
-        return pause.isPositive() ? List.of(Thrown.RETRY_AFTER + pause.toMillis()) : List.of();
-    }
-
     /** Whether the exception has said that the next attempt would fail in the same way. */
     public boolean isLasting() {
         return thrown.has(Mark.LASTING);
@@ -178,13 +183,42 @@ public record Failure(
 
     /** The least pause before the next attempt, which a server has asked for; zero if none has. */
     public Duration retryAfter() {
-        return Duration.ofMillis(thrown.retryAfterMillis().orElse(0));
+        return Duration.ofMillis(thrown.retryAfterMillis());
     }
 
     /** A step that did not end within its time limit. */
     public static Failure timedOut(String step, Duration limit) {
         String text = limit.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
         return new Failure(step, Reason.TIMED_OUT, "it did not end within its limit of " + text);
+    }
+
+    /**
+     * The failure as a step host reports it. A decider of an earlier release looks for the marks among the types.
+     *
+     * @param withFields false while a node may have release {@code f9ca2fbd}, which refuses added fields
+     */
+    public Failure toReport(boolean withFields) {
+        List<String> types =
+                MovedFact.MARKS_AMONG_TYPES.addTo(StoredThrown.of(thrown)).types();
+        Thrown facts = withFields ? thrown : Thrown.NONE;
+        return with(new Thrown(
+                types,
+                thrown.stack,
+                thrown.exception,
+                facts.marks,
+                facts.retryAfterMillis,
+                facts.program,
+                facts.exitCode));
+    }
+
+    /** The failure that a step host of any release has reported. */
+    public Failure fromReport() {
+        StoredThrown reported = MovedFact.MARKS_AMONG_TYPES.reveal(StoredThrown.of(thrown));
+        return with(MovedFact.EXIT_IN_MESSAGE.reveal(reported).original());
+    }
+
+    private Failure with(Thrown other) {
+        return new Failure(step, reason, message, other);
     }
 
     /** The step and the message, for example {@code step load: java.io.IOException: no such file}. */

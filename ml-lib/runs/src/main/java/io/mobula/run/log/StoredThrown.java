@@ -2,8 +2,11 @@ package io.mobula.run.log;
 
 import io.mobula.run.log.Failure.Mark;
 import io.mobula.run.record.Field;
+import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.StandIn;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -20,20 +23,29 @@ record StoredThrown(
         @Field(6) boolean isOfLostChild,
         @Field(7) boolean isOfMarkedInput,
         @Field(8) OptionalLong retryAfterMillis,
-        @Field(9) boolean isOfDrain)
-        implements StandIn<Failure.Thrown> {
+        @Field(9) boolean isOfDrain,
+        @Field(10) Optional<CommandExit> exit)
+        implements StandIn<Failure.Thrown>, MovedFact.Owner {
 
     static StoredThrown of(Failure.Thrown thrown) {
         return new StoredThrown(
-                thrown.classes(),
+                thrown.types(),
                 thrown.stack(),
                 thrown.exception(),
                 thrown.has(Mark.CHECK),
                 thrown.has(Mark.LASTING),
                 thrown.has(Mark.LOST_CHILD),
                 thrown.has(Mark.MARKED_INPUT),
-                thrown.retryAfterMillis(),
-                thrown.has(Mark.DRAIN));
+                thrown.retryAfterMillis() == 0 ? OptionalLong.empty() : OptionalLong.of(thrown.retryAfterMillis()),
+                thrown.has(Mark.DRAIN),
+                thrown.exit());
+    }
+
+    @Override
+    public Optional<MovedFact> movedFact() {
+        return exit.isEmpty() && types.contains(IOException.class.getName())
+                ? Optional.of(MovedFact.EXIT_IN_MESSAGE)
+                : Optional.empty();
     }
 
     @Override
@@ -44,6 +56,7 @@ record StoredThrown(
         if (isOfLostChild) thrown = thrown.with(Mark.LOST_CHILD);
         if (isOfMarkedInput) thrown = thrown.with(Mark.MARKED_INPUT);
         if (isOfDrain) thrown = thrown.with(Mark.DRAIN);
-        return retryAfterMillis.isPresent() ? thrown.withRetryAfter(retryAfterMillis.getAsLong()) : thrown;
+        if (exit.isPresent()) thrown = thrown.with(exit.get());
+        return thrown.withRetryAfter(retryAfterMillis.orElse(0));
     }
 }

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -121,7 +122,7 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
     public Failure failure(String step, Throwable original) {
         var types = new ArrayList<>(RetryRule.typesOf(original.getClass()));
         try {
-            return failure(step, PrintableError.of(original), types);
+            return failure(step, PrintableError.of(original), types, CommandExit.of(original));
         } catch (RuntimeException | Error unprintable) {
             String message = types.getFirst() + ", whose description failed with "
                     + unprintable.getClass().getName();
@@ -129,8 +130,7 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
         }
     }
 
-    private Failure failure(String step, Throwable printable, List<String> types) {
-        types.addAll(Failure.marksOf(printable));
+    private Failure failure(String step, Throwable printable, List<String> types, Optional<CommandExit> exit) {
         Throwable thrown = SecretMask.ofProcess().apply(printable);
         Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(MOST_CAUSES)
@@ -144,7 +144,12 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
             exception = Value.NOTHING; // the texts still describe it
         }
         String message = isInternal(printable) ? String.valueOf(thrown.getMessage()) : thrown.toString();
-        return new Failure(step, Failure.Reason.THREW, message, new Failure.Thrown(types, stack.toString(), exception));
+        Failure.Thrown described = new Failure.Thrown(types, stack.toString(), exception).withAdviceOf(printable);
+        if (exit.isPresent())
+            described = described.with(new CommandExit(
+                    SecretMask.ofProcess().apply(exit.get().program()),
+                    exit.get().code()));
+        return new Failure(step, Failure.Reason.THREW, message, described);
     }
 
     /** Whether it is an exception of Mobula's own steps that users cannot name, so that its class tells them nothing. */

@@ -8,7 +8,9 @@ import java.util.Optional;
  */
 public enum MovedFact {
     INTERVAL_AMONG_DETAILS,
-    END_AS_DETAIL;
+    END_AS_DETAIL,
+    MARKS_AMONG_TYPES,
+    EXIT_IN_MESSAGE;
 
     /**
      * A record whose bytes have a fact in both forms. No protocol version ends that, because a program of {@code

@@ -2,6 +2,7 @@ package io.mobula.run.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.run.log.CommandExit;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.Value;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class CommandExitsTest {
     private static final String EXIT = "sh ended with exit code 1.";
+    private static final CommandExit SH = new CommandExit("sh", 1);
     private static final String FRAME = "\n\tat job driver-5//io.mobula.workflow.Command.call(Command.java:50)";
 
     private final CommandExits exits = new CommandExits();
@@ -19,6 +21,7 @@ class CommandExitsTest {
     private Optional<String> attempt(String output, String exception) {
         assertEquals(Optional.empty(), exits.read(new RunEvent.Printed("a", output)));
         var thrown = new Failure.Thrown(List.of(), "java.io.IOException: " + exception + "\n", Value.NOTHING);
+        if (exception.startsWith(EXIT)) thrown = thrown.with(SH);
         var failure = new Failure("a", Failure.Reason.THREW, "", thrown);
         return exits.read(new RunEvent.Failed("a", failure, OptionalLong.empty(), 0));
     }
@@ -46,9 +49,15 @@ class CommandExitsTest {
 
     @Test
     void theMessageKeepsItsReleasedForm() {
-        assertEquals(EXIT, CommandExits.message("sh", 1, ""));
-        assertEquals(EXIT + " locked", CommandExits.message("sh", 1, "locked\n"));
-        assertEquals("locked", CommandExits.withoutExit("java.io.IOException: " + EXIT + " locked"));
-        assertEquals(EXIT, CommandExits.withoutExit(EXIT));
+        assertEquals(EXIT, SH.message(""));
+        assertEquals(EXIT + " locked", SH.message("locked\n"));
+    }
+
+    @Test
+    void onlyTheFieldTellsThatALineBeginsWithAnExit() {
+        var failure = new Failure("a", Failure.Reason.THREW, "", Failure.Thrown.NONE.with(SH));
+        assertEquals("locked", CommandExits.withoutExit("java.io.IOException: " + EXIT + " locked", failure));
+        assertEquals(EXIT, CommandExits.withoutExit(EXIT, failure));
+        assertEquals(EXIT + " locked", CommandExits.withoutExit(EXIT + " locked", Failure.cancelled("a")));
     }
 }

@@ -8,7 +8,7 @@ import io.mobula.api.spi.Sigterm;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
-import io.mobula.run.view.CommandExits;
+import io.mobula.run.log.CommandExit;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
@@ -179,7 +179,8 @@ public final class CommandRun {
     }
 
     private IOException exitFailure(int code, CommandOutput output, String hint) {
-        return new IOException(CommandExits.message(program, code, output.lastErrors()) + hint + missingFileHint());
+        var exit = new CommandExit(program, code);
+        return exit.attachTo(new IOException(exit.message(output.lastErrors()) + hint + missingFileHint()));
     }
 
     private interface End {
