@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.StoredWorkflow;
-import io.mobula.run.exec.DefinitionFiles;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.Metadata;
@@ -15,6 +14,7 @@ import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.Field;
+import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.run.view.LineDiff;
@@ -34,31 +34,56 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a workflow by which its versions differ. The files are in the order of their paths, after the main file. */
 record VersionContents(
-        Fingerprint fingerprint, Map<String, byte[]> files, Metadata metadata, ZoneId zone, Optional<String> program) {
+        Fingerprint fingerprint,
+        Map<String, byte[]> files,
+        Map<String, byte[]> variables,
+        Metadata metadata,
+        ZoneId zone,
+        Optional<String> program) {
     private static final int MAX_SHOWN_CHARS = 200;
 
-    /** The files of a version as they are saved. */
+    /** The files and the shared variables of a version as they are saved. */
     @StoredRecord(46)
-    record SourceFiles(@Field(1) Map<String, byte[]> byPath) {}
+    record SourceFiles(
+            @Field(1) Map<String, byte[]> byPath, @Field(2) Map<String, byte[]> variables) implements MovedFact.Owner {
+        @Override
+        public Optional<MovedFact> movedFact() {
+            return variables.isEmpty() ? Optional.of(MovedFact.VARIABLES_AMONG_FILES) : Optional.empty();
+        }
+    }
 
     static VersionContents of(Workflow<?, ?> workflow, RunStorage storage) {
         var files = new LinkedHashMap<String, byte[]>();
+        Map<String, byte[]> variables = Map.of();
         ZoneId zone = workflow.parsed().map(LoadedDefinition.Parsed::zone).orElse(ZoneOffset.UTC);
         if (workflow.function() instanceof LoadedDefinition loaded) {
-            loaded.files().forEach((path, bytes) -> files.put(DefinitionFiles.pathInVersion(path), bytes));
+            loaded.files().forEach((path, bytes) -> files.put(shownPath(path), bytes));
+            variables = loaded.variables();
             if (files.containsKey(loaded.main())) files.putFirst(loaded.main(), files.get(loaded.main()));
         }
         return new VersionContents(
-                workflow.fingerprint(), files, workflow.metadata(), zone, program(storage.program(), storage));
+                workflow.fingerprint(),
+                files,
+                variables,
+                workflow.metadata(),
+                zone,
+                program(storage.program(), storage));
+    }
+
+    /** A part that is no file gets its name in brackets. */
+    private static String shownPath(String path) {
+        return path.startsWith("\0") ? "(" + path.substring(1) + ")" : path;
     }
 
     static VersionContents load(StoredWorkflow stored, Values values) {
         Registration registration = stored.registration();
+        SourceFiles saved = values.load(stored.files()) instanceof byte[] record
+                ? RecordCodec.read(record, SourceFiles.class)
+                : new SourceFiles(Map.of(), Map.of());
         return new VersionContents(
                 Fingerprint.of(StoredFingerprint.load(stored.fingerprint(), values)),
-                values.load(stored.files()) instanceof byte[] record
-                        ? RecordCodec.read(record, SourceFiles.class).byPath()
-                        : Map.of(),
+                saved.byPath(),
+                saved.variables(),
                 registration.metadata(),
                 registration.zone(),
                 program(registration.program(), values.storage()));
@@ -71,7 +96,7 @@ record VersionContents(
 
     Value saveFiles(Values values) {
         if (files.isEmpty()) return Value.NOTHING;
-        return values.save(values.bytesToSave(new SourceFiles(files)), "the files of a workflow");
+        return values.save(values.bytesToSave(new SourceFiles(files, variables)), "the files of a workflow");
     }
 
     /** Identifies these contents of the workflow in every process. */
@@ -83,11 +108,13 @@ record VersionContents(
         metadata.addTo(all);
         // The fingerprint knows some captured objects only by their classes.
         if (files.isEmpty())
-            all.text(values.digest(
-                            workflow,
-                            part -> part instanceof ObjectRef<?> ref ? Collections.singletonList(ref.get()) : part)
-                    .sha256());
+            all.text(values.digest(workflow, VersionContents::asHashed).sha256());
         return all.sha256();
+    }
+
+    private static Object asHashed(Object part) {
+        if (part instanceof ObjectRef<?> ref) return Collections.singletonList(ref.get());
+        return part instanceof LoadedDefinition captured ? captured.asHashed() : part;
     }
 
     /** At least one line, for contents with another hash. */
@@ -95,8 +122,8 @@ record VersionContents(
         var changes = new ArrayList<>(fingerprint.changesFrom(earlier.fingerprint));
         if (!zone.normalized().equals(earlier.zone.normalized()))
             changes.add("~ the zone of dates: " + zone.getId().replaceFirst("^Z$", "UTC"));
-        Map<String, byte[]> before = DefinitionFiles.variablesOfVersion(earlier.files);
-        Map<String, byte[]> after = DefinitionFiles.variablesOfVersion(files);
+        Map<String, byte[]> before = earlier.variables;
+        Map<String, byte[]> after = variables;
         changedKeys(before, after)
                 .forEach(name -> changes.add(
                         "~ vars.%s: %s -> %s".formatted(name, shown(before.get(name)), shown(after.get(name)))));

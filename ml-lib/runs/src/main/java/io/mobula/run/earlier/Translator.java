@@ -46,6 +46,7 @@ public final class Translator implements EarlierRecords {
                     case END_AS_DETAIL -> StepDetails.revealEnd(fields);
                     case MARKS_AMONG_TYPES -> ValueForms.flagsFromTypes(fields);
                     case EXIT_IN_MESSAGE -> ExitSentence.reveal(fields);
+                    case VARIABLES_AMONG_FILES -> VariablePaths.reveal(fields);
                 })
                 .toBytes();
     }
@@ -57,7 +58,8 @@ public final class Translator implements EarlierRecords {
                     case INTERVAL_AMONG_DETAILS -> CauseDetails.repeatInterval(fields);
                     case END_AS_DETAIL -> StepDetails.repeatEnd(fields);
                     case MARKS_AMONG_TYPES -> ValueForms.flagsAsTypes(fields);
-                    case EXIT_IN_MESSAGE -> fields; // the text for people has it
+                    case EXIT_IN_MESSAGE, VARIABLES_AMONG_FILES ->
+                        fields; // people see these forms, so the record has them
                 })
                 .toBytes();
     }

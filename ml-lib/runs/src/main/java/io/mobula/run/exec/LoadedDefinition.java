@@ -15,9 +15,22 @@ public interface LoadedDefinition extends KeepsDecimals {
     /** The name of the file, without its folder. */
     String main();
 
-    /** The contents of the source files by their paths, if the definition holds them. See {@link DefinitionFiles}. */
+    /**
+     * The contents of the source files by their paths, if the definition holds them. A path that begins with the
+     * character 0 names another part, such as a packed Python project.
+     */
     default Map<String, byte[]> files() {
         return Map.of();
+    }
+
+    /** The shared variables that the files read, by their names. Each value is YAML in one line. */
+    default Map<String, byte[]> variables() {
+        return Map.of();
+    }
+
+    /** The definition as the hash of a version counts it: without the fields that repeat a part of its files. */
+    default LoadedDefinition asHashed() {
+        return this;
     }
 
     /** JSON text that shows the form of the input. */

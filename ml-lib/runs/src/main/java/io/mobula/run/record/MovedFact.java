@@ -10,7 +10,8 @@ public enum MovedFact {
     INTERVAL_AMONG_DETAILS,
     END_AS_DETAIL,
     MARKS_AMONG_TYPES,
-    EXIT_IN_MESSAGE;
+    EXIT_IN_MESSAGE,
+    VARIABLES_AMONG_FILES;
 
     /**
      * A record whose bytes have a fact in both forms. No protocol version ends that, because a program of {@code

@@ -1,5 +1,6 @@
 package io.mobula.workflow.file;
 
+import io.mobula.api.spi.AddedField;
 import io.mobula.run.exec.KeepsDecimals;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.run.log.StoredInterval;
@@ -7,6 +8,7 @@ import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
+import io.mobula.workflow.file.earlier.VariableFiles;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,13 +20,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The definition of a workflow from a file. Runs and registrations store this record, so its name and components stay.
+ * The definition of a workflow from a file. Runs and registrations store this record, so it grows only by added fields.
  * It holds the text of the files, and each decider reads them again.
  *
  * @param main the name of the workflow's own file among {@code files}
+ * @param shared see {@link #variables}; null if there are none, or if release {@code bab90e384} has stored the definition
  */
-record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, String exampleInput)
+record FileDefinition(
+        String main,
+        Map<String, byte[]> files,
+        Class<?> owner,
+        String exampleInput,
+        @AddedField @Nullable Map<String, byte[]> shared)
         implements Workflow.Definition<Object, Object>, LoadedDefinition {
+    /** The form of release {@code bab90e384}. */
+    FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, String exampleInput) {
+        this(main, files, owner, exampleInput, null);
+    }
+
+    static FileDefinition of(String main, FileSet read, Class<?> owner, String exampleInput) {
+        Map<String, byte[]> variables = read.variables();
+        return new FileDefinition(
+                main,
+                VariableFiles.addTo(read.contents(), variables),
+                owner,
+                exampleInput,
+                variables.isEmpty() ? null : variables);
+    }
+
+    @Override
+    public Map<String, byte[]> variables() {
+        return shared != null ? shared : VariableFiles.read(files);
+    }
+
+    @Override
+    public LoadedDefinition asHashed() {
+        return shared == null ? this : new FileDefinition(main, files, owner, exampleInput);
+    }
+
     record ParsedFile(FileModel model) implements Parsed, Workflow.Definition<Object, Object>, KeepsDecimals {
         @Override
         public Out<Object> wire(Wiring w, Out<Object> input) {
@@ -68,7 +101,7 @@ record FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, St
 
     @Override
     public ParsedFile parse() {
-        var reader = new WorkflowReader(FileSet.stored(files), new ProgramLoader(owner.getClassLoader()));
+        var reader = new WorkflowReader(FileSet.stored(files, variables()), new ProgramLoader(owner.getClassLoader()));
         return new ParsedFile(reader.readMain(Path.of(main), Optional.empty()));
     }
 }

@@ -17,20 +17,22 @@ final class FileSet {
     private final Optional<Path> origin;
 
     private final Map<String, byte[]> contents;
+    private final Map<String, byte[]> variables;
     private final List<Path> readFromDisk = new ArrayList<>();
     private long totalBytes;
 
-    private FileSet(Optional<Path> origin, Map<String, byte[]> contents) {
+    private FileSet(Optional<Path> origin, Map<String, byte[]> contents, Map<String, byte[]> variables) {
         this.origin = origin;
         this.contents = contents;
+        this.variables = variables;
     }
 
     static FileSet beside(Path file) {
-        return new FileSet(Optional.of(file), new TreeMap<>());
+        return new FileSet(Optional.of(file), new TreeMap<>(), new TreeMap<>());
     }
 
-    static FileSet stored(Map<String, byte[]> contents) {
-        return new FileSet(Optional.empty(), contents);
+    static FileSet stored(Map<String, byte[]> contents, Map<String, byte[]> variables) {
+        return new FileSet(Optional.empty(), contents, variables);
     }
 
     /** The message of the exception says in a few words why the file cannot be read. */
@@ -65,5 +67,10 @@ final class FileSet {
     /** All files that have been read. */
     Map<String, byte[]> contents() {
         return contents;
+    }
+
+    /** The shared variables that these files read, by their names. */
+    Map<String, byte[]> variables() {
+        return variables;
     }
 }

@@ -58,9 +58,9 @@ public final class WorkflowFile {
         var reader = new WorkflowReader(files, classes);
         FileModel model = reader.readMain(main, environment);
         boolean hasInput = !model.input().fields().isEmpty();
-        var definition = new FileDefinition(
+        var definition = FileDefinition.of(
                 main.toString(),
-                files.contents(),
+                files,
                 classes.owner(),
                 hasInput ? model.input().example() : "null");
         Class<?> input = hasInput ? Object.class : Void.class;

@@ -126,7 +126,7 @@ final class WorkflowReader {
         Optional<FileModel> model = problems.attempt(() -> {
             shared = files.isOnDisk()
                     ? SharedVariables.above(files.onDisk(path), environment)
-                    : SharedVariables.stored(files.contents());
+                    : SharedVariables.stored(files.variables());
             try {
                 return read(path, files.read(path, YamlText.MOST_MIB), Optional.empty());
             } catch (IOException unreadable) {
@@ -215,7 +215,7 @@ final class WorkflowReader {
                 || Stream.of("on-failure", "finally", "after-failure").anyMatch(root::has);
         Step steps = isBlock ? groups.block(root, whole, names) : groups.body(root, names.inner());
         context.sections().forEach(section -> section.finish(problems));
-        if (files.isOnDisk()) shared.store(names.used(), files.contents());
+        if (files.isOnDisk()) shared.store(names.used(), files.variables());
         if (names.used().contains("run.scheduled") || names.used().contains("run.interval"))
             new TriggerReader(values, name, input).warnOfOtherZones(root);
         return new FileModel(

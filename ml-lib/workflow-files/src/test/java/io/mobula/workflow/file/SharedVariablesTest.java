@@ -1,7 +1,10 @@
 package io.mobula.workflow.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.Values;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.expression.Data;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +54,37 @@ class SharedVariablesTest extends FolderTests {
                         .lines()
                         .filter(line -> line.contains("has no environment"))
                         .count());
+    }
+
+    @Test
+    void aVersionHasTheHashThatReleaseBab90e384GaveIt() throws IOException {
+        put("mobula.yaml", "vars: {bucket: test, tag: v1}\n");
+        Workflows.on(mobula).register(WorkflowFile.load(put("w.yaml", reading("bucket"))));
+        assertEquals(
+                "16ebdc0b4fd3c0fd6bbe24dd27de8b0799d98d3d0b3ca4e7848e64015c69e2f3",
+                Workflows.on(mobula).versions("bucket").get(1).hash());
+    }
+
+    @Test
+    void aDefinitionHasItsVariablesInAFieldOrAmongTheFilesOfAnEarlierRelease() {
+        byte[] text = reading("size").getBytes(UTF_8);
+        byte[] value = {'7'};
+        var released = new FileDefinition(
+                "w.yaml", new TreeMap<>(Map.of("w.yaml", text, "\0vars.size", value)), getClass(), "null");
+        var onlyField = new FileDefinition("w.yaml", Map.of("w.yaml", text), getClass(), "null", Map.of("size", value));
+        for (FileDefinition definition : List.of(released, onlyField))
+            assertEquals(
+                    "7",
+                    Data.text(Workflows.on(mobula)
+                            .start(Workflow.define("size", Object.class, definition), "")
+                            .result()));
+
+        var today = FileDefinition.of(
+                "w.yaml", FileSet.stored(Map.of("w.yaml", text), Map.of("size", value)), getClass(), "null");
+        var values = new Values(RunStorage.of(mobula), getClass().getClassLoader());
+        assertEquals(
+                values.digest(released, part -> part).sha256(),
+                values.digest(today.asHashed(), part -> part).sha256());
     }
 
     @Test

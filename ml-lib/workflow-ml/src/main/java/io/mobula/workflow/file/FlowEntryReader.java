@@ -70,7 +70,8 @@ abstract class FlowEntryReader implements FlowEntry.Reader {
 
     private static StepSource source(FlowEntry entry) {
         YamlNode node = entry.parse();
-        var reader = new WorkflowReader(FileSet.stored(Map.of()), new ProgramLoader(Service.class.getClassLoader()));
+        var reader = new WorkflowReader(
+                FileSet.stored(Map.of(), Map.of()), new ProgramLoader(Service.class.getClassLoader()));
         var file = new FileContext(reader, Path.of(entry.kind()), node, Map.of(), Map.of());
         MlExtension.useProject(file, new PythonProject(entry.source()));
         VisibleNames names = VisibleNames.root(FileZone.NONE, Set.of());

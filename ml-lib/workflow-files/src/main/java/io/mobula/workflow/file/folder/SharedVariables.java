@@ -2,7 +2,6 @@ package io.mobula.workflow.file.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.run.exec.DefinitionFiles;
 import io.mobula.workflow.file.expression.Data;
 import io.mobula.workflow.file.reading.ValueReader;
 import io.mobula.yaml.Mistake;
@@ -124,19 +123,18 @@ public record SharedVariables(Map<String, YamlNode> values, boolean hasEnvironme
         return value;
     }
 
-    /** The variables that {@link #store} has put among the files of a workflow. */
-    public static SharedVariables stored(Map<String, byte[]> files) {
+    /** The variables that {@link #store} has given to a workflow. */
+    public static SharedVariables stored(Map<String, byte[]> stored) {
         var values = new TreeMap<String, YamlNode>();
-        DefinitionFiles.variables(files)
-                .forEach((name, value) -> values.put(name, YamlParser.parse(Manifest.FILE, value)));
+        stored.forEach((name, value) -> values.put(name, YamlParser.parse(Manifest.FILE, value)));
         return new SharedVariables(values, false);
     }
 
-    /** Puts the variables that a workflow reads among its files. A change of the others then makes no new version. */
-    public void store(Set<String> usedNames, Map<String, byte[]> files) {
+    /** Adds only the variables that a workflow reads. A change of the others then makes no new version. */
+    public void store(Set<String> usedNames, Map<String, byte[]> stored) {
         values.forEach((name, value) -> {
             if (usedNames.contains("vars." + name))
-                DefinitionFiles.putVariable(files, name, inOneLine(value).getBytes(UTF_8));
+                stored.put(name, inOneLine(value).getBytes(UTF_8));
         });
     }
 
