@@ -10,6 +10,11 @@ public interface NamedBody {
 
     String taskName();
 
+    /** For the factory of actors by key: whether their states are Python pickles, which no Java program can show. */
+    default boolean savesPickles() {
+        return false;
+    }
+
     /** Marks the name. The mark is a part of it, because earlier releases write and read it there (ADR 101). */
     static String unlisted(String name) {
         return name + UNLISTED;

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.ActorsByKey;
+import io.mobula.api.Fn;
 import io.mobula.api.KeyOptions;
 import io.mobula.api.Restorable;
+import io.mobula.api.spi.NamedBody;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.credential.Role;
 import java.net.URLEncoder;
@@ -54,21 +56,38 @@ class KeyOperationsTest {
         return "/api/v1/key" + NAME + "&key=" + URLEncoder.encode(key, UTF_8);
     }
 
+    private record Pickles() implements Fn<String, Blob>, NamedBody {
+        @Override
+        public Blob apply(String key) {
+            return new Blob();
+        }
+
+        @Override
+        public String taskName() {
+            return "shop.Cart";
+        }
+
+        @Override
+        public boolean savesPickles() {
+            return true;
+        }
+    }
+
     @Test
-    void aPickleIsNamedAndOtherBytesAreListed(@TempDir Path folder) {
+    void onlyTheDefinitionTellsThatAStateIsAPickle(@TempDir Path folder) {
         try (var api = ApiFixture.embedded(folder)) {
             ActorsByKey<Blob> blobs =
                     api.session().byKey(Blob.class, "eu/carts").define(_ -> new Blob());
-            blobs.of("pickle")
+            blobs.of("a")
                     .run(blob -> blob.bytes = new byte[] {-128, 5, 'K', 4, '.'})
                     .get();
-            blobs.of("other").run(blob -> blob.bytes = new byte[] {-128, 5, 4}).get();
+            assertEquals(
+                    "byte[]", api.get(pathOf("a")).ok().at("/snapshot/type").asString());
 
+            api.session().byKey(Blob.class, "eu/carts").define(new Pickles());
             assertEquals(
                     "Python pickle",
-                    api.get(pathOf("pickle")).ok().at("/snapshot/type").asString());
-            assertEquals(
-                    "byte[]", api.get(pathOf("other")).ok().at("/snapshot/type").asString());
+                    api.get(pathOf("a")).ok().at("/snapshot/type").asString());
         }
     }
 

@@ -99,6 +99,11 @@ sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restor
         public String taskName() {
             return type;
         }
+
+        @Override
+        public boolean savesPickles() {
+            return true;
+        }
     }
 
     @Override

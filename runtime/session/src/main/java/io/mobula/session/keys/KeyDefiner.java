@@ -9,6 +9,7 @@ import io.mobula.api.error.CodeException;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyHandles;
+import io.mobula.api.spi.NamedBody;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ShardRequest;
@@ -73,6 +74,7 @@ final class KeyDefiner {
                 .setType(ActorNames.storedType(type.isAssignableFrom(made) ? made : type, Body.of(factory)))
                 .setProgram(storage.program())
                 .setSleepAfterMillis(TimeUnit.MILLISECONDS.convert(options.sleepAfter()))
+                .setSavesPickles(factory instanceof NamedBody named && named.savesPickles())
                 .addAllSelectors(options.selectors());
         options.callTimeout().ifPresent(limit -> wanted.setCallTimeoutNanos(TimeUnit.NANOSECONDS.convert(limit)));
         if (options.maxAttempts() != KeyOptions.DEFAULT.maxAttempts()) wanted.setMaxAttempts(options.maxAttempts());
@@ -121,6 +123,7 @@ final class KeyDefiner {
 
     private boolean runs(Definition present, KeyDefinitionProto.Builder wanted, SavedValue factory) {
         var same = present.fields().toBuilder().clearVersion().clearEarlierVersion();
+        same.setSavesPickles(wanted.getSavesPickles()); // follows from the factory, but an earlier definition lacks it
         if (!same.build().equals(wanted.build())
                 || !present.factory(storage.journal()).equals(Optional.of(factory))) return false;
         return forEachShard(present.shards(), shard -> actors.find(present.shardName(shard))).stream()

@@ -10,11 +10,11 @@ import io.mobula.api.spi.ValueOutline;
 import io.mobula.core.keys.KeyLoad;
 import io.mobula.entries.Entry;
 import io.mobula.entries.EntryStore;
+import io.mobula.entries.proto.KeyDefinitionProto;
 import io.mobula.session.MobulaSession;
 import io.mobula.session.state.EntryNames;
 import io.mobula.session.state.SavedMapSizes;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -26,16 +26,11 @@ import java.util.stream.Stream;
 final class KeyInspection {
     private static final ValueOutline.Limits LIMITS = new ValueOutline.Limits(100, 2_000, 10_000);
 
-    /** A Python actor saves its state as a pickle of protocol 5, which has these first bytes and this last one. */
-    private static final List<Byte> PICKLE_START = List.of((byte) 0x80, (byte) 5);
-
-    private static final byte PICKLE_END = '.';
-
     private record Part<T>(List<T> first, long count) {}
 
     private KeyInspection() {}
 
-    static Optional<KeyAdmin.Key> of(KeyShard shard, EntryStore store, String key) {
+    static Optional<KeyAdmin.Key> of(KeyShard shard, Definition definition, EntryStore store, String key) {
         KeyState state = shard.turns()
                         .ask(core -> core.load(key, System.nanoTime()))
                         .filter(KeyLoad::isAwake)
@@ -43,12 +38,23 @@ final class KeyInspection {
                 ? KeyState.AWAKE
                 : KeyState.ASLEEP;
         MobulaSession session = shard.session();
-        return of(session.runtime().runStorage(session.project()), store, key, state, Optional.of(shard.node()));
+        return of(
+                session.runtime().runStorage(session.project()),
+                definition,
+                store,
+                key,
+                state,
+                Optional.of(shard.node()));
     }
 
     /** Empty if the key has no state. */
     static Optional<KeyAdmin.Key> of(
-            RunStorage storage, EntryStore store, String key, KeyState state, Optional<String> node) {
+            RunStorage storage,
+            Definition definition,
+            EntryStore store,
+            String key,
+            KeyState state,
+            Optional<String> node) {
         byte[] snapshot = store.get(KeyEntries.state(key));
         if (snapshot == null) return Optional.empty();
         byte[] parts = KeyEntries.parts(key);
@@ -60,7 +66,7 @@ final class KeyInspection {
                 key,
                 state,
                 node,
-                outline(storage, snapshot),
+                outline(storage, definition.fields(), snapshot),
                 snapshot.length,
                 maps.first,
                 maps.count,
@@ -68,12 +74,12 @@ final class KeyInspection {
                 timers.count));
     }
 
-    private static ValueOutline outline(RunStorage storage, byte[] snapshot) {
+    static ValueOutline outline(RunStorage storage, KeyDefinitionProto definition, byte[] snapshot) {
         ValueOutline outline = storage.outline(new SavedValue(snapshot, List.of()), LIMITS);
         boolean isPickle = outline.type().equals("byte[]")
-                && outline.data() instanceof List<?> bytes
-                && Collections.indexOfSubList(bytes, PICKLE_START) == 0
-                && snapshot[snapshot.length - 1] == PICKLE_END;
+                && (definition.hasSavesPickles()
+                        ? definition.getSavesPickles()
+                        : EarlierPickles.isPickle(outline, snapshot));
         if (!isPickle) return outline;
         String advice = " only Python can read this state. To see it, call a method of the actor";
         return new ValueOutline("Python pickle", ValueOutline.GAP + advice, false);

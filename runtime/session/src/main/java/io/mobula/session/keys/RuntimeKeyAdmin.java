@@ -122,7 +122,7 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
             return this.<Optional<Key>>send(definition, shard, Levels.QUESTIONS, new ShardRequest.Inspect(key))
                     .get();
         KeyState state = definition.isInOtherProgram(storage()) ? KeyState.UNKNOWN : KeyState.ASLEEP;
-        return KeyInspection.of(storage(), stored(definition, shard).read(), key, state, Optional.empty());
+        return KeyInspection.of(storage(), definition, stored(definition, shard).read(), key, state, Optional.empty());
     }
 
     @Override

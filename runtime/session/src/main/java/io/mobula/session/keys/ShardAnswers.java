@@ -26,7 +26,7 @@ record ShardAnswers(KeyShard shard, OpenShard open) {
             case ShardRequest.FindWait find -> Deadlocks.next(shard, find.of());
             case ShardRequest.Report(Optional<String> key) -> Activities.of(shard, open.retries, key);
             case ShardRequest.ListKeys page -> KeyEntries.keys(open.store(), page);
-            case ShardRequest.Inspect(String key) -> KeyInspection.of(shard, open.store(), key);
+            case ShardRequest.Inspect(String key) -> KeyInspection.of(shard, open.definition, open.store(), key);
             case ShardRequest.SampleStates _ -> StoredStates.sample(open.store());
             case ShardRequest.ForgetRead(String id) -> open.receipts.forgetRead(id);
             case ShardRequest.Interrupt(String key) ->
