@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The facts that earlier releases kept in the text of a step's detail: arguments, marks, tickets, versions of assets and ends. */
+/** The facts that earlier releases kept in a step's detail: arguments, marks, tickets, versions of assets and ends. */
 final class StepDetails {
     private static final int KIND = 1;
     private static final int DETAIL = 3;

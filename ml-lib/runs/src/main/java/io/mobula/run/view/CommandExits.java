@@ -25,7 +25,7 @@ public final class CommandExits {
     /** The output of each attempt that has not ended. The journal has a limited part of it. */
     private final Map<String, StringBuilder> outputs = new HashMap<>();
 
-    /** If the line begins the message of a command's failure and has errors, returns only those. Otherwise returns the line. */
+    /** If the line has the failure's exit code and then errors, returns only those. Otherwise returns the line. */
     public static String withoutExit(String line, Failure failure) {
         return failure.thrown()
                 .exit()
