@@ -335,7 +335,7 @@ public final class Replay {
         // A failure that keeps the code from reaching a recorded step says more than the name of that step.
         Optional<Failure> stop = failure.filter(why -> why.reason() == Failure.Reason.CODE_CHANGED)
                 .or(() -> missed("")
-                        .map(step -> failure.filter(why -> !why.thrown().types().isEmpty()
+                        .map(step -> failure.filter(why -> !why.thrown().equals(Failure.Thrown.NONE)
                                         && (why.step().isEmpty() || run.isHalted()))
                                 .orElse(step)));
         return new Findings(stop, Set.copyOf(reordered), Set.copyOf(passedMarks), Map.copyOf(acceptedCode), isBold);
