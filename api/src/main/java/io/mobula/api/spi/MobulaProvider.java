@@ -8,6 +8,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
+import io.mobula.api.TaskBuilder;
 import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
@@ -252,6 +253,11 @@ public interface MobulaProvider {
     /** This handle, whose calls have another number of retries than their actor. A copy that travels has the actor's again. */
     default <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count) {
         throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** This builder, whose tasks are {@link Unlisted}. */
+    default TaskBuilder unlisted(TaskBuilder tasks) {
+        return tasks;
     }
 
     /** A ref that ends with the task of the stream. */

@@ -5,7 +5,7 @@ package io.mobula.api.spi;
  * actor, it names the class that users see, such as {@code shop.Cart} for a class in Python.
  */
 public interface NamedBody {
-    /** Ends the name of an actor call that lists, counts and timelines leave out. They keep its failures. */
+    /** Ends the name of a call that its user has left out of lists. Earlier releases have no other mark (ADR 101). */
     String UNLISTED = " (unlisted)";
 
     String taskName();
@@ -15,12 +15,8 @@ public interface NamedBody {
         return false;
     }
 
-    /** Marks the name. The mark is a part of it, because earlier releases write and read it there (ADR 101). */
-    static String unlisted(String name) {
-        return name + UNLISTED;
-    }
-
-    static boolean isUnlisted(String name) {
-        return name.endsWith(UNLISTED);
+    /** See {@link Unlisted}. */
+    default boolean isUnlisted() {
+        return false;
     }
 }

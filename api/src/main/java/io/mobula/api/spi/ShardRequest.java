@@ -125,6 +125,7 @@ public sealed interface ShardRequest {
     /** A call that is answered as soon as the shard's actor runs, also before the journal has its definition. */
     record Ping() implements ActorCall<Shard, Boolean> {
         @Override
+        @Unlisted
         public Boolean on(Shard shard) {
             return true;
         }

@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.host.Threads;
 import io.mobula.run.log.Counter;
 import io.mobula.run.log.Ending;
@@ -54,6 +55,7 @@ public final class AttachedRuns {
     private static final Logger LOG = LoggerFactory.getLogger(AttachedRuns.class);
 
     /** The actor whose name exists for as long as a program on a cluster holds a run. */
+    @Unlisted
     static final class Holder {}
 
     private final Mobula mobula;

@@ -7,6 +7,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Transaction;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.exec.PoolStore;
 import io.mobula.run.exec.Pools;
 import io.mobula.run.exec.RunHooks;
@@ -45,6 +46,7 @@ import org.slf4j.LoggerFactory;
  * <p>It keeps nothing that is not in the journal. Each life begins by taking a new token, which ends the earlier life's
  * right to write and to command hosts.
  */
+@Unlisted
 public final class Decider implements AutoCloseable {
     private static final Duration IDLE = Duration.ofSeconds(30);
 

@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.Restorable;
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.Load;
 import io.mobula.serve.infer.ModelSignature;
@@ -196,11 +197,13 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** Returns all listeners that were opened since this controller was first started, including those that have ended. */
+    @Unlisted
     List<Listener> listeners() throws Exception {
         return inLoop(manager::listeners);
     }
 
     @Override
+    @Unlisted
     public List<ServeMonitor.Address> addresses() throws Exception {
         return listeners().stream()
                 .map(listener -> new ServeMonitor.Address(listener.actor(), listener.uri()))
@@ -236,6 +239,7 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** Does nothing. The controller calls this method on itself when its state has changed outside a call, because the runtime takes a snapshot after each call. */
+    @Unlisted
     void changed() {
         // only the call itself matters
     }

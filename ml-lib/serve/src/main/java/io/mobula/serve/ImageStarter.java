@@ -5,11 +5,13 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Restorable;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.workflow.container.PinnedImage;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The starter of a server from an image. It saves the image that the first replica has found, so that all replicas of its version run that image (ADR 121). */
+@Unlisted
 final class ImageStarter extends Starter implements Restorable<Optional<PinnedImage>> {
     private final String name;
     private Optional<PinnedImage> pinned = Optional.empty();

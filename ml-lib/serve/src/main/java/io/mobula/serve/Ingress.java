@@ -9,6 +9,7 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.spi.NodeSockets;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.endpoint.HttpEndpoints;
 import io.mobula.serve.endpoint.TestRequests;
 import io.mobula.serve.http.HttpHandler;
@@ -30,6 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The actor that listens for HTTP requests and sends them to replicas. After a restart on another node it listens on that node. */
+@Unlisted
 final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Ingress.class);
     /** The time that a closing listener adds to the longest timeout of its deployments, so that clients can read their answers. */

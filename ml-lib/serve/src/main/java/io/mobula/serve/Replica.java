@@ -5,6 +5,7 @@ import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.Vitals;
@@ -326,6 +327,7 @@ final class Replica implements AutoCloseable {
     // ---- calls of the controller and of routers
 
     /** Shows the caller that this process is running and reachable. */
+    @Unlisted
     boolean lives() {
         return true;
     }
@@ -340,6 +342,7 @@ final class Replica implements AutoCloseable {
     }
 
     /** Runs the health check, so it may wait behind requests. */
+    @Unlisted
     Report report() {
         String unhealthy = "";
         if (user instanceof HealthCheck check && !finished.get()) {
@@ -361,6 +364,7 @@ final class Replica implements AutoCloseable {
         return Metrics.neededReplicas(user, targetMetric);
     }
 
+    @Unlisted
     RequestCounts counts() {
         synchronized (lock) {
             return traffic.counts();
@@ -372,11 +376,13 @@ final class Replica implements AutoCloseable {
     }
 
     /** Whether this process is about to end. This is not a field of the report, because a controller of an earlier release could not read a report with another field. */
+    @Unlisted
     boolean isProcessEnding() {
         return RunningActor.processEnding().getAsBoolean();
     }
 
     /** Refuses new requests. The returned stage completes when all running requests have ended and the user's object is closed, or when the user's limit for the drain has passed. */
+    @Unlisted
     CompletionStage<Boolean> drain() {
         boolean idle;
         synchronized (lock) {

@@ -7,6 +7,7 @@ import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.Tracer;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.core.Load;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.RouteTable;
@@ -154,6 +155,7 @@ final class Router implements DeploymentClient.Notices {
         return reached;
     }
 
+    @Unlisted
     private void follow() {
         if (closed) return;
         long known = view.version();

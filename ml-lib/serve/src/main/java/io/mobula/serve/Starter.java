@@ -6,10 +6,12 @@ import io.mobula.api.Isolation;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.Unlisted;
 import java.util.Map;
 import java.util.Optional;
 
 /** The actor that starts the replicas of one version of a deployment. It runs with the classes of the program that deployed this version. The controller cannot start them, because it runs with the classes of the first program that used {@link Serve}. */
+@Unlisted
 sealed class Starter permits ImageStarter {
     /** The concurrency group of a replica for calls that must not wait behind requests. */
     static final String CONTROL = "control";

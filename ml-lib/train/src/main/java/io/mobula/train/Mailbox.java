@@ -2,6 +2,7 @@ package io.mobula.train;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.reads.SeenFiles;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.group.Drains;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Concurrency: one call at a time. Calls that wait return a stage, so they do not block the actor.
  */
+@Unlisted
 class Mailbox {
     private final Drains drains;
     private List<RankReport> reports = new ArrayList<>();

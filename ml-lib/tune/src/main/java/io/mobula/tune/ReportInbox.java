@@ -1,5 +1,6 @@
 package io.mobula.tune;
 
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.host.Threads;
 import io.mobula.tune.exec.TrialCall;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Thread safety: any thread. Limits: each task of a trial has at most one open call for each worker, and one more message that was not fetched.
  */
+@Unlisted
 sealed class ReportInbox implements AutoCloseable permits TrialHost {
     /** How long a call may wait for an answer before the caller must repeat it. While a node drains, no new calls reach its actors, so calls without this limit would never end and would keep this actor on the node. */
     static final Duration LONGEST = Duration.ofSeconds(5);

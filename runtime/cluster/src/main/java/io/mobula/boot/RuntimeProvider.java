@@ -7,6 +7,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.StreamBuffer;
+import io.mobula.api.TaskBuilder;
 import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
@@ -260,6 +261,11 @@ public final class RuntimeProvider implements MobulaProvider {
     @Override
     public <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count) {
         return ((ActorRef<A>) actor).withMaxRetries(count);
+    }
+
+    @Override
+    public TaskBuilder unlisted(TaskBuilder tasks) {
+        return MobulaSession.unlisted(tasks);
     }
 
     @Override

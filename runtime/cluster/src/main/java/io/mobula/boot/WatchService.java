@@ -79,7 +79,12 @@ public final class WatchService implements WatchSource {
 
     private static WatchAnswer.Tasks allTasks(Target target, Query query, TaskPosition after, int most) {
         var ask = new WatchAsk.Tasks(
-                new WatchAsk.Filter(query.job(), query.state().map(WatchService::state), query.name()),
+                new WatchAsk.Filter(
+                        query.job(),
+                        query.state().map(WatchService::state),
+                        query.name(),
+                        !query.includesInternal(),
+                        WatchAsk.Filter.ALL_JOBS),
                 query.node().isPresent() ? WatchAsk.Scope.HOSTED : WatchAsk.Scope.ALL,
                 after,
                 most);

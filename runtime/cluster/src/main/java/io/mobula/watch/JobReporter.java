@@ -7,7 +7,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.core.owner.PendingCensus;
 import io.mobula.executor.BodyRun;
 import io.mobula.executor.BodyWatch;
@@ -77,8 +76,7 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
     }
 
     /** Null for work that is not reported. */
-    private @Nullable JobTally tally(ProcessId job, String name) {
-        if (InternalCalls.contains(name)) return null;
+    private @Nullable JobTally tally(ProcessId job) {
         JobTally known = jobs.get(job);
         if (known != null || job.isNode() || jobs.size() >= MAX_JOBS) return known;
         return jobs.computeIfAbsent(job, _ -> new JobTally());
@@ -86,25 +84,25 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
 
     @Override
     public void submitted(ProcessId job, String name) {
-        JobTally tally = tally(job, name);
+        JobTally tally = tally(job);
         if (tally != null) tally.submitted(name);
     }
 
     @Override
     public void ended(ProcessId job, String name, Outcome outcome, boolean wasPushed) {
-        JobTally tally = tally(job, name);
+        JobTally tally = tally(job);
         if (tally != null) tally.ended(name, outcome, wasPushed);
     }
 
     @Override
     public void captured(ProcessId job, String name, MemorySegment bytes) {
-        JobTally tally = tally(job, name);
+        JobTally tally = tally(job);
         if (tally != null) tally.captured(name, bytes);
     }
 
     @Override
     public void mapped(ProcessId job, MapProgress map) {
-        JobTally tally = tally(job, map.name());
+        JobTally tally = tally(job);
         if (tally != null) tally.mapped(map, System.currentTimeMillis());
     }
 
@@ -122,7 +120,7 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
 
     private void count(HostedTask task, Outcome outcome, long startNanos, long endNanos) {
         String name = TaskRows.name(task);
-        JobTally tally = tally(task.push.job(), name);
+        JobTally tally = TaskRows.isUnlisted(task) ? null : tally(task.push.job());
         if (tally == null) return;
         if (task.run instanceof BodyRun run) run.times.setCounted();
         tally.ran(TaskBars.of(task, Endings.state(Endings.of(outcome)), startNanos, endNanos), cpus(task));
@@ -137,7 +135,7 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
 
     /** Adds the fetch of an object from another process. */
     public void fetched(ProcessId job, long nanos) {
-        JobTally tally = tally(job, "");
+        JobTally tally = tally(job);
         if (tally != null) tally.fetched(nanos);
     }
 
@@ -198,11 +196,8 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
                         },
                         0);
         if (process.openTasks() == 0) return present;
-        var pending = new PendingCensus(new PendingCensus.Question(
-                group -> group.phase() == PendingCensus.Phase.QUEUED && !InternalCalls.contains(group.name()),
-                false,
-                0,
-                0));
+        var pending = new PendingCensus(
+                new PendingCensus.Question(group -> group.phase() == PendingCensus.Phase.QUEUED, false, 0, 0, true));
         process.reports().countPending(pending);
         pending.counts()
                 .forEach((group, count) ->
@@ -211,7 +206,7 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
     }
 
     private void add(HostedTask task, Map<ProcessId, JobTally.Present> present) {
-        if (tally(task.push.job(), TaskRows.name(task)) == null) return;
+        if (TaskRows.isUnlisted(task) || tally(task.push.job()) == null) return;
         JobTally.Present ofJob = present.computeIfAbsent(task.push.job(), _ -> new JobTally.Present());
         if (!(task.run instanceof BodyRun run) || run.startNanos() == 0) ofJob.queued++;
         else TaskBars.running(task).ifPresent(bar -> ofJob.running.add(new JobTally.Running(bar, cpus(task))));

@@ -30,7 +30,8 @@ public final class PendingRows {
                 group -> ask.filter().matches(group.job().toString(), group.name(), state(group.phase())),
                 ask.filter().name().isPresent(),
                 isWithin ? after.minor() : 0,
-                isWithin || own.isAfter(after) ? Math.min(ask.most(), WatchAsk.MOST) : 0));
+                isWithin || own.isAfter(after) ? Math.min(ask.most(), WatchAsk.MOST) : 0,
+                ask.filter().skipsUnlisted()));
         if (areWanted(ask)) process.reports().countPending(census);
         var counts = new ArrayList<TaskCount>();
         census.counts()

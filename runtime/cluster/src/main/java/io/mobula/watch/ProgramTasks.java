@@ -1,13 +1,13 @@
 package io.mobula.watch;
 
-import io.mobula.core.owner.InternalCalls;
+import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Lists tasks without Mobula's own calls. */
+/** Removes the unlisted calls from the answers of earlier releases, which ignore {@link WatchAsk.Filter#skipsUnlisted}. */
 public final class ProgramTasks {
     private ProgramTasks() {}
 
@@ -24,9 +24,9 @@ public final class ProgramTasks {
         while (true) {
             WatchAnswer.Tasks part = all.apply(from, size);
             for (WatchAnswer.Listed listed : part.rows())
-                if (rows.size() < most && !InternalCalls.contains(listed.row().name())) rows.add(listed);
+                if (rows.size() < most && !UnlistedNames.contains(listed.row().name())) rows.add(listed);
             List<TaskCount> counts = part.counts().stream()
-                    .filter(count -> !InternalCalls.contains(count.name()))
+                    .filter(count -> !UnlistedNames.contains(count.name()))
                     .toList();
             var found = new WatchAnswer.Tasks(rows, counts, part.silent());
             if (rows.size() == most || part.rows().size() < size) return found;

@@ -5,7 +5,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
 import io.mobula.core.message.Message;
 import io.mobula.core.message.Outcome;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.executor.BodyWatch;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.Span;
@@ -62,7 +61,7 @@ public final class SpanRing implements BodyWatch {
 
     private static final int ID_LOW = 40;
     private static final int JOB = 48;
-    /** Attempt, kind and ending, packed into one number. */
+    /** Attempt, kind, ending and {@link #UNLISTED}, packed into one number. */
     private static final int WHAT = 52;
 
     private static final int WAIT = 56;
@@ -94,6 +93,8 @@ public final class SpanRing implements BodyWatch {
     private static final int ENDING_BITS = 2;
     private static final int KIND_BITS = 3;
     private static final int WHAT_BITS = ENDING_BITS + KIND_BITS;
+    /** The highest bit, which no attempt reaches. */
+    private static final int UNLISTED = Integer.MIN_VALUE;
 
     private final MemorySegment memory;
     /** The same memory for frequent access, because a segment is slow until the JVM has optimised its code. */
@@ -161,12 +162,14 @@ public final class SpanRing implements BodyWatch {
         Message.Push push = task.push;
         String name = TaskRows.name(task);
         Ending ending = Endings.of(outcome);
-        if (kind != Kind.TASK && InternalCalls.contains(name)) {
+        boolean isUnlisted = TaskRows.isUnlisted(task);
+        if (kind != Kind.TASK && isUnlisted) {
             if (!isWorthKeeping(outcome)) return;
             count(OTHER_COUNT, 1);
         } else if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
         String error = ending == Ending.FAILED ? Endings.error(((Outcome.Failed) outcome).failure()) : "";
-        int what = push.attempt() << WHAT_BITS | kind.code() << ENDING_BITS | ending.code();
+        int what =
+                push.attempt() << WHAT_BITS | (isUnlisted ? UNLISTED : 0) | kind.code() << ENDING_BITS | ending.code();
         long number = begin(startNanos, endNanos, what, name);
         if (number < 0) return;
         int at = at(number);
@@ -321,13 +324,13 @@ public final class SpanRing implements BodyWatch {
         return spans.subList(Math.max(0, spans.size() - most), spans.size());
     }
 
-    /** The spans of a job that were added last, the latest first. */
+    /** The listed spans of a job that were added last, the latest first. */
     List<Span> latestOf(ProcessId job, int most) {
         var spans = new ArrayList<Span>();
         var threads = new HashMap<Long, String>();
         long end = next.get();
         for (long number = end - 1; number >= Math.max(0, end - size) && spans.size() < most; number--)
-            if (fields.getInt(at(number) + JOB) == job.number())
+            if (fields.getInt(at(number) + JOB) == job.number() && (fields.getInt(at(number) + WHAT) & UNLISTED) == 0)
                 read(number, threads).ifPresent(spans::add);
         return spans;
     }
@@ -338,7 +341,7 @@ public final class SpanRing implements BodyWatch {
     /** Decides about a task or an actor call that has ended. */
     interface TaskFilter {
         /** @param job as in {@link Span#job} */
-        boolean accepts(int job, String name, Ending ending);
+        boolean accepts(int job, String name, Ending ending, boolean isUnlisted);
     }
 
     /**
@@ -365,7 +368,7 @@ public final class SpanRing implements BodyWatch {
             fields.get(at + NAME, name);
             VarHandle.acquireFence();
             if (fields.getLong(at + STAMP) != number + 1 || kind(what) == Kind.FETCH) continue;
-            if (!filter.accepts(job, text(name), ending(what)) || most == 0) continue;
+            if (!filter.accepts(job, text(name), ending(what), (what & UNLISTED) != 0) || most == 0) continue;
             TaskPosition position = TaskOrder.ended(endNanos, idLow);
             if (!position.isAfter(after) || (latest.size() == most && position.isAfter(latest.element().position)))
                 continue;
@@ -429,7 +432,7 @@ public final class SpanRing implements BodyWatch {
                 isFetch ? "fetch" : name,
                 isFetch ? name : new TaskId(idHigh, memory.get(LONG, at + ID_LOW)).toString(),
                 memory.get(INT, at + JOB),
-                what >>> WHAT_BITS,
+                (what & ~UNLISTED) >>> WHAT_BITS,
                 isFetch ? idHigh : 0,
                 memory.get(LONG, at + WAIT),
                 memory.get(LONG, at + MOVE));

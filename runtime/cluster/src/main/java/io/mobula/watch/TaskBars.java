@@ -3,7 +3,6 @@ package io.mobula.watch;
 import io.mobula.core.host.HostCensus;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.executor.BodyRun;
 import io.mobula.process.LocalProcess;
 import io.mobula.report.Span;
@@ -25,13 +24,12 @@ final class TaskBars {
         var bars = new ArrayList<TaskBar>();
         if (most == 0) return bars;
         long zeroMicros = TaskRows.Now.read().zeroMicros();
-        for (Span span : spans.latestOf(job, most))
-            if (!InternalCalls.contains(span.name())) bars.add(of(span, zeroMicros));
+        for (Span span : spans.latestOf(job, most)) bars.add(of(span, zeroMicros));
         HostCensus census = process.reports()
                 .census(
                         (task, phase) -> phase == HostCensus.Phase.RUNNING
                                 && task.push.job().equals(job)
-                                && !InternalCalls.contains(TaskRows.name(task)),
+                                && !TaskRows.isUnlisted(task),
                         most);
         for (HostCensus.Seen seen : census.seen())
             running(seen.task()).ifPresent(bar -> bars.add(bar.shifted(zeroMicros - ZERO_MICROS)));

@@ -75,8 +75,8 @@ final class TaskRows {
                 ask.scope() != WatchAsk.Scope.OPEN && filter.state().stream().allMatch(State::hasEnded);
         if (wantsEnded) {
             var jobs = new HashMap<Integer, String>();
-            SpanRing.TaskFilter counted = (job, name, ending) ->
-                    count(filter, jobs.computeIfAbsent(job, TaskRows::job), name, Endings.state(ending), tally);
+            SpanRing.TaskFilter counted = (job, name, ending, isUnlisted) -> filter.shows(isUnlisted)
+                    && count(filter, jobs.computeIfAbsent(job, TaskRows::job), name, Endings.state(ending), tally);
             for (SpanRing.Ended task : spans.latestTasks(counted, ask.after(), most - rows.size()))
                 rows.add(new Listed(ended(node, task, now), task.position()));
         }
@@ -84,7 +84,7 @@ final class TaskRows {
     }
 
     private static boolean count(WatchAsk.Filter filter, HostedTask task, State state, TaskTally tally) {
-        return count(filter, task.push.job().toString(), name(task), state, tally);
+        return filter.shows(isUnlisted(task)) && count(filter, task.push.job().toString(), name(task), state, tally);
     }
 
     /** Counts the task if it matches the filter, and returns whether it does. */
@@ -127,6 +127,10 @@ final class TaskRows {
 
     private static long millis(long nanos) {
         return Math.max(0, nanos / NANOS_PER_MILLI);
+    }
+
+    static boolean isUnlisted(HostedTask task) {
+        return task.push.work() instanceof EncodedWork work && work.isUnlisted();
     }
 
     static String name(HostedTask task) {

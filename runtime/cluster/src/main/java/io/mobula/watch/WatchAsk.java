@@ -40,16 +40,24 @@ public sealed interface WatchAsk {
      * @param shownJobs a limit that the answering node adds; it is not sent
      */
     record Filter(
-            Optional<String> job, Optional<TaskRow.State> state, Optional<String> name, Predicate<String> shownJobs) {
+            Optional<String> job,
+            Optional<TaskRow.State> state,
+            Optional<String> name,
+            boolean skipsUnlisted,
+            Predicate<String> shownJobs) {
         public static final Predicate<String> ALL_JOBS = _ -> true;
         public static final Filter NONE = new Filter(Optional.empty(), Optional.empty(), Optional.empty());
 
         public Filter(Optional<String> job, Optional<TaskRow.State> state, Optional<String> name) {
-            this(job, state, name, ALL_JOBS);
+            this(job, state, name, false, ALL_JOBS);
+        }
+
+        boolean shows(boolean isUnlisted) {
+            return !isUnlisted || !skipsUnlisted;
         }
 
         public Filter among(Predicate<String> jobs) {
-            return new Filter(job, state, name, jobs);
+            return new Filter(job, state, name, skipsUnlisted, jobs);
         }
 
         public boolean matchesJob(String id) {

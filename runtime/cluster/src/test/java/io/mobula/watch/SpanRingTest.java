@@ -104,7 +104,13 @@ class SpanRingTest {
 
     private void endCall(String name, Outcome outcome) {
         var work = new ArrivedWork(
-                new BodyCode("a/A", "run", "()V", 6), new Encoded(new byte[0], List.of()), name, 0, null);
+                new BodyCode("a/A", "run", "()V", 6),
+                new Encoded(new byte[0], List.of()),
+                name,
+                0,
+                null,
+                0,
+                !name.endsWith("send)"));
         ring.ranOn(HostedTasks.of(1, work), outcome, 0, 1);
     }
 
@@ -120,6 +126,12 @@ class SpanRingTest {
                 List.of("replica mood#1.report", "replica mood#1.(lambda in send)"),
                 ring.latest(10).stream().map(Span::name).toList());
         assertEquals(new EndedTasks(1, 0, 0), ring.ended());
+        assertEquals(
+                List.of("replica mood#1.(lambda in send)"),
+                ring.latestTasks((_, _, _, isUnlisted) -> !isUnlisted, TaskPosition.START, 10).stream()
+                        .map(task -> task.span().name())
+                        .toList());
+        assertEquals(List.of(1, 1), ring.latest(10).stream().map(Span::attempt).toList());
     }
 
     @Test
@@ -130,7 +142,7 @@ class SpanRingTest {
         end(8, new Outcome.Failed(new Failure.Cancelled()));
         assertEquals(
                 List.of("-", "job_ended", "a.B", "a.B: " + "ä".repeat(142) + "…"),
-                ring.latestTasks((_, _, _) -> true, TaskPosition.START, 10).stream()
+                ring.latestTasks((_, _, _, _) -> true, TaskPosition.START, 10).stream()
                         .map(task -> task.error().orElse("-"))
                         .toList());
     }
@@ -141,7 +153,7 @@ class SpanRingTest {
         var names = new ArrayList<String>();
         TaskPosition after = TaskPosition.START;
         for (int page = 0; page < 7; page++) {
-            for (SpanRing.Ended task : ring.latestTasks((_, _, _) -> true, after, 3)) {
+            for (SpanRing.Ended task : ring.latestTasks((_, _, _, _) -> true, after, 3)) {
                 names.add(task.span().name());
                 after = TaskPosition.ofCursor(task.position().cursor()).orElseThrow();
             }

@@ -6,6 +6,7 @@ import io.mobula.core.id.TaskId;
 import io.mobula.core.id.TaskId.ObjectKind;
 import io.mobula.core.message.Outcome;
 import io.mobula.core.message.TaskTrace;
+import io.mobula.core.owner.TaskOptions;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -115,7 +116,11 @@ public final class Cell {
     /** Set before the task is submitted; null if it is not traced. */
     private @Nullable TaskTrace trace;
 
-    private Cell(ProcessId owner, long number, String name, TaskId task, ObjectKind kind) {
+    /** Whether lists leave its task out. */
+    public final boolean isUnlisted;
+
+    private Cell(ProcessId owner, long number, String name, TaskId task, ObjectKind kind, boolean isUnlisted) {
+        this.isUnlisted = isUnlisted;
         this.owner = owner;
         this.number = number;
         this.name = name;
@@ -125,11 +130,15 @@ public final class Cell {
     }
 
     public static Cell ofResult(ProcessId owner, long number, String name, TaskId task) {
-        return new Cell(owner, number, name, task, ObjectKind.RESULT);
+        return new Cell(owner, number, name, task, ObjectKind.RESULT, false);
+    }
+
+    public static Cell ofResult(ProcessId owner, long number, TaskOptions options, TaskId task) {
+        return new Cell(owner, number, options.name(), task, ObjectKind.RESULT, options.isUnlisted());
     }
 
     public static Cell ofPut(ProcessId owner, long number, String name, TaskId task) {
-        return new Cell(owner, number, name, task, ObjectKind.PUT);
+        return new Cell(owner, number, name, task, ObjectKind.PUT, false);
     }
 
     /** A cell for a ref that came in a message. */
@@ -138,7 +147,7 @@ public final class Cell {
     }
 
     public static Cell of(RefKey key, String name) {
-        var cell = new Cell(key.owner(), key.run(), name, NO_TASK, ObjectKind.RESULT);
+        var cell = new Cell(key.owner(), key.run(), name, NO_TASK, ObjectKind.RESULT, false);
         cell.key = key;
         return cell;
     }

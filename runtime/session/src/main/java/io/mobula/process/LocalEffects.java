@@ -115,7 +115,8 @@ final class LocalEffects implements ProcessEffects {
             return;
         }
         backlog.remove(task.work.sizeBytes());
-        process.submitWatch().ended(task.job, task.options.name(), outcome, task.wasPushed());
+        if (!task.options.isUnlisted())
+            process.submitWatch().ended(task.job, task.options.name(), outcome, task.wasPushed());
         process.refs().complete((Cell) task.cell, outcome, sealing);
     }
 

@@ -287,7 +287,7 @@ public final class LocalProcess implements AutoCloseable {
 
     /** Submits a task that was counted by {@link #takeRoom}. */
     public void submit(OwnedTask task) {
-        submitWatch.submitted(task.job, task.options.name());
+        if (!task.options.isUnlisted()) submitWatch.submitted(task.job, task.options.name());
         core.tasks().submit(task);
     }
 

@@ -5,7 +5,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Outcome;
 import java.lang.foreign.MemorySegment;
 
-/** Observes the tasks and actor calls that this process submits. Implementations must be quick and throw nothing. */
+/** Observes the tasks and actor calls that this process submits, without unlisted ones. Implementations must be quick and throw nothing. */
 public interface SubmitWatch {
     SubmitWatch NONE = new SubmitWatch() {};
 

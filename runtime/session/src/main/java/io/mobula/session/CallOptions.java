@@ -2,7 +2,9 @@ package io.mobula.session;
 
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.CallMarks;
 import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.owner.TaskOptions;
 import io.mobula.process.OutgoingCalls;
 import io.mobula.session.error.ActorNames;
@@ -51,13 +53,16 @@ final class CallOptions {
     }
 
     private TaskOptions make(Key key, Body body) {
+        String name = name(body);
         return new TaskOptions(
-                name(body),
+                name,
                 lane.shape,
                 settings.maxRetries().orElse(spec.policy().maxTaskRetries()),
                 settings.retry(),
                 key.inherited.precedence(),
-                key.inherited.lifetime());
+                key.inherited.lifetime(),
+                CallMarks.isUnlisted(body, ActorNames.javaClass(spec.type()))
+                        .orElseGet(() -> UnlistedNames.contains(name)));
     }
 
     /**

@@ -282,8 +282,7 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
         long number = launch.call().isEmpty()
                 ? runtime.process().nextNumber()
                 : runtime.process().nextNumber(launch.call().get().lane());
-        CellRef<R> ref =
-                handle(Cell.ofResult(runtime.self(), number, launch.options().name(), id));
+        CellRef<R> ref = handle(Cell.ofResult(runtime.self(), number, launch.options(), id));
         TaskSubmitter.submit(scope, body, launch, id, ref.cell);
         return ref;
     }
@@ -438,5 +437,9 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
         } finally {
             runtime().afterEnd().run();
         }
+    }
+
+    public static TaskBuilder unlisted(TaskBuilder tasks) {
+        return ((TaskSettings.Builder) tasks).unlisted();
     }
 }

@@ -2,7 +2,6 @@ package io.mobula.session;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Ready;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.process.Cell;
 import io.mobula.session.error.InterruptedWaits;
 import io.mobula.session.progress.ProgressLine;
@@ -45,7 +44,7 @@ final class MultiRefWait<T> {
     private static @Nullable ProgressLine progress(List<? extends ObjectRef<?>> refs, int count) {
         if (count < 2 || RunningTask.current() != null || !(refs.getFirst() instanceof CellRef<?> first)) return null;
         String name = first.cell.name();
-        if (InternalCalls.contains(name)) return null;
+        if (first.cell.isUnlisted) return null;
         boolean isMixed =
                 refs.getLast() instanceof CellRef<?> last && !last.cell.name().equals(name);
         return new ProgressLine(

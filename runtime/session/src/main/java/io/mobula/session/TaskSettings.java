@@ -14,6 +14,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.RetryRule;
+import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.owner.Shape.Anywhere;
 import io.mobula.core.owner.TaskOptions;
 import java.time.Duration;
@@ -34,7 +35,8 @@ record TaskSettings(
         Optional<Duration> timeout,
         Optional<Priority> priority,
         List<ObjectRef<?>> after,
-        StreamBuffer buffer) {
+        StreamBuffer buffer,
+        boolean isUnlisted) {
     private static final int DEFAULT_RETRIES = 3;
 
     static final TaskSettings DEFAULT = new TaskSettings(
@@ -45,7 +47,8 @@ record TaskSettings(
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            StreamBuffer.DEFAULT);
+            StreamBuffer.DEFAULT,
+            false);
 
     /** The settings with the name of the body's code, unless the user gave a name. */
     TaskSettings named(Body body) {
@@ -68,7 +71,8 @@ record TaskSettings(
                 Optional.empty(),
                 priority,
                 dependencies,
-                buffer);
+                buffer,
+                isUnlisted);
     }
 
     TaskOptions options(RemoteSettings.JobShapes jobShapes, InheritedSettings inherited, Body body) {
@@ -79,7 +83,8 @@ record TaskSettings(
                 maxRetries,
                 rule(retry),
                 priority.map(inherited::with).orElse(inherited).precedence(),
-                inherited.lifetime());
+                inherited.lifetime(),
+                isUnlisted || UnlistedNames.contains(name));
     }
 
     static RetryRule rule(Retry retry) {
@@ -101,6 +106,7 @@ record TaskSettings(
         Optional<Priority> priority;
         List<ObjectRef<?>> after;
         StreamBuffer buffer;
+        boolean isUnlisted;
 
         Draft(TaskSettings old) {
             remote = old.remote;
@@ -111,10 +117,11 @@ record TaskSettings(
             priority = old.priority;
             after = old.after;
             buffer = old.buffer;
+            isUnlisted = old.isUnlisted;
         }
 
         TaskSettings settings() {
-            return new TaskSettings(remote, anywhere, maxRetries, retry, timeout, priority, after, buffer);
+            return new TaskSettings(remote, anywhere, maxRetries, retry, timeout, priority, after, buffer, isUnlisted);
         }
     }
 
@@ -125,6 +132,10 @@ record TaskSettings(
             var draft = new Draft(settings);
             change.accept(draft);
             return new Builder(session, draft.settings());
+        }
+
+        Builder unlisted() {
+            return with(draft -> draft.isUnlisted = true);
         }
 
         @Override

@@ -16,8 +16,10 @@ public record ArrivedWork(
         String name,
         long arrivedNanos,
         @Nullable TaskTrace trace,
-        long filesVersion) implements EncodedWork {
+        long filesVersion,
+        boolean isUnlisted)
+        implements EncodedWork {
     public ArrivedWork(BodyCode code, Encoded captures, String name, long arrivedNanos, @Nullable TaskTrace trace) {
-        this(code, captures, name, arrivedNanos, trace, 0);
+        this(code, captures, name, arrivedNanos, trace, 0, false);
     }
 }

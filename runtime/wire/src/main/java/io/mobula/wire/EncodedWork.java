@@ -13,6 +13,11 @@ public interface EncodedWork extends Work {
     /** The task's name in messages for users. */
     String name();
 
+    /** Whether lists, counts and timelines leave the task out. */
+    default boolean isUnlisted() {
+        return false;
+    }
+
     /** The version of the program's files that the caller had; 0 if none was needed yet (FILE-2). */
     default long filesVersion() {
         return 0;

@@ -3,6 +3,7 @@ package io.mobula.wire;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.TraceContext;
+import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
@@ -270,7 +271,8 @@ public final class FrameReader {
                         name,
                         batchNanos,
                         push.hasTrace() ? trace(push.getTrace()) : null,
-                        push.getFilesVersion()));
+                        push.getFilesVersion(),
+                        push.getUnlisted() || UnlistedNames.contains(name)));
     }
 
     private static TaskTrace trace(TraceProto trace) {

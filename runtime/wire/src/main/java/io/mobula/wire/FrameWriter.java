@@ -245,6 +245,7 @@ public final class FrameWriter {
         if (!push.job().equals(self)) proto.setJob(CommonProtos.process(push.job()));
         if (push.budgetNanos() != Long.MAX_VALUE) proto.setBudgetNanos(Math.max(1, push.budgetNanos()));
         if (!work.name().equals(work.code().taskName())) proto.setName(work.name());
+        if (work.isUnlisted()) proto.setUnlisted(true);
         Precedence precedence = push.precedence();
         if (precedence.urgency() != Urgency.NORMAL) proto.setUrgency(precedence.urgency() == Urgency.HIGH ? 1 : 2);
         if (precedence.depth() > 0) proto.setDepth(precedence.depth());

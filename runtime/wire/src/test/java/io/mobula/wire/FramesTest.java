@@ -1,6 +1,7 @@
 package io.mobula.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,6 +121,32 @@ class FramesTest {
         TaskTrace read = ((Message.Push) through(traced).getFirst()).work().trace();
         assertEquals(sent.submission(), read.submission());
         assertTrue(System.nanoTime() - read.submittedNanos() >= 5_000);
+    }
+
+    @Test
+    void anUnlistedCallArrivesAsSuchByItsFieldOrByItsEarlierName() throws UnknownFrame {
+        assertTrue(arrivesUnlisted("hits.poll", true));
+        assertTrue(arrivesUnlisted("Gate.wait (unlisted)", false));
+        assertFalse(arrivesUnlisted("hits.poll", false));
+    }
+
+    private boolean arrivesUnlisted(String name, boolean isMarked) throws UnknownFrame {
+        Message.Push plain = push(1, 1);
+        var work = (ArrivedWork) plain.work();
+        var sent = new Message.Push(
+                1,
+                1,
+                plain.id(),
+                plain.job(),
+                1,
+                1,
+                plain.precedence(),
+                plain.lifetime(),
+                List.of(),
+                plain.refs(),
+                Long.MAX_VALUE,
+                new ArrivedWork(work.code(), work.captures(), name, 0, null, 0, isMarked));
+        return ((ArrivedWork) ((Message.Push) through(sent).getFirst()).work()).isUnlisted();
     }
 
     @Test

@@ -18,7 +18,6 @@ import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.controlapi.progress.JobFigures;
 import io.mobula.controlapi.progress.ProgressView;
-import io.mobula.core.owner.InternalCalls;
 import io.mobula.report.ObjectRow;
 import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
@@ -29,6 +28,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -137,9 +137,11 @@ public record WorkOperations(ClusterReads reads) implements Operations {
         List<TaskCount> ended =
                 JobFigures.of(reads.watch().job(target, job, 0).nodes()).endedTasks(job);
         if (ended.isEmpty()) return listed;
+        var ofProgram = new Query(query.node(), query.job(), query.state(), query.name(), query.limit(), false);
+        Set<String> reported = (query.includesInternal() ? reads.watch().taskCounts(target, ofProgram) : listed)
+                .rows().stream().map(TaskCount::name).collect(Collectors.toSet());
         List<TaskCount> rows = Stream.concat(
-                        listed.rows().stream()
-                                .filter(row -> !row.state().hasEnded() || InternalCalls.contains(row.name())),
+                        listed.rows().stream().filter(row -> !row.state().hasEnded() || !reported.contains(row.name())),
                         ended.stream()
                                 .filter(row -> row.name().contains(query.name().orElse(""))))
                 .toList();

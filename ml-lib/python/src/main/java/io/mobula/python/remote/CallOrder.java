@@ -45,6 +45,11 @@ final class CallOrder {
         public String taskName() {
             return call.getFirst().taskName();
         }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.getFirst().isUnlisted();
+        }
     }
 
     /** A generator needs the actor's thread, so it cannot wait aside. */
@@ -59,6 +64,11 @@ final class CallOrder {
         @Override
         public String taskName() {
             return call.taskName();
+        }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.isUnlisted();
         }
     }
 }

@@ -39,7 +39,7 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
     @Override
     public String taskName() {
         String name = method.substring(method.lastIndexOf('\t') + 1);
-        return isUnlisted ? NamedBody.unlisted(name) : name;
+        return isUnlisted ? name + UNLISTED : name;
     }
 
     /** For an async or threaded actor. Its calls reach Python in their order, and Python limits how many run. */
@@ -52,6 +52,11 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         @Override
         public String taskName() {
             return call.taskName();
+        }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.isUnlisted();
         }
     }
 
@@ -71,12 +76,22 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         public String taskName() {
             return call.getFirst().taskName();
         }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.getFirst().isUnlisted();
+        }
     }
 
     record Streamed(MethodCall call) implements ActorStream<Receiver, Pickled>, NamedBody {
         @Override
         public String taskName() {
             return call.taskName();
+        }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.isUnlisted();
         }
 
         @Override
@@ -95,6 +110,11 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
         @Override
         public String taskName() {
             return call.taskName();
+        }
+
+        @Override
+        public boolean isUnlisted() {
+            return call.isUnlisted();
         }
     }
 

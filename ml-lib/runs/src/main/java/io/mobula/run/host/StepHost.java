@@ -9,6 +9,7 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.api.spi.Tracer;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.core.Order;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * The actor that owns a program's steps on one node. It submits each as a task to its own process, so a step depends on
  * no other process, and gets the resources, the context and the output of any task.
  */
+@Unlisted
 final class StepHost implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
 

@@ -6,6 +6,7 @@ import io.mobula.api.TaskContext;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.openai.TokenFigures;
 import java.net.URI;
@@ -35,6 +36,7 @@ public record ServeMonitor(Mobula namespace) {
     /** The part of the controller that the monitor calls. */
     public interface Controller {
         /** All listeners that were ever opened, the oldest first. */
+        @Unlisted
         List<Address> addresses() throws Exception;
 
         Optional<DeploymentDetails> details(String deployment) throws Exception;
@@ -83,6 +85,7 @@ public record ServeMonitor(Mobula namespace) {
                                 .orElse(""));
     }
 
+    @Unlisted
     public Optional<DeploymentDetails> details(String deployment) {
         return controller()
                 .flatMap(found -> found.call(c -> c.details(deployment)).get());

@@ -56,7 +56,7 @@ public final class OwnerTasks {
     private long unended() {
         return tasks.inOrder().stream()
                 .filter(task -> task.state != State.CLOSING && task.options.lifetime() == Lifetime.JOB)
-                .filter(task -> !InternalCalls.contains(task.options.name()))
+                .filter(task -> !task.options.isUnlisted())
                 .count();
     }
 

@@ -56,7 +56,12 @@ public final class PendingCensus {
      * @param after only tasks with a higher number are listed
      * @param most the largest number of tasks to list
      */
-    public record Question(Predicate<Group> wanted, boolean byName, long after, int most) {}
+    public record Question(Predicate<Group> wanted, boolean byName, long after, int most, boolean skipsUnlisted) {
+
+        public Question(Predicate<Group> wanted, boolean byName, long after, int most) {
+            this(wanted, byName, after, most, false);
+        }
+    }
 
     private static final class Total {
         long count;
@@ -91,6 +96,7 @@ public final class PendingCensus {
         boolean any = false;
         for (int i = 0; i < block.counters.size(); i++) {
             Counter counter = block.counters.get(i);
+            if (counter.isUnlisted && question.skipsUnlisted) continue;
             if (counter.name == null && (question.byName || totals.size() < MOST_GROUPS)) {
                 any |= countEach(block, counter, tasks);
                 continue;
@@ -133,7 +139,7 @@ public final class PendingCensus {
         for (long number = firstNumber; number < firstNumber + NumberBlocks.LENGTH; number++) {
             OwnedTask task = number > question.after ? tasks.get(number) : null;
             Phase phase = task == null ? null : phase(task);
-            if (phase == null) continue;
+            if (phase == null || (question.skipsUnlisted && task.options.isUnlisted())) continue;
             var own = new Group(task.job, task.options.name(), phase);
             if (question.wanted.test(own)) seen.add(new Seen(number, task.id, own, task.attempt));
         }

@@ -31,12 +31,14 @@ final class TaskCounters {
             this.firstNumber = firstNumber;
         }
 
-        private Counter counter(ProcessId job, String name) {
+        private Counter counter(ProcessId job, String name, boolean isUnlisted) {
             for (int i = 0; i < counters.size(); i++) {
                 Counter known = counters.get(i);
-                if ((known.name == null || known.name.equals(name)) && known.job.equals(job)) return known;
+                if ((known.name == null || known.name.equals(name))
+                        && known.isUnlisted == isUnlisted
+                        && known.job.equals(job)) return known;
             }
-            counters.add(new Counter(this, job, counters.size() < MOST_NAMES ? name : null));
+            counters.add(new Counter(this, job, counters.size() < MOST_NAMES ? name : null, isUnlisted));
             return counters.getLast();
         }
     }
@@ -47,10 +49,13 @@ final class TaskCounters {
         /** Null for the counter of all further names. */
         final @Nullable String name;
 
+        final boolean isUnlisted;
+
         private final Block block;
         private final int[] byState = new int[STATES];
 
-        private Counter(Block block, ProcessId job, @Nullable String name) {
+        private Counter(Block block, ProcessId job, @Nullable String name, boolean isUnlisted) {
+            this.isUnlisted = isUnlisted;
             this.block = block;
             this.job = job;
             this.name = name;
@@ -83,7 +88,7 @@ final class TaskCounters {
             }
             latest = block;
         }
-        Counter counter = block.counter(task.job, task.options.name());
+        Counter counter = block.counter(task.job, task.options.name(), task.options.isUnlisted());
         counter.byState[task.state.ordinal()]++;
         block.tasks++;
         task.counter = counter;

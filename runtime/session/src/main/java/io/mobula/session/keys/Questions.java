@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import io.mobula.api.ActorAction;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.ShardRequest;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.core.keys.Levels;
 import io.mobula.session.ActorRoute;
 import io.mobula.session.CellRef;
@@ -53,7 +54,7 @@ final class Questions {
 
         void delete();
 
-        /** {@code InternalCalls} knows this name. */
+        @Unlisted
         void askShard();
     }
 }

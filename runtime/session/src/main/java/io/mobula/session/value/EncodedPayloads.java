@@ -162,7 +162,7 @@ public final class EncodedPayloads implements Payloads {
         large.warn(body, captures.sizeBytes());
         CellRef<?> handle = putCaptures(captures, result.name());
         Cell cell = handle.cell;
-        large.report(runtime(), result.name(), cell);
+        if (!result.isUnlisted) large.report(runtime(), result.name(), cell);
         port.kept.add(handle);
         dependencyRefs.add(cell.key());
         var none = new Encoded(new byte[0], List.of());

@@ -31,6 +31,11 @@ record SubmittedWork(
     }
 
     @Override
+    public boolean isUnlisted() {
+        return cell.isUnlisted;
+    }
+
+    @Override
     public long sizeBytes() {
         return captures.sizeBytes();
     }

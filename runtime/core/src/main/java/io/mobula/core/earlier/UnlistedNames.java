@@ -1,13 +1,10 @@
-package io.mobula.core.owner;
+package io.mobula.core.earlier;
 
 import io.mobula.api.spi.NamedBody;
 import java.util.regex.Pattern;
 
-/**
- * Recognizes by their names the actor calls that Mobula's libraries make for themselves. Calls that run users' code,
- * such as requests to a replica, are among them only if a user asks for it.
- */
-public final class InternalCalls {
+/** Recognizes unlisted calls by their names, for the processes and libraries of earlier releases, which mark none (ADR 101). */
+public final class UnlistedNames {
     private static final String WORKFLOW_ACTOR =
             "(?:steps-\\p{XDigit}{8,}-\\d+-\\d+|decider-\\p{XDigit}{8,}|run-holder-[-\\p{XDigit}]{36}(?:@[-\\w]+)?)";
     private static final Pattern CALLS = Pattern.compile("(?:" + WORKFLOW_ACTOR
@@ -18,16 +15,16 @@ public final class InternalCalls {
             Pattern.compile("replica .+#\\d+\\.(?:isProcessEnding|report|counts|drain|lives)");
     private static final Pattern SHARD_STARTS = Pattern.compile("\\S+/\\S+@\\p{XDigit}{8}#\\d+\\.on");
 
-    /** Compared before the patterns, because every actor call is checked when it ends. */
+    /** Compared before the patterns, because every call is checked when it arrives. */
     private static final String[] BEGINNINGS = {
         "steps-", "decider-", "run-holder-", "controller.", "ingress ", "starter ", "ReportInbox.", "train "
     };
 
-    private InternalCalls() {}
+    private UnlistedNames() {}
 
     /** @param name the name of a task or an actor call, such as {@code hits.increment} */
     public static boolean contains(String name) {
-        if (NamedBody.isUnlisted(name)) return true;
+        if (name.endsWith(NamedBody.UNLISTED)) return true;
         // Requests are lambdas, whose names end with a bracket.
         if (name.startsWith("replica "))
             return !name.endsWith(")") && REPLICA_CALLS.matcher(name).matches();
