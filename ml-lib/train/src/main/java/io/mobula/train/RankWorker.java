@@ -15,6 +15,7 @@ import io.mobula.train.data.Batches;
 import io.mobula.train.data.Dataset;
 import io.mobula.train.group.Drains;
 import io.mobula.train.progress.TimeShares;
+import java.io.Closeable;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,13 +60,15 @@ final class RankWorker implements Worker {
     }
 
     <R extends @Nullable Object> R run(TrainLoop<? extends R> loop) throws Exception {
-        try {
-            R result = loop.run(this);
-            watch.ifPresent(files -> files.end(true));
-            return result;
-        } finally {
-            watch.ifPresent(WorkWatch::close);
+        if (watch.isEmpty()) return loop.run(this);
+        try (WorkWatch files = watch.get();
+                Closeable _ = () -> endWatch(files)) {
+            return loop.run(this);
         }
+    }
+
+    private static void endWatch(WorkWatch files) {
+        if (!Thread.currentThread().isInterrupted()) files.end(false);
     }
 
     private void sendSeen(SeenFiles files) {

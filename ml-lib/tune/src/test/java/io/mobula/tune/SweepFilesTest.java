@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,11 +109,48 @@ class SweepFilesTest {
     }
 
     @Test
+    void filesThatOnlySomeTrialsWriteAreNoInputs() throws IOException {
+        Path models = Files.createDirectories(NAMED.resolve("models"));
+        Files.writeString(models.resolve("model-3.bin"), "earlier");
+        Files.writeString(NAMED.resolve("warnings.log"), "earlier");
+        Files.writeString(NAMED.resolve("best.txt"), "2");
+        Trainable<Config, Epoch> code = (config, trial) -> {
+            trial.report(new Epoch(0, config.width()));
+            if (config.width() <= Integer.parseInt(Files.readString(NAMED.resolve("best.txt")))) return;
+            Files.writeString(NAMED.resolve("best.txt"), String.valueOf(config.width()));
+            Files.writeString(NAMED.resolve("warnings.log"), "wide", StandardOpenOption.APPEND);
+            Files.writeString(NAMED.resolve("models").resolve("model-" + config.width() + ".bin"), "new");
+        };
+        grid(1, 2, 3).concurrency(1).resume().fit(mobula, "s", code);
+        assertEquals(List.of(), grid(1, 2, 3).changes(mobula, "s", code));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void inAFolderOnlyTheOpenedFilesCount() throws IOException {
+        Path parts =
+                Files.createDirectories(NAMED.resolve("parts").resolve("train")).getParent();
+        Path data = Files.writeString(parts.resolve("part-1.csv"), "1");
+        Files.writeString(parts.resolve("summary.csv"), "1");
+        Trainable<Config, Epoch> code = (config, trial) -> {
+            String text = Files.readString(Path.of("target/named-in-code/parts", "part-" + config.width() + ".csv"));
+            trial.report(new Epoch(0, text.equals("train") ? 0 : 1));
+        };
+        grid(1).resume().fit(mobula, "s", code);
+        Files.writeString(parts.resolve("summary.csv"), "22");
+        Files.writeString(parts.resolve("report-" + System.nanoTime() + ".csv"), "22");
+        assertEquals(List.of(), changes(code));
+        Files.writeString(data, "22");
+        assertEquals(List.of("trial-00: the file " + data + " has changed"), changes(code));
+    }
+
+    @Test
     void anEditWhileTheSweepRunsIsAChange() throws IOException {
         Path data = Files.writeString(Files.createDirectories(NAMED).resolve("edited.csv"), "1");
         Trainable<Config, Epoch> code = (config, trial) -> {
             trial.report(new Epoch(0, Double.parseDouble(Files.readString(NAMED.resolve("edited.csv")))));
-            if (config.width() == 2) Files.writeString(NAMED.resolve("edited.csv"), "22");
+            // Stands for an editor: the code does not name this path.
+            if (config.width() == 2) Files.writeString(NAMED.resolve("EDITED.CSV".toLowerCase(Locale.ROOT)), "22");
         };
 
         grid(1, 2).concurrency(1).resume().fit(mobula, "s", code);

@@ -8,8 +8,6 @@ import io.mobula.api.spi.UsedCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The entry to this module, which the API finds as a service. */
 public final class ClassFileAnalysis implements CodeAnalysis {
@@ -40,11 +38,7 @@ public final class ClassFileAnalysis implements CodeAnalysis {
 
     @Override
     public FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
-        return new FileUse(
-                texts(owner, code, objectClasses).stream()
-                        .filter(text -> text.contains("/") || text.contains("."))
-                        .collect(Collectors.toSet()),
-                Set.of());
+        return FileUseFinder.read(owner, code, objectClasses);
     }
 
     @Override

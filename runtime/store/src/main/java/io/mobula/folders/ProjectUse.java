@@ -21,7 +21,7 @@ public final class ProjectUse implements ProjectWatch {
     private static final Set<ProjectUse> OPEN = new HashSet<>();
 
     private static Optional<WatchedProject> project = Optional.empty();
-    /** The one from which the project was found. An executor changes it for each program. */
+    /** The working folder when the project was looked for. An executor has another one for each program. */
     private static Path workingFolder = Path.of("");
 
     private final long beginMillis = System.currentTimeMillis();

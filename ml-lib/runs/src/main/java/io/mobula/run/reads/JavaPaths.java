@@ -28,6 +28,7 @@ public final class JavaPaths {
     /** The computed parts of a concatenation, a format or a pattern. */
     private static final Pattern COMPUTED = Pattern.compile("[\\x01\\x02*]+|%[-\\d.$]*[sdf]");
 
+    private static final Pattern ONLY_DOTS = Pattern.compile("[./]*");
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{Alnum}_-]+");
     private static final Pattern NO_PATH = Pattern.compile("[\\s\"'=:,<>\\[\\]{}]+");
     private static final Set<String> SETTINGS =
@@ -36,7 +37,10 @@ public final class JavaPaths {
     /** Such a word is more often the name of a column than that of the build's folder. */
     private static final Set<String> OF_THE_BUILD = Set.of("build", "src", "target");
 
-    private final Set<Path> named = new LinkedHashSet<>();
+    private final JavaTexts texts;
+    private final Set<Path> likely = new LinkedHashSet<>();
+    private final Set<Path> possible = new LinkedHashSet<>();
+    private final Set<Path> missing = new LinkedHashSet<>();
     private final Set<String> pieces = new LinkedHashSet<>();
     /** The words of the texts that name no file as a whole. */
     private final Set<String> words = new HashSet<>();
@@ -44,25 +48,45 @@ public final class JavaPaths {
     private final Set<String> namedTypes = new HashSet<>();
 
     public JavaPaths(JavaTexts texts) {
+        this.texts = texts;
         for (String text : texts.inCode()) {
             add(text);
-            // A file that appears is a change too.
-            if (PathTexts.isFileName(text) || text.startsWith("/"))
-                if (!text.contains(" ") && !COMPUTED.matcher(text).find()) name(text);
             Stream.of(System.getProperty(text), System.getenv(text))
                     .filter(Objects::nonNull)
                     .filter(JavaTexts::mayBePartOfPath)
                     .forEach(this::add);
         }
         texts.inValues().forEach(this::add);
+        for (String text : texts.written())
+            if (!new File(text).exists()) PathTexts.parse(text).ifPresent(missing::add);
         join();
-        for (Path path : List.copyOf(named)) if (SETTINGS.contains(FileTree.type(path))) addSettings(path.toFile());
-        // Whoever has the values names their absolute paths.
-        named.removeIf(path -> path.isAbsolute() && texts.inValues().contains(path.toString()));
+        for (Path path : List.copyOf(likely)) if (SETTINGS.contains(FileTree.type(path))) addSettings(path.toFile());
+        // The rules for values hold for their absolute paths.
+        likely.removeIf(path -> path.isAbsolute() && texts.inValues().contains(path.toString()));
     }
 
-    public List<Path> named() {
-        return List.copyOf(named);
+    /** The paths that the code passes to methods which read. They need not exist. */
+    Set<Path> read() {
+        return JavaTexts.paths(texts.read());
+    }
+
+    Set<Path> updated() {
+        return texts.updated();
+    }
+
+    /** The existing files that a text names, and the folders whose paths have a slash. */
+    Set<Path> likely() {
+        return likely;
+    }
+
+    /** The folders whose names are plain words, or that lead to a named folder. */
+    Set<Path> possible() {
+        return possible;
+    }
+
+    /** The paths that the code may create. */
+    Set<Path> missing() {
+        return missing;
     }
 
     /** Whether a text may be a part of the file's name. */
@@ -87,22 +111,24 @@ public final class JavaPaths {
         var file = new File(parts.length == 1 ? text : parts[0].substring(0, parts[0].lastIndexOf('/') + 1));
         if (file.isFile()) namedTypes.add(PathTexts.type(file.getName()));
         else words.addAll(List.of(NO_WORD.split(text, 0)));
-        if (!file.getPath().isEmpty() && file.exists() && !OF_THE_BUILD.contains(text)) name(file.getPath());
+        if (ONLY_DOTS.matcher(file.getPath()).matches() || !file.exists() || OF_THE_BUILD.contains(text)) return;
+        name(file, file.isFile() || text.contains("/") ? likely : possible);
     }
 
-    /** Names what exists of each folder with each text. A folder that only leads to another one is not named itself. */
+    /** Names what exists of each folder with each text. */
     private void join() {
-        var folders = new ArrayList<File>();
-        for (String piece : pieces)
-            if (!piece.matches("[./]*") && new File(piece).isDirectory()) folders.add(new File(piece));
+        List<String> names =
+                pieces.stream().filter(ONLY_DOTS.asMatchPredicate().negate()).toList();
+        var folders = new ArrayList<>(
+                names.stream().map(File::new).filter(File::isDirectory).toList());
         for (int i = 0; i < Math.min(folders.size(), MAX_FOLDERS); i++)
-            for (String piece : pieces) {
+            for (String piece : names) {
                 var inner = new File(folders.get(i), piece);
-                if (piece.matches("[./]*") || piece.startsWith("..") || !inner.exists()) continue;
-                name(inner.getPath());
+                if (piece.startsWith("..") || !inner.exists()) continue;
+                name(inner, likely);
                 if (!inner.isDirectory()) continue;
                 folders.add(inner);
-                PathTexts.parse(folders.get(i).getPath()).ifPresent(named::remove);
+                PathTexts.parse(folders.get(i).getPath()).filter(likely::remove).ifPresent(possible::add);
             }
     }
 
@@ -116,7 +142,7 @@ public final class JavaPaths {
         }
     }
 
-    private void name(String path) {
-        PathTexts.parse(path).ifPresent(named::add);
+    private static void name(File file, Set<Path> paths) {
+        PathTexts.parse(file.getPath()).ifPresent(paths::add);
     }
 }

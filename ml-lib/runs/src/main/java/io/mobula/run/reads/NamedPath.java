@@ -21,21 +21,34 @@ import java.util.stream.Stream;
  * input. In a folder, the kernel tells which files were opened.
  *
  * @param before its files when it was named
- * @param isOfScript whether it is only the folder of a named script, in which only opened code counts
  */
-record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean isOfScript) {
+record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts counts) {
     /** More inputs in one folder share a fact. Further outputs count only by their folder. */
     static final int MAX_SINGLE_FILES = 50;
 
+    /** Each constant counts more than the one before it. */
+    enum Counts {
+        /** For the folder of a named script. */
+        OPENED_CODE,
+        /** For a path that the work may never use. */
+        OPENED_FILES,
+        ALL
+    }
+
     /** Empty if the folder has too many files. */
-    static Optional<NamedPath> begin(Path path, RunStorage storage, boolean isOfScript) throws IOException {
-        return FileTree.named(path).map(tree -> {
-            List<Path> folders = tree.folders().stream()
-                    .flatMap(folder -> Stream.of(folder, folder.resolve(FileTree.COMPILED)))
-                    .toList();
-            return new NamedPath(
-                    path, tree, tree.isFolder() ? ReadTracker.watch(storage, folders) : Optional.empty(), isOfScript);
-        });
+    static Optional<NamedPath> begin(Path path, RunStorage storage, Counts counts) throws IOException {
+        FileTree tree = FileTree.named(path).orElse(null);
+        if (tree == null) return Optional.empty();
+        var folders = new ArrayList<Path>();
+        for (Path folder : tree.folders()) folders.addAll(List.of(folder, folder.resolve(FileTree.COMPILED)));
+        if (counts == Counts.OPENED_FILES && Files.isRegularFile(path))
+            folders.add(path.toRealPath().resolveSibling(""));
+        Optional<ReadWatch> watch = folders.isEmpty() ? Optional.empty() : ReadTracker.watch(storage, folders);
+        return Optional.of(new NamedPath(path, tree, watch, counts));
+    }
+
+    NamedPath counting(Counts more) {
+        return more.compareTo(counts) > 0 ? new NamedPath(path, before, watch, more) : this;
     }
 
     /** Python opens the compiled form of a module in place of its source. */
@@ -68,15 +81,31 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean 
         Optional<Set<Path>> opened = watch.flatMap(ReadWatch::opened).map(NamedPath::withSources);
         FileTree after = FileTree.named(path).orElse(null);
         if (after == null) return new StepReads(List.of(written(path)), ReadTracker.tooLarge(path));
-        if (before.isFolder() && after.isFolder()) return ofFolder(after, opened, countsNewFiles);
-        if (before.hasSameFiles(after)) return new StepReads(List.of(read(Kind.CONTENTS, path.toString())), List.of());
+        if (before.isFolder() && after.isFolder())
+            return counts == Counts.OPENED_FILES ? ofOpened(after, opened) : ofFolder(after, opened, countsNewFiles);
+        if (before.hasSameFiles(after)) {
+            boolean isInput = counts != Counts.OPENED_FILES
+                    || (Files.exists(path) && opened.orElse(Set.of()).contains(path.toRealPath()));
+            return isInput ? new StepReads(List.of(read(Kind.CONTENTS, path.toString())), List.of()) : StepReads.NONE;
+        }
         var reads = new ArrayList<>(List.of(written(path)));
         after.files().keySet().stream().limit(MAX_SINGLE_FILES).forEach(file -> reads.add(written(file)));
         boolean isShared = FileDigests.isDatabase(path) && Files.exists(path);
         return new StepReads(reads, isShared ? List.of("the database " + path + ", which it also writes") : List.of());
     }
 
+    private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened) {
+        Stream<Read> inputs = after.files().keySet().stream()
+                .filter(file -> opened.orElse(Set.of()).contains(file) && isUnchanged(file, after))
+                .map(file -> read(Kind.CONTENTS, file.toString()));
+        boolean hasLostEvents = watch.isPresent() && opened.isEmpty();
+        return new StepReads(
+                Stream.concat(inputs, outputs(after).stream()).toList(),
+                hasLostEvents ? List.of(ReadTracker.TOO_MANY) : List.of());
+    }
+
     private StepReads ofFolder(FileTree after, Optional<Set<Path>> opened, boolean countsNewFiles) {
+        boolean isOfScript = counts == Counts.OPENED_CODE;
         List<Path> inputs = after.files().keySet().stream()
                 .filter(file -> watch.isPresent() && isUnchanged(file, after))
                 .filter(file -> !isOfScript || PathTexts.isNamedLikeScript(file))
@@ -99,12 +128,16 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, boolean 
             boolean isUsed = opened.map(all -> !all.isEmpty()).orElse(true);
             reads.add(read(isUsed ? Kind.CONTENTS : Kind.UNOPENED, path.toString()));
         } else if (watch.isEmpty()) unseen.add("the files in " + path + ", where it also writes");
-        if (!before.hasSameFiles(after)) reads.add(written(path));
-        after.files().keySet().stream()
-                .filter(file -> !isUnchanged(file, after))
-                .limit(MAX_SINGLE_FILES)
-                .forEach(file -> reads.add(written(file)));
+        reads.addAll(outputs(after));
         return new StepReads(reads, unseen);
+    }
+
+    private List<Read> outputs(FileTree after) {
+        if (before.hasSameFiles(after)) return List.of();
+        Stream<Path> files = after.files().keySet().stream().filter(file -> !isUnchanged(file, after));
+        return Stream.concat(Stream.of(path), files.limit(MAX_SINGLE_FILES))
+                .map(NamedPath::written)
+                .toList();
     }
 
     private boolean isUnchanged(Path file, FileTree after) {

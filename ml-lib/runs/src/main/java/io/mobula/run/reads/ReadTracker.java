@@ -11,6 +11,7 @@ import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
 import io.mobula.run.log.Values;
+import io.mobula.run.reads.NamedPath.Counts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -66,6 +67,7 @@ public final class ReadTracker implements AutoCloseable {
     private final Optional<String> partition;
     private final Map<Path, NamedPath> named = new LinkedHashMap<>();
     private final Set<Path> returned = new LinkedHashSet<>();
+    private final Set<Path> mayBeCreated = new LinkedHashSet<>();
     private final Set<Read> given = new LinkedHashSet<>();
     private final Set<String> unseen = new LinkedHashSet<>();
     private final Set<String> logs = new HashSet<>();
@@ -118,7 +120,7 @@ public final class ReadTracker implements AutoCloseable {
             if (mayBeStored(path))
                 PathTexts.script(path).ifPresent(code -> {
                     nameInCode(code);
-                    name(path.resolveSibling(""), true);
+                    name(path.resolveSibling(""), Counts.OPENED_CODE);
                 });
     }
 
@@ -135,9 +137,15 @@ public final class ReadTracker implements AutoCloseable {
 
     /** Names the paths in the texts of Java work, and watches its project. Call it once, after {@link #nameInValue}. */
     public synchronized void nameInJava(JavaPaths paths, Predicate<Path> isSkipped) {
-        paths.named().stream().filter(isSkipped.negate()).forEach(this::name);
+        // The program of long work has counted the paths that the code reads. A needless input would stop it.
+        boolean isLong = need == Need.OF_LONG_WORK;
+        if (!isLong) paths.read().forEach(this::name);
+        for (Path path : paths.likely())
+            if (!isSkipped.test(path)) name(path, isLong ? Counts.OPENED_FILES : Counts.ALL);
+        for (Path path : paths.possible()) if (!isSkipped.test(path)) name(path, Counts.OPENED_FILES);
+        if (need == Need.ALL) mayBeCreated.addAll(paths.missing());
         if (need == Need.FILES && !paths.mayCompute()) return;
-        project = ProjectReads.begin(values.storage(), paths, need == Need.OF_LONG_WORK);
+        project = ProjectReads.begin(values.storage(), paths, isLong);
         if (project.isEmpty() && paths.mayCompute()) unseen.add("files whose paths it computes");
     }
 
@@ -211,21 +219,21 @@ public final class ReadTracker implements AutoCloseable {
     }
 
     private void name(Path path) {
-        name(path, false);
+        name(path, Counts.ALL);
     }
 
-    private synchronized void name(Path path, boolean isOfScript) {
+    private synchronized void name(Path path, Counts counts) {
         NamedPath known = named.get(path);
-        if (known != null && !isOfScript) named.put(path, new NamedPath(path, known.before(), known.watch(), false));
+        if (known != null) named.put(path, known.counting(counts));
         if (known != null || !mayBeStored(path)) return;
         if (need == Need.FILES && Files.isDirectory(path)) return;
         try {
             if (named.size() == FileTree.MAX_NAMED_ENTRIES) unseen.add(TOO_MANY);
             else
-                NamedPath.begin(path, values.storage(), isOfScript)
+                NamedPath.begin(path, values.storage(), counts)
                         .ifPresentOrElse(
                                 begun -> named.put(path, begun),
-                                () -> unseen.addAll(isOfScript ? List.of() : tooLarge(path)));
+                                () -> unseen.addAll(counts == Counts.OPENED_CODE ? List.of() : tooLarge(path)));
         } catch (IOException unreadable) {
             unseen.add(unreadable(path));
         }
@@ -260,6 +268,7 @@ public final class ReadTracker implements AutoCloseable {
             found.addAll(its.reads());
             unseen.addAll(its.unseen());
         });
+        mayBeCreated.forEach(this::noteReturned);
         for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
         found.removeIf(read -> read.kind() == Kind.WRITTEN && logs.contains(read.path()));
         if (partition.isEmpty()) joinNeighbours(found);

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  *     they never count. Such a text may also be a secret
  * @param confirmed the inputs that a whole task has left unchanged. A later change is an edit, even while tasks run
  * @param unconfirmed the other inputs. They are dropped if a task sees them change
+ * @param outputs the paths that tasks have written. They never become inputs
  */
 @StoredRecord(103)
 public record WorkFiles(
@@ -89,7 +90,7 @@ public record WorkFiles(
                 ignored,
                 seen.confirmed.stream().map(check::observe).toList(),
                 seen.unconfirmed.stream().map(check::observe).toList(),
-                List.of());
+                seen.outputs);
     }
 
     /** These files with those that a task has seen. The first digest of an input stays. */
@@ -110,6 +111,7 @@ public record WorkFiles(
             var read = new Read(input.kind(), input.path(), input.digest(), 0, input.types(), "");
             Read place = read.withDigest("");
             if (read.digest().isEmpty() || sure.containsKey(place) || isOutput(read, allOutputs)) continue;
+            if (withoutContents.contains(hash(read.path()))) continue;
             if (!open.containsKey(place) && chars < MAX_CHARS_OF_INPUTS) {
                 open.put(place, read);
                 chars += read.path().length();

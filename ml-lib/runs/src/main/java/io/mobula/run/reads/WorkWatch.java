@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ public final class WorkWatch implements AutoCloseable {
 
     private final ReadTracker tracker;
     private final int hashOfCode;
+    private final Set<String> updated;
     private final Consumer<SeenFiles> run;
 
     private StepReads told = StepReads.NONE;
@@ -52,6 +54,16 @@ public final class WorkWatch implements AutoCloseable {
         var values = new Values(
                 RunStorage.of(Mobula.current()), Thread.currentThread().getContextClassLoader());
         this.tracker = new ReadTracker(ReadTracker.Need.OF_LONG_WORK, values, Optional.empty());
+        this.updated = ofWork.updated().stream().map(Path::toString).collect(Collectors.toSet());
+        try {
+            name(ofWork, config);
+        } catch (RuntimeException | Error e) {
+            tracker.close();
+            throw e;
+        }
+    }
+
+    private void name(JavaTexts ofWork, @Nullable Object config) {
         var texts = new JavaTexts.Builder(ofWork);
         tracker.nameInValue(config, part -> {
             texts.addPart(part);
@@ -72,7 +84,7 @@ public final class WorkWatch implements AutoCloseable {
         if (!reads.reads().equals(told.reads())) tell(reads, false);
     }
 
-    /** @param hasReturned false if the user's code has thrown, or was stopped */
+    /** @param hasReturned false if the user's code has thrown or was stopped, or if other ranks may still write */
     public void end(boolean hasReturned) {
         StepReads reads = look();
         if (!reads.reads().equals(told.reads())
@@ -88,11 +100,17 @@ public final class WorkWatch implements AutoCloseable {
                             + " Capture a version or a date of the data");
         return new StepReads(
                 reads.reads().stream()
-                        .filter(read -> read.kind() == Kind.WRITTEN
-                                || (read.isInput() && !read.digest().isEmpty()))
+                        .filter(read -> read.kind() == Kind.WRITTEN || isData(read))
                         .map(read -> read.isInput() ? read : StepReads.Read.of(Kind.WRITTEN, read.path(), ""))
                         .toList(),
                 List.of());
+    }
+
+    private boolean isData(StepReads.Read read) {
+        return read.isInput()
+                && read.kind() != Kind.UNOPENED
+                && !read.digest().isEmpty()
+                && !updated.contains(read.path());
     }
 
     private void tell(StepReads reads, boolean isFinal) {

@@ -5,7 +5,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RunLease;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
-import io.mobula.run.reads.JavaPaths;
 import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.reads.SavedWork;
@@ -15,7 +14,6 @@ import io.mobula.workflow.library.earlier.PathFacts;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,14 +28,9 @@ public final class WorkFacts {
      *
      * @param earlierFiles see {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}
      * @param labels the words for facts whose stored names must not depend on the compiler's options
-     * @param paths the captured ones
+     * @param paths those in its values, and those that its code reads
      */
-    record Source(
-            RunStorage storage,
-            StoredFingerprint earlierFiles,
-            Map<String, String> labels,
-            List<Path> paths,
-            JavaTexts texts) {}
+    record Source(RunStorage storage, StoredFingerprint earlierFiles, Map<String, String> labels, List<Path> paths) {}
 
     private final SavedWork work;
     private final Source source;
@@ -55,7 +48,7 @@ public final class WorkFacts {
         return new WorkReader(mobula, work.getClass().getClassLoader()).read(work, function);
     }
 
-    /** The texts for the {@link WorkWatch} of each task. Empty while a process of the cluster cannot take its news. */
+    /** The texts for the {@link WorkWatch} of each task. Empty while the cluster has a process of an earlier release. */
     public static Optional<JavaTexts> textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
         RunStorage storage = RunStorage.of(mobula);
         return storage.hasProtocol(WorkWatch.SINCE_PROTOCOL)
@@ -99,11 +92,7 @@ public final class WorkFacts {
         StoredFingerprint facts = earlier.facts().only(fact -> !PathFacts.isOne(fact));
         var phrases = new ArrayList<>(labelled(work.facts()).differencesFrom(labelled(facts)));
         phrases.addAll(earlier.files().changes(new ReadCheck(source.storage), endMillis));
-        if (!facts.equals(earlier.facts())) {
-            var paths = new LinkedHashSet<>(source.paths);
-            paths.addAll(new JavaPaths(source.texts).named());
-            phrases.addAll(PathFacts.of(earlier.facts()).changes(paths, source.storage, endMillis));
-        }
+        phrases.addAll(PathFacts.of(earlier.facts()).changes(source.paths, source.storage, endMillis));
         return phrases;
     }
 

@@ -52,7 +52,6 @@ final class WorkReader {
     private final Set<File> fileNames = new TreeSet<>();
 
     private final Map<String, String> labels = new HashMap<>();
-    private final JavaTexts.Builder texts = new JavaTexts.Builder(JavaTexts.NONE);
     private StoredFingerprint facts = StoredFingerprint.EMPTY;
     private int captured;
 
@@ -72,13 +71,14 @@ final class WorkReader {
             if (paths.size() + fileNames.size() <= MAX_NAMED_FILES) paths.addAll(fileNames);
         }
         facts = withFiles(facts, files);
+        var texts = new JavaTexts.Builder(JavaTexts.NONE);
+        if (!(work instanceof NamedParts)) bodies.forEach(body -> texts.addCode(body, work.getClass(), classes));
+        for (Path path : texts.build().data()) if (paths.size() < MAX_NAMED_FILES) paths.add(path.toFile());
         List<Path> named = capturedPaths();
         RunStorage storage = RunStorage.of(mobula);
-        bodies.forEach(body -> texts.addCode(body, work.getClass(), classes));
         return new WorkFacts(
                 new SavedWork(facts, WorkFiles.capturing(named, storage)),
-                new WorkFacts.Source(
-                        storage, withFiles(StoredFingerprint.EMPTY, earlierFiles), labels, named, texts.build()),
+                new WorkFacts.Source(storage, withFiles(StoredFingerprint.EMPTY, earlierFiles), labels, named),
                 Long.MAX_VALUE);
     }
 
@@ -115,7 +115,6 @@ final class WorkReader {
     }
 
     private Object note(Object part) {
-        texts.addPart(part);
         switch (part) {
             case CapturedFiles holder -> {
                 try {
